@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import sandstore.lab.attach.AttachedLab;
+import sandstore.shell.view.ViewCatalog;
 
 /** {@code lab attach} and {@code lab watch}: they use the lab of another process. */
 record AttachMode(ProgramCall call, Path home) {
@@ -30,7 +31,8 @@ record AttachMode(ProgramCall call, Path home) {
             .run(line + (arguments().ascii ? " --ascii" : ""))
             .status();
       }
-      new PromptLaunch(lab, home, call.workingFolder(), arguments()).watch(view);
+      new PromptLaunch(lab, home, call.workingFolder(), arguments())
+          .watch(arguments().attachedFile == null ? ViewCatalog.FIRST : view);
       lab.endReason().ifPresent(call.err()::println);
       return 0;
     }

@@ -1,26 +1,59 @@
 package sandstore.shell;
 
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.FaultCommands;
 import sandstore.shell.line.FullScreen;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.command.WatchCommand;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.CommandBar;
+import sandstore.shell.view.terminal.LessonFollower;
 import sandstore.shell.view.terminal.MomentSource;
 import sandstore.shell.view.terminal.Watch;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Opens a live view when {@code watch} is typed at the prompt. Prompt and views do not depend on
  * each other.
  */
-record LabViews(LabSession lab) implements FullScreen {
+record LabViews(LabSession lab, Path home) implements FullScreen {
+  /** If the home has this file, lessons are played at the plain prompt. */
+  static final String PLAIN_LESSONS = "plain-lessons";
+
+  private static final int LESSON_ROWS = 22;
+  private static final Pattern STARTS_LESSON =
+      Pattern.compile("(?!.*(--json|--help|&))(lesson|puzzle)\\s+start\\b.*");
+
+  @Override
+  public Optional<Consumer<Host>> viewFor(String line, Size terminal) {
+    boolean inPicture =
+        STARTS_LESSON.matcher(line).matches()
+            && fitsLesson(terminal)
+            && !Files.exists(home.resolve(PLAIN_LESSONS));
+    return inPicture
+        ? Optional.of(host -> open(host, ViewCatalog.FIRST, "", false, line))
+        : Optional.empty();
+  }
+
+  private static boolean fitsLesson(Size terminal) {
+    return terminal.getColumns() >= Frame.LEAST_WIDTH && terminal.getRows() >= LESSON_ROWS;
+  }
 
   @Override
   public boolean wants(Reply.Result result) {
@@ -37,16 +70,65 @@ record LabViews(LabSession lab) implements FullScreen {
   @Override
   public void show(Reply.Result asked, Host host) {
     var fields = asked.fields();
+    boolean returnsToLesson =
+        Boolean.FALSE.equals(fields.get("named"))
+            && lab.host().isEmpty()
+            && !lab.position().isEmpty()
+            && fitsLesson(host.terminal().getSize());
+    open(
+        host,
+        CommandBar.requestedView(asked, lab.sidePanel()),
+        String.valueOf(fields.get("theme")),
+        Boolean.TRUE.equals(fields.get("ascii")),
+        returnsToLesson ? "task" : "");
+  }
+
+  /**
+   * Shows a view. Unless {@code lessonLine} is empty, that line runs first, and the lesson is below
+   * the picture.
+   */
+  private void open(Host host, String view, String theme, boolean ascii, String lessonLine) {
+    Terminal terminal = host.terminal();
     var options =
-        ViewSettings.options(
-            String.valueOf(fields.get("view")), String.valueOf(fields.get("theme")));
-    boolean ascii = Boolean.TRUE.equals(fields.get("ascii"));
-    CommandBar bar =
-        new CommandBar(lab, host.terminal().getType(), host.readers(), host.scrollback());
+        ViewOptions.of(
+            ViewCatalog.named(view).name(),
+            ViewSettings.liveTheme(theme, terminal.getType(), System.getenv()));
+    CommandBar bar = new CommandBar(lab, terminal.getType(), host.readers(), host.scrollback());
     bar.showNotes(host.notes());
     bar.beforeLessonText(host.printTicks());
     ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
-    new Watch(host.terminal(), MomentSource.of(lab), Optional.of(bar), options, ascii).run();
+    if (!lessonLine.isEmpty()) {
+      remember(false, host);
+      bar.playLesson(lessonLine, terminal.getSize().getColumns());
+    }
+    AutoCloseable announcements = lab.addReplyListener(bar::announce);
+    try (announcements) {
+      Watch watch = new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, ascii);
+      watch.run();
+      if (watch.wantsPlainPrompt()) {
+        remember(true, host);
+        host.scrollback()
+            .accept(
+                Style.DIM.of(
+                    "lessons use the plain prompt from now on; type watch to return to the picture"));
+      }
+    } catch (Exception e) {
+      Throwables.throwIfUnchecked(e);
+      throw new IllegalStateException(e);
+    }
+    bar.unfinished().ifPresent(host.unfinished());
+  }
+
+  private void remember(boolean plain, Host host) {
+    try {
+      if (plain) {
+        Files.writeString(home.resolve(PLAIN_LESSONS), "");
+      } else {
+        Files.deleteIfExists(home.resolve(PLAIN_LESSONS));
+      }
+    } catch (IOException e) {
+      host.scrollback().accept("your choice was not saved: " + Style.sanitize(ErrorText.of(e)));
+    }
   }
 
   @Override
@@ -54,7 +136,8 @@ record LabViews(LabSession lab) implements FullScreen {
     SidePanel panel = lab.sidePanel();
     boolean fits =
         terminal.getColumns() >= Frame.LEAST_WIDTH && terminal.getRows() >= Frame.LEAST_HEIGHT;
-    return Optional.of("watch " + panel.view()).filter(line -> fits && Watch.mustBeWatched(panel));
+    return Optional.of("watch " + panel.view())
+        .filter(line -> fits && LessonFollower.mustBeWatched(panel));
   }
 
   @Override

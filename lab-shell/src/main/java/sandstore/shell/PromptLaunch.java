@@ -43,7 +43,8 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
           arguments.json || !abilities.redraws()
               ? Optional.of(plainPrinter.apply(abilities.colours()))
               : Optional.empty();
-      Prompt prompt = new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab));
+      Prompt prompt =
+          new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab, home));
       boolean joined = arguments.join != null;
       Optional<String> stored = joined ? Optional.empty() : stored();
       stored.ifPresent(prompt::showStoredCluster);
@@ -65,7 +66,7 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
     Map<String, Object> options =
         Map.of("view", view, "theme", arguments.theme, "ascii", arguments.ascii);
     try (Terminal terminal = terminal()) {
-      new Prompt(lab, terminal, abilities(terminal), home, workingFolder, new LabViews(lab))
+      new Prompt(lab, terminal, abilities(terminal), home, workingFolder, new LabViews(lab, home))
           .only(new Reply.Result("watch", options, List.of()));
     }
   }

@@ -40,13 +40,19 @@ class WatchTest {
 
   @BeforeEach
   void start() throws IOException {
+    Files.createFile(home.resolve(LabViews.PLAIN_LESSONS));
     lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     terminal = virtual.terminal();
     terminal.setSize(Size.of(80, 24));
     Prompt shown =
         new Prompt(
-            lab, terminal, new TerminalAbilities(true, true, false), home, home, new LabViews(lab));
+            lab,
+            terminal,
+            new TerminalAbilities(true, true, false),
+            home,
+            home,
+            new LabViews(lab, home));
     prompt =
         new Thread(
             () -> {
@@ -129,7 +135,7 @@ class WatchTest {
 
   @Test
   void aCommandRunsInsideAndIsInTheHistoryAfterwards() throws IOException {
-    types("watch\r");
+    types("watch overview\r");
     sees("No cluster is up.");
     types(":");
     sees("Esc closes");
@@ -147,7 +153,7 @@ class WatchTest {
     Sums.in(home);
     types("lesson start sums.md\r");
     sees("What is one and one?");
-    types("watch\r");
+    types("watch overview\r");
     sees("No cluster is up.");
     sees("z shows the lesson");
     types("z");
@@ -171,7 +177,7 @@ class WatchTest {
 
   @Test
   void aViewFollowsTheSizeOfTheTerminal() throws IOException {
-    types("watch\r");
+    types("watch overview\r");
     sees("No cluster is up.");
     virtual.screen().setSize(50, 12);
     terminal.setSize(Size.of(50, 12));
@@ -190,7 +196,7 @@ class WatchTest {
     Sums.in(home);
     types("lesson start sums.md\r");
     sees("What is one and one?");
-    types("watch\r");
+    types("watch overview\r");
     sees("z shows the lesson");
     types("z");
     sees("First of all.");
@@ -244,7 +250,7 @@ class WatchTest {
   @Test
   void aVerdictComesToTheFrontOfASmallScreen() throws IOException {
     Sums.in(home);
-    types("lesson start sums.md; watch\r");
+    types("lesson start sums.md; watch overview\r");
     sees("z shows the lesson");
     lab.run("a", reply -> {});
     sees("You said a");

@@ -22,13 +22,20 @@ public interface FullScreen {
    * @param scrollback takes lines that are printed above the prompt when the view has closed
    * @param notes gets a line when a job that was started at the prompt ends
    * @param printTicks adds a lesson's waiting ticks to the scrollback
+   * @param unfinished takes the thread of a command that outlasts the view; the prompt waits for it
    */
   record Host(
       Terminal terminal,
       Function<Terminal, LineReader> readers,
       Consumer<String> scrollback,
       Queue<String> notes,
-      Runnable printTicks) {}
+      Runnable printTicks,
+      Consumer<Thread> unfinished) {}
+
+  /** If the line must run inside a view, returns the action that opens that view. */
+  default Optional<Consumer<Host>> viewFor(String line, Size terminal) {
+    return Optional.empty();
+  }
 
   /**
    * The result as lines for the prompt.

@@ -227,6 +227,12 @@ public final class Prompt {
               if (watch.isPresent() && views.changesCluster(line)) {
                 return new CommandResult(2, "do this step in the view", watch.get() + " opens it");
               }
+              var view = views.viewFor(line, terminal.getSize());
+              if (view.isPresent()) {
+                show(view.get(), refresher);
+                refresher.refresh();
+                return CommandResult.OK;
+              }
               promptPrinter.started(line);
             }
             news.ifPresent(n -> n.onCommand(true));
@@ -238,7 +244,9 @@ public final class Prompt {
             fromJob.set(plainPrinter.isEmpty());
             news.ifPresent(n -> n.onCommand(false));
 
-            promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
+            promptPrinter
+                .takeFullScreenResult()
+                .ifPresent(result -> show(host -> views.show(result, host), refresher));
             refresher.refresh();
             return outcome;
           };
@@ -345,30 +353,40 @@ public final class Prompt {
     Attributes before = turnOffEcho();
     Interrupts interrupts = Interrupts.passTo(terminal);
     try (interrupts) {
-      show(result);
+      show(host -> views.show(result, host));
     } finally {
       restore(before);
     }
   }
 
-  private void show(Reply.Result result) {
+  private void show(Consumer<FullScreen.Host> view) {
+    List<Thread> unfinished = new ArrayList<>();
     var host =
         new FullScreen.Host(
             terminal,
             this::readerOn,
             output::printAbove,
             output.viewNotes(),
-            promptPrinter::printDeferred);
-    output.showView(() -> views.show(result, host));
+            promptPrinter::printDeferred,
+            unfinished::add);
+    output.showView(() -> view.accept(host));
+    for (Thread command : unfinished) {
+      new RunningCommand(lab, terminal)
+          .await(
+              command,
+              () ->
+                  output.printAbove(
+                      Style.DIM.of("the command from the view still runs; Ctrl-C stops it")));
+    }
   }
 
   /** Shows a result on the whole terminal. If that fails, the prompt comes back. */
-  private void show(Reply.Result result, PromptRefresher refresher) {
+  private void show(Consumer<FullScreen.Host> view, PromptRefresher refresher) {
     try {
-      show(result);
+      show(view);
       reader.getHistory().load(); // with the lines that were typed in the view
     } catch (IOException | RuntimeException e) {
-      LOG.error("{}", result.kind(), e);
+      LOG.error("the view", e);
       output.printAbove(
           Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
     }

@@ -1,5 +1,6 @@
 package sandstore.shell.line;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -92,5 +93,16 @@ final class RunningCommand {
       Thread.currentThread().interrupt();
     }
     return lab.run(line, replies);
+  }
+
+  /** Waits for a command that runs already. Ctrl-C interrupts it. */
+  void await(Thread worker, Runnable announce) {
+    SignalHandler before = onInterrupt(worker::interrupt);
+    try {
+      announce.run();
+      Uninterruptibles.joinUninterruptibly(worker);
+    } finally {
+      terminal.handle(Signal.INT, before);
+    }
   }
 }

@@ -1,11 +1,13 @@
 package sandstore.shell.view;
 
+import sandstore.shell.view.draw.ClickTarget;
+
 /**
  * A pressed key.
  *
  * @param character of {@link Key#CHARACTER}; else 0
  */
-public record KeyPress(Key key, char character) {
+public record KeyPress(Key key, char character) implements ClickTarget {
   /** The keys of views. All others are {@code NOTHING}. */
   public enum Key {
     CHARACTER,
@@ -24,7 +26,11 @@ public record KeyPress(Key key, char character) {
     BACKSPACE,
     INTERRUPT,
     REDRAW,
-    /** Pasted text follows. */
+    /** Ctrl-Z. */
+    SUSPEND,
+    /** F2: lessons continue at the plain prompt. */
+    PLAIN_PROMPT,
+    /** Text was pasted. */
     PASTE,
     NOTHING
   }

@@ -29,6 +29,7 @@ public record Moment(
 
   /** The newest moment of a running lab. */
   public static Moment live(LabSession lab) {
+    lab.followContents();
     return live(lab.timeline().orElse(NOTHING), System.nanoTime());
   }
 

@@ -20,6 +20,9 @@ public final class PartitionSides {
 
   /** One side without a partition. Nodes are sorted, and sides are sorted by their first node. */
   public static List<List<NodeId>> of(ClusterView view) {
+    if (view.faults().isEmpty() && !view.nodes().isEmpty()) { // each frame asks several times
+      return List.of(List.copyOf(view.nodes().keySet()));
+    }
     List<List<NodeId>> sides = new ArrayList<>();
     Set<NodeId> left = new TreeSet<>(view.nodes().keySet());
     while (!left.isEmpty()) {
@@ -52,7 +55,8 @@ public final class PartitionSides {
     return voters.size() / 2 + 1;
   }
 
-  private static long runningVoters(ClusterView view, List<NodeId> side) {
+  /** The running voters on one side. */
+  public static long runningVoters(ClusterView view, List<NodeId> side) {
     return view.voters().stream()
         .filter(n -> side.contains(n) && view.node(n).map(NodeView::alive).orElse(false))
         .count();

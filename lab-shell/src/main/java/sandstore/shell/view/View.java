@@ -12,7 +12,7 @@ public interface View {
    * Texts about the view.
    *
    * @param name as typed after {@code watch}
-   * @param number its key: 1, 2, ..
+   * @param number its key: 0, 1, ..
    * @param about one line for the help
    * @param keys keys of this view, in a few words
    */

@@ -15,6 +15,9 @@ public final class ViewCatalog {
           .sorted(Comparator.comparingInt(view -> view.info().number()))
           .toList();
 
+  /** The view that opens at a terminal if the user names none. */
+  public static final String FIRST = "all";
+
   private ViewCatalog() {}
 
   /**

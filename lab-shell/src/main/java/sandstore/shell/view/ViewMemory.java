@@ -1,6 +1,7 @@
 package sandstore.shell.view;
 
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventTimeline;
@@ -18,18 +19,29 @@ public final class ViewMemory<S> {
   private @Nullable EventTimeline timeline;
   private @Nullable S state;
   private long order;
+  private long originNanos;
 
   public ViewMemory(Supplier<S> start, BiConsumer<S, LabEvent> fold) {
     this.start = start;
     this.fold = fold;
   }
 
+  /** Reads the state under a lock, because several threads can draw the same view. */
+  public synchronized <T> T read(Moment moment, Function<S, T> reader) {
+    return reader.apply(at(moment));
+  }
+
   public synchronized S at(Moment moment) {
     S now = state;
     EventTimeline events = moment.timeline();
-    if (now == null || timeline != events || moment.order() < order || order + 1 < events.first()) {
+    if (now == null
+        || timeline != events
+        || originNanos != events.originNanos()
+        || moment.order() < order
+        || order + 1 < events.first()) {
       now = start.get();
       timeline = events;
+      originNanos = events.originNanos();
       order = Math.max(events.first() - 1, moment.order() - REACH);
     }
     S folded = now;

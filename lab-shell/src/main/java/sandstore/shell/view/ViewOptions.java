@@ -2,6 +2,8 @@ package sandstore.shell.view;
 
 import com.google.common.collect.Sets;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.SidePanel;
 import sandstore.shell.view.draw.Theme;
 
 /**
@@ -10,7 +12,6 @@ import sandstore.shell.view.draw.Theme;
  * @param view by name
  * @param mode what the keys do
  * @param frozenAt order of the event at which the view is frozen; 0 = live
- * @param across columns from the cursor to the end of the view (log: entries)
  * @param down rows from the cursor to the newest row
  * @param filter shows only events with this word; empty = all
  * @param flags those that are on
@@ -21,13 +22,13 @@ public record ViewOptions(
     String view,
     Mode mode,
     long frozenAt,
-    int across,
     int down,
     String filter,
     Set<Flag> flags,
     int paneUp,
     String as,
-    Theme theme) {
+    Theme theme,
+    Interaction interaction) {
 
   /** What the keys do. */
   public enum Mode {
@@ -38,6 +39,10 @@ public record ViewOptions(
     KEYS,
     FILTERING,
     COMMANDING,
+    /** The command of an action waits for a yes. */
+    CONFIRMING,
+    /** The command of an action is to run now. */
+    ACTING,
     LEAVING
   }
 
@@ -48,11 +53,15 @@ public record ViewOptions(
     /** Shows all fields of the event at the cursor. */
     DETAIL,
     /** Also shows heartbeats and timers. */
-    ROUTINE
+    ROUTINE,
+    /** A recording is shown, so there are no actions. */
+    REPLAY,
+    /** A walk through an election explains the picture, in place of the details and actions. */
+    GUIDED
   }
 
   public static ViewOptions of(String view, Theme theme) {
-    return new ViewOptions(view, Mode.LOOKING, 0, 0, 0, "", Set.of(), 0, "", theme);
+    return new ViewOptions(view, Mode.LOOKING, 0, 0, "", Set.of(), 0, "", theme, Interaction.NONE);
   }
 
   public boolean frozen() {
@@ -69,22 +78,24 @@ public record ViewOptions(
 
   /** Changes to another view, at its newest row and its first pane. */
   public ViewOptions withView(String view) {
-    Set<Flag> kept = has(Flag.ROUTINE) ? Set.of(Flag.ROUTINE) : Set.of();
-    return new ViewOptions(view, mode, frozenAt, 0, 0, filter, kept, paneUp, as, theme);
+    Set<Flag> kept = Set.copyOf(Sets.intersection(flags, Set.of(Flag.ROUTINE, Flag.REPLAY)));
+    return new ViewOptions(view, mode, frozenAt, 0, filter, kept, paneUp, as, theme, interaction);
   }
 
   public ViewOptions with(Mode mode) {
-    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, as, theme);
+    return new ViewOptions(
+        view, mode, frozenAt, down, filter, flags, paneUp, as, theme, interaction);
   }
 
   public ViewOptions with(Theme theme) {
-    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, as, theme);
+    return new ViewOptions(
+        view, mode, frozenAt, down, filter, flags, paneUp, as, theme, interaction);
   }
 
   public ViewOptions with(Flag flag, boolean on) {
     Set<Flag> one = Set.of(flag);
     Set<Flag> now = Set.copyOf(on ? Sets.union(flags, one) : Sets.difference(flags, one));
-    return new ViewOptions(view, mode, frozenAt, across, down, filter, now, paneUp, as, theme);
+    return new ViewOptions(view, mode, frozenAt, down, filter, now, paneUp, as, theme, interaction);
   }
 
   /** Freezes a live view at this moment. */
@@ -93,25 +104,55 @@ public record ViewOptions(
   }
 
   public ViewOptions frozenAt(long order) {
-    return new ViewOptions(view, mode, order, across, down, filter, flags, paneUp, as, theme);
+    return new ViewOptions(view, mode, order, down, filter, flags, paneUp, as, theme, interaction);
   }
 
-  /** Moves the cursor. Negative numbers count as 0. */
-  public ViewOptions at(int across, int down) {
-    int x = Math.max(0, across);
-    int y = Math.max(0, down);
-    return new ViewOptions(view, mode, frozenAt, x, y, filter, flags, paneUp, as, theme);
+  /** Moves the cursor to this row. Negative numbers count as 0. */
+  public ViewOptions at(int row) {
+    return new ViewOptions(
+        view, mode, frozenAt, Math.max(0, row), filter, flags, paneUp, as, theme, interaction);
   }
 
   public ViewOptions filtering(String word) {
-    return new ViewOptions(view, mode, frozenAt, across, 0, word, flags, paneUp, as, theme);
+    return new ViewOptions(view, mode, frozenAt, 0, word, flags, paneUp, as, theme, interaction);
   }
 
   public ViewOptions as(String node) {
-    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, node, theme);
+    return new ViewOptions(
+        view, mode, frozenAt, down, filter, flags, paneUp, node, theme, interaction);
   }
 
   public ViewOptions paneUp(int up) {
-    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, up, as, theme);
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, up, as, theme, interaction);
+  }
+
+  public @Nullable Selection selection() {
+    return interaction.selection();
+  }
+
+  /** Selects an object; null selects nothing. */
+  public ViewOptions select(@Nullable Selection selection) {
+    return interacting(
+        new Interaction(
+            selection, interaction.command(), interaction.notice(), interaction.focus()));
+  }
+
+  /**
+   * Asks the terminal to run a command. If the command destroys data, the user must confirm it
+   * first.
+   */
+  public ViewOptions run(String command, boolean destroys) {
+    return interacting(
+            new Interaction(selection(), command, interaction.notice(), interaction.focus()))
+        .with(destroys ? Mode.CONFIRMING : Mode.ACTING);
+  }
+
+  /** Sets the notice and the highlighted part for one frame. */
+  public ViewOptions showing(String notice, SidePanel.Focus focus) {
+    return interacting(new Interaction(selection(), interaction.command(), notice, focus));
+  }
+
+  private ViewOptions interacting(Interaction next) {
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, paneUp, as, theme, next);
   }
 }

@@ -34,11 +34,36 @@ public final class ViewSettings {
         .orElseThrow(() -> new UsageException(unknown, "themes: " + Theme.labels()));
   }
 
-  /** An error message if the environment names an unknown theme. The dark one is used then. */
+  /** An error message if the environment names an unknown theme. The default is used then. */
   public static Optional<String> themeError(Map<String, String> environment) {
     String name = environment.getOrDefault(THEME, "");
     String error = "$" + THEME + ": there is no theme " + Style.sanitize(name);
     boolean valid = name.isEmpty() || Theme.named(name).isPresent();
     return valid ? Optional.empty() : Optional.of(error + "; themes: " + Theme.labels());
+  }
+
+  /**
+   * The theme of a live view. Without a choice of the user it fits the terminal; {@link
+   * Theme#NEUTRAL} means that the background is not known.
+   */
+  public static Theme liveTheme(
+      String asked, String terminalType, Map<String, String> environment) {
+    if (!asked.isEmpty()
+        || !environment.getOrDefault("NO_COLOR", "").isEmpty()
+        || Theme.named(environment.getOrDefault(THEME, "")).isPresent()) {
+      return theme(asked, environment);
+    }
+    // GNU screen passes on the variables of the terminal around it, but not all its colours.
+    boolean announced =
+        terminalType.equals("xterm")
+            && (environment.containsKey("COLORTERM") || environment.containsKey("XTERM_VERSION"));
+    if (!announced
+        && !terminalType.matches(".*(256|direct|kitty|alacritty|ghostty|foot|wezterm).*")) {
+      return Theme.BASIC;
+    }
+    String colours = environment.getOrDefault("COLORFGBG", "");
+    return colours.matches(".*;(7|15)")
+        ? Theme.LIGHT
+        : colours.endsWith(";0") ? Theme.DARK : Theme.NEUTRAL;
   }
 }

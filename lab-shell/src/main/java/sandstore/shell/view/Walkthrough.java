@@ -86,7 +86,7 @@ public final class Walkthrough {
 
   private static boolean isConsequence(Event event) {
     return switch (event.getKindCase()) {
-      // A node reports these two before its new role, and the new role is a step.
+      // For a candidate and for a winner, the new role is the step.
       case VOTE_CAST -> !event.getVoteCast().getCandidate().equals(event.getNode());
       case LEADER_ELECTED -> !event.getLeaderElected().getLeader().equals(event.getNode());
       case LEADER_STEPPED,

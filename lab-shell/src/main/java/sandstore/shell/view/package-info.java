@@ -17,6 +17,7 @@
  *   <li>{@code events}, {@code storage}, {@code network}: the views. A new one goes into the
  *       package of its subject, with {@code @AutoService(View.class)}; {@code ViewCatalog} finds
  *       it.
+ *   <li>{@code combined}: the first view, which uses the rows of those three
  *   <li>{@code screen}: bars, help, and a lesson around a view
  *   <li>{@code terminal}: the loop on a real terminal
  *   <li>{@code command}, {@code bench}: commands and measurements

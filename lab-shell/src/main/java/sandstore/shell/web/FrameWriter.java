@@ -6,14 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
+import sandstore.lab.view.StoreContents;
+import sandstore.proto.Event;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 import sandstore.shell.view.Walkthrough;
+import sandstore.shell.view.combined.StorySection;
 import sandstore.shell.view.events.EventSection;
 import sandstore.shell.view.events.MetricSection;
 import sandstore.shell.view.network.ClusterSection;
@@ -55,6 +59,7 @@ final class FrameWriter {
           new MessageSection(),
           new LogSection(),
           new ChunkSection(),
+          new StorySection(),
           new EventSection(),
           new MetricSection());
   private ClusterView view = ClusterView.EMPTY;
@@ -96,6 +101,19 @@ final class FrameWriter {
       }
     }
     return timeline.event(order + 1);
+  }
+
+  /**
+   * Passes the names in the first view through the same filter as the events. Call it after the
+   * first {@link #next}.
+   */
+  void redactStart(UnaryOperator<LabEvent> redactor) {
+    LabEvent survey =
+        new LabEvent(
+            order,
+            nanos,
+            Event.newBuilder().setContentsSurveyed(view.contents().toProto()).build());
+    view = view.with(StoreContents.NONE.plus(redactor.apply(survey).event().getContentsSurveyed()));
   }
 
   /** Adds an event to the state, without a frame and without a place in the lists. */

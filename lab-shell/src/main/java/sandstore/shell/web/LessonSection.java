@@ -54,6 +54,8 @@ final class LessonSection {
                 panel.position().endsWith(" ?"),
                 "suggestion",
                 panel.suggestion(),
+                "focus",
+                panel.focus().word(),
                 "title",
                 panel.title(),
                 "pieces",

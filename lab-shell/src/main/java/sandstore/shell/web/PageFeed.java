@@ -94,6 +94,7 @@ final class PageFeed implements AutoCloseable {
     }
     cluster = up;
     if (up != null) {
+      up.survey().start();
       addEvents(up.events());
     }
     long now = System.nanoTime();

@@ -24,6 +24,9 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.shell.input.Completion;
 import sandstore.shell.input.FolderListing;
 import sandstore.shell.input.RemoteFolder;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.storage.ChunkRows;
+import sandstore.shell.view.storage.ChunkSection;
 
 /**
  * Answers the requests of the page. Only the page itself and its worker need no key; they have no
@@ -93,6 +96,14 @@ public final class PageRoutes implements WebPage {
       case "GET /web/access" -> exchange.send(200, JSON, PageJson.line(Map.of("act", act)));
       case "GET /web/frames" -> stream(exchange);
       case "GET /web/past" -> past(exchange, query);
+      case "GET /web/chunks" ->
+          exchange.send(
+              200,
+              JSON,
+              PageJson.line(
+                  ChunkSection.page(
+                      ChunkRows.at(Moment.live(lab)),
+                      Integer.parseInt(query.getOrDefault("from", "0")))));
       case "POST /web/answer" -> answer(exchange, query);
       case "POST /web/run", "GET /web/complete" -> {
         if (!act) {

@@ -65,6 +65,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     FrameWriter writer = new FrameWriter(timeline.originNanos(), history, frame -> {});
     long last = timeline.last();
     long oldest = writer.next(timeline).map(e -> writer.state.millis(e.receivedNanos())).orElse(0L);
+    writer.redactStart(redactor::redact);
     long newest = timeline.event(last).map(e -> writer.state.millis(e.receivedNanos())).orElse(0L);
     long begin = Math.max(from, oldest);
     long end = Math.min(to, newest);

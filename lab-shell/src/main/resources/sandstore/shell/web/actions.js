@@ -109,6 +109,41 @@ class Actions {
     }
   }
 
+  /**
+   * A button of the dialog. A command that destroys data asks first.
+   * @param {string} line
+   */
+  button(line) {
+    const ask = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      render($('menu'), h('form', {method: 'dialog'},
+        h('h2', {id: 'menu-title'}, 'This destroys data. If no intact copy is left, the file is lost.'),
+        h('p', {class: 'row'}, h('button', {}, 'No'), h('button', {onclick: () => this.run(line)}, `Yes, ${line}`))));
+    };
+    return h('button', {onclick: line.startsWith('corrupt') ? ask : () => this.run(line)}, line);
+  }
+
+  /** The buttons that need no selected object. */
+  toolbar() {
+    const {holds, held, links, voters} = this.#source.newest.view.cluster;
+    const button = (/** @type {string} */ name, /** @type {() => string} */ line, possible = true) => h('button', {disabled: !possible, onclick: () => this.run(line())}, name);
+    return [
+      button('Write a file', () => `put --text hello ${this.#freeName('/file')} --if-etag none &`),
+      holds ? button('Release', () => 'heal holds') : button('Hold Raft', () => 'hold raft', voters.length > 0),
+      button('Deliver next', () => 'step', held.length > 0),
+      button('Heal all', () => 'heal', links.length > 0),
+    ];
+  }
+
+  /** @param {string} prefix */
+  #freeName(prefix) {
+    const {chunks = {}, entries = {}} = this.#source.newest.view;
+    const taken = [...Object.values(chunks).map(row => row.file), ...Object.values(entries).map(row => row.label), ...this.#history].flatMap(text => text.split(' '));
+    let number = 1;
+    while (taken.includes(prefix + number)) number++;
+    return prefix + number;
+  }
+
   /** The attributes that make a node a button. */
   onNode(id) {
     return {
@@ -124,11 +159,29 @@ class Actions {
     };
   }
 
+  /**
+   * A drag that begins beside the nodes cuts the network along its line.
+   * @param {PointerEvent} event
+   */
+  beginCut(event) {
+    if (event.button === 0 && event.pointerType !== 'touch' && !this.drag) this.drag = {start: this.#point(event), to: this.#point(event)};
+  }
+
+  /** @param {{start: DOMPoint, to: DOMPoint}} line */
+  #cut({start, to}) {
+    const {view} = this.#player.moment;
+    const {at} = ringLayout(view);
+    const isLeft = (/** @type {string} */ id) => (to.x - start.x) * (at(id).y - start.y) > (to.y - start.y) * (at(id).x - start.x);
+    const sides = [true, false].map(left => nodesOf(view).map(node => node.id).filter(id => isLeft(id) === left));
+    if (Math.hypot(to.x - start.x, to.y - start.y) > BOX.height && sides.every(side => side.length)) this.run(`partition ${sides.join(' | ')}`);
+  }
+
   #point(event) {
     return new DOMPoint(event.clientX, event.clientY).matrixTransform($('dots')?.getScreenCTM().inverse());
   }
 
   #endDrag(event) {
+    if (this.drag?.start) this.#cut(this.drag);
     const from = this.drag?.from;
     const to = document.elementFromPoint(event.clientX, event.clientY)?.closest('.node')?.id;
     this.drag = undefined;
@@ -145,12 +198,14 @@ class Actions {
     const {view} = this.#source.newest;
     const state = view.nodes[id]?.state ?? 'gone';
     const verbs = {dead: ['start'], paused: ['resume', 'kill'], gone: []}[state] ?? ['kill', 'pause', 'isolate'];
-    const button = line => h('button', {onclick: () => this.run(line)}, line);
-    render($('menu'), h('form', {method: 'dialog'},
-      h('h2', {id: 'menu-title'}, `${id} now: ${state}`),
-      h('p', {class: 'row'}, [...verbs, 'heal'].map(verb => button(`${verb} ${id}`))),
-      h('p', {class: 'row'}, nodesOf(view).filter(node => node.id !== id).map(node => button(this.#linkCommand(id, node.id)))),
-      h('button', {autofocus: true}, 'Close')));
-    $('menu').showModal();
+    const others = nodesOf(view).map(node => node.id).filter(other => other !== id);
+    const mkdir = `mkdir ${this.#freeName('/dir')} --at ${id} &`;
+    showDetails(`${id} now: ${state}`, this, [
+      ...[...verbs, 'heal'].map(verb => `${verb} ${id}`),
+      state === 'follower' && `elect ${id}`,
+      verbs.includes('pause') && mkdir,
+      view.nodes[id]?.leads && `isolate ${id}; ${mkdir}`,
+      ...others.map(other => this.#linkCommand(id, other)),
+    ].filter(Boolean));
   }
 }

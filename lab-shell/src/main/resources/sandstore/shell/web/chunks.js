@@ -1,35 +1,72 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which node has which copy of the newest chunks.
+// Which node has which copy of each chunk.
 
 const COPIES = {
-  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'],
-  x: ['on a node that does not run', 'bad'], '○': ['in the trash', 'dim'], '–': ['no copy', 'dim'], '?': ['not in the saved events', 'dim'],
+  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'], x: ['on a node that does not run', 'bad'],
+  '-': ['listed, but lost', 'bad'], '○': ['in the trash', 'dim'], '·': ['no copy', 'dim'], '?': ['not reported', 'dim'],
 };
 
-function drawChunks(view) {
-  const sites = view.cluster.sites?.map(site => ({...site, nodes: nodesOf(view).filter(node => site.processes.includes(node.id))}));
-  const nodes = sites?.flatMap(site => site.nodes) ?? nodesOf(view);
+/**
+ * A frame has only the first rows. These are the later ones that the user has turned to.
+ * @type {{from: number, rows?: object, changed?: number}}
+ */
+let chunkPage = {from: 0};
+
+/**
+ * @param {number} from the first row, from 0
+ * @param {number} changed the time of the last change of any row
+ */
+async function turnChunkPage(from, changed) {
+  const asked = chunkPage = {from, changed, rows: from === chunkPage.from ? chunkPage.rows : {}};
+  const rows = await source.call('chunks', {from}).then(response => response.json(), () => ({}));
+  if (chunkPage === asked) chunkPage = {from, changed, rows};
+}
+
+function drawChunks(view, actions) {
   const {files, chunks, underReplicated, safety} = view.cluster;
-  const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.margin - b.margin || a.file.localeCompare(b.file) || a.first - b.first);
+  const {all = 0, page = 0, changed} = view.chunkRows ?? {};
+  const turns = player.mode === 'live' && all > page;
+  const from = turns && chunkPage.from < all ? chunkPage.from : 0;
+  if (from > 0 && chunkPage.changed !== changed) turnChunkPage(from, changed);
+  const turn = (name, to) => h('button', {disabled: to < 0 || to >= all || to === from, onclick: () => turnChunkPage(to, changed)}, name);
   return [
     h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies by the leader’s count`]),
     safety && h('ul', {}, safety.map(line => h('li', {}, line))),
-    scrolling('Chunks', h('table', {class: 'grid'},
-      sites && h('tr', {}, h('td', {colspan: 2}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
-      h('tr', {}, ['file', 'chunk'].map(name => h('th', {scope: 'col'}, name)),
-        nodes.map(node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))), h('th', {scope: 'col'}, 'live copies')),
-      rows.map(row => h('tr', {class: row.old && 'dim'},
-        h('td', {}, row.file || '(no known file)'),
-        h('td', {}, row.first === row.last ? row.first : `${row.first} to ${row.last}`),
-        nodes.map(node => drawCopy(row.copies[node.id] ?? '–')),
-        h('td', {}, Object.values(row.copies).includes('?') && 'at least ', row.code || row.live, row.remark && `, ${row.remark}`))))),
-    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), rows.some(row => row.code) && '1 2 3 data fragments, P Q parities; 4 of 3+2: four are live, and any three give the chunk',
-      'the table has the newest uploads, the least safe chunks first'),
+    drawChunkTable(view, from > 0 ? chunkPage.rows : view.chunks, actions, node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))),
+    all > page && h('p', {class: 'row'}, `Rows ${from + 1} to ${Math.min(all, from + page)} of ${all}`,
+      turns && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]),
+    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), '1 2 3 data fragments, P Q parities; 4 of 3+2: four are live, and any three give the chunk',
+      'The least safe files are first.'),
   ];
 }
 
-function drawCopy(sign) {
+/**
+ * @param {any} view
+ * @param {object | undefined} rows
+ * @param {Actions | undefined} actions
+ * @param {(node: any) => object} heading draws the head of a node's column
+ */
+function drawChunkTable(view, rows, actions, heading) {
+  const sites = view.cluster.sites?.map(site => ({...site, nodes: nodesOf(view).filter(node => site.processes.includes(node.id))}));
+  const nodes = sites?.flatMap(site => site.nodes) ?? nodesOf(view);
+  return scrolling('Chunks', h('table', {id: 'chunks', class: 'grid'},
+    sites && h('tr', {}, h('td', {}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
+    h('tr', {}, h('th', {scope: 'col'}, 'chunk'), nodes.map(heading)),
+    Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank).map(row => h('tr', {class: row.tone},
+      h('td', {}, `${row.file} #${row.positions} `, h('span', {class: 'legend'}, row.summary)),
+      nodes.map(node => drawCopy(row, node.id, actions))))));
+}
+
+/**
+ * @param {{file: string, chunk: string, positions: string, summary: string, copies: Record<string, string>}} row
+ * @param {string} node
+ * @param {Actions | undefined} actions
+ */
+function drawCopy(row, node, actions) {
+  const sign = row.copies[node] ?? '·';
   const [meaning, tone] = COPIES[sign] ?? [`fragment ${sign}`, 'good'];
-  return h('td', {}, h('b', {class: tone, role: 'img', title: meaning, 'aria-label': meaning}, sign));
+  const details = `Chunk ${parseInt(row.positions)} of ${row.file}: ${row.summary}. On ${node}: ${meaning}.`;
+  const lines = tone === 'good' ? [`corrupt ${node} ${row.chunk}`, `scrub now ${node}`] : [];
+  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: () => showDetails(details, actions, lines)}, sign));
 }

@@ -59,8 +59,8 @@ function stored(storage, name, value) {
   }
 }
 
-/** Explains a view. An entry is a text, or a sign and its meaning. On a narrow screen, it opens on request. */
-const legend = (...entries) => h('details', {class: 'legend', open: innerWidth >= 960 && ''}, h('summary', {}, 'Legend'),
+/** Explains a view. An entry is a text, or a sign and its meaning. On a small screen, it opens on request. */
+const legend = (...entries) => h('details', {class: 'legend', open: innerWidth >= 960 && innerHeight >= 900 && ''}, h('summary', {}, 'Legend'),
   entries.filter(Boolean).map(entry => [h('span', {}, Array.isArray(entry) ? [h('b', {}, entry[0]), `\u00a0${entry[1]}`] : entry), ' ']));
 const caption = text => h('p', {class: 'legend'}, text);
 const scrolling = (label, ...children) => h('div', {class: 'scroll', tabindex: 0, role: 'group', 'aria-label': label}, children);
@@ -68,6 +68,20 @@ const count = (n, one, many = one + 's') => `${n} ${n === 1 ? one : many}`;
 const seconds = (millis, digits = 1) => `${(millis / 1000).toFixed(digits)} s`;
 const byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
 const nodesOf = view => Object.keys(view.nodes ?? {}).sort(byName).map(id => ({id, ...view.nodes[id]}));
+
+/**
+ * Opens the details of a clicked object. With the acting key, each command is a button.
+ * @param {string} details
+ * @param {Actions | undefined} actions
+ * @param {string[]} lines
+ */
+function showDetails(details, actions, lines) {
+  render($('menu'), h('form', {method: 'dialog'},
+    h('h2', {id: 'menu-title'}, details),
+    actions && h('p', {class: 'row'}, lines.map(line => actions.button(line))),
+    h('button', {autofocus: true}, 'Close')));
+  $('menu').showModal();
+}
 
 function bytes(n) {
   const unit = Math.min(3, Math.floor(Math.log2(Math.max(1, n)) / 10));

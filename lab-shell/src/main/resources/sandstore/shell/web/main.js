@@ -6,10 +6,10 @@ const STILL_FRAME_MILLIS = 500;
 
 /** Each view, and the sections of the state that it shows besides the nodes and the cluster. */
 const VIEWS = {
-  Overview: [drawOverview],
-  Logs: [drawLogs, 'entries', 'struck'],
+  Overview: [drawOverview, 'entries', 'chunks', 'story', 'lesson'],
+  Logs: [drawLogs, 'entries'],
   Messages: [drawMessages, 'messages', 'labels'],
-  Chunks: [drawChunks, 'chunks'],
+  Chunks: [drawChunks, 'chunks', 'chunkRows'],
   Metrics: [drawMetrics, 'seconds'],
 };
 
@@ -41,11 +41,12 @@ function draw() {
   const {mode, moment, time} = player;
   const {view} = moment;
   const [drawView, ...sections] = VIEWS[shownView];
-  const fresh = changed('picture', shownView, innerWidth, view.cluster, view.nodes, ...sections.map(name => view[name]));
+  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, view.cluster, view.nodes, ...sections.map(name => view[name]));
   if (fresh && view.cluster) {
     render($('status'), drawStatus(view));
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
-      h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)));
+      h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)),
+      actions && nodesOf(view).length > 0 && h('span', {id: 'tools', class: 'row'}, actions.toolbar()));
     render($('picture'), nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.'));
   }
   const moves = changed('motion', mode, actions?.drag?.to, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
@@ -88,7 +89,7 @@ function drawStatus(view) {
 function drawEvents(view, loaded) {
   return [
     loaded && h('li', {class: 'warn'}, 'Under load, lists leave events out. The numbers include all.'),
-    Object.entries(view.events ?? {}).reverse().map(([order, [t, tone, text]]) =>
+    Object.entries(view.events ?? {}).sort(([, [a]], [, [b]]) => a - b).reverse().map(([order, [t, tone, text]]) =>
       h('li', {title: `event e${order}`}, h('span', {class: 'dim'}, seconds(t, 2)), h('span', {class: tone}, text))),
   ];
 }

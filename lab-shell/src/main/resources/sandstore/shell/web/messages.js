@@ -17,7 +17,7 @@ function orderCalls(view) {
   });
 }
 
-function drawMessages(view) {
+function drawMessages(view, actions) {
   const calls = orderCalls(view);
   const labels = Object.entries(view.labels ?? {}).filter(([order]) => calls.length < 40 || +order > calls[0].leaves);
   const lanes = [...new Set([...nodesOf(view).map(node => node.id), ...calls.flatMap(call => [call.from, call.to]), ...labels.map(([, [node]]) => node)])];
@@ -32,7 +32,7 @@ function drawMessages(view) {
       h('text', {x: x(lane), y: 33, class: NODE_TONES[view.nodes[lane]?.state] ?? 'dim'}, view.nodes[lane]?.state)]))),
     h('div', {class: 'scroll end', tabindex: 0, role: 'group', 'aria-label': 'Messages'}, h('svg', {viewBox: `0 0 ${width} ${height}`, role: 'group'},
       h('g', {}, lanes.map(lane => lineOf({x: x(lane), y: 0}, {x: x(lane), y: height}, 'faint'))),
-      h('g', {}, calls.map(call => drawCall(call, at))),
+      h('g', {}, calls.map(call => drawCall(call, at, actions))),
       h('g', {}, labels.map(([order, [node, words]]) => h('text', {class: 'halo', 'font-weight': 'bold', dy: 4, ...at(node, +order)}, words))))),
     legend(['⟶', 'request'], ['⇢', 'reply'], ['t2', 'term 2'], ['5..6', 'log entries'], [view.cluster.topology === 'raft' ? 'AppendEntries' : 'Replicate', 'the leader sends its log'],
       ['PreVote', 'would you vote for me?'], ['Propose', 'a client asks for a change'], ['Report', 'a node lists its chunks'],
@@ -41,7 +41,7 @@ function drawMessages(view) {
   ];
 }
 
-function drawCall(call, at) {
+function drawCall(call, at, actions) {
   const [start, middle, end] = [at(call.from, call.leaves), at(call.to, call.arrives), at(call.from, call.returns)];
   const answer = at(call.to, call.replies);
   const way = reach(call);
@@ -49,7 +49,7 @@ function drawCall(call, at) {
   // The arrow of a held request is too short for a word at its tip, and to show its receiver.
   const held = call.fate === 'held';
   const label = `${seconds(call.t, 3)}: ${call.from} to ${call.to}, ${call.text}: ${call.fate}`;
-  return h('g', {class: /lost|failed/.test(call.fate) ? 'bad' : MESSAGE_TONES[call.letter], role: 'img', 'aria-label': label},
+  return h('g', {class: /lost|failed/.test(call.fate) ? 'bad' : MESSAGE_TONES[call.letter], role: 'img', 'aria-label': label, onclick: () => showCall(call, actions)},
     h('text', {class: 'dim', x: CLOCK_WIDTH / 2, y: start.y + 4}, seconds(call.t, 2)),
     arrow(start, along(start, middle, Math.min(1, way))),
     way > 1 && arrow(answer, along(answer, end, way - 1), 'dashed'),

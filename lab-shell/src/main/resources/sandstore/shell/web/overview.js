@@ -11,12 +11,13 @@ const HELD_LISTED = 4;
 /** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
 const LANE = 11;
 
-/** Places the nodes on an ellipse. Clients are in its middle. */
+/** Places the nodes on an ellipse. Clients are in its middle. Sites, and the sides of a partition, get frames instead. */
 function ringLayout(view) {
-  if (view.cluster.sites) return siteLayout(view.cluster.sites, BOX);
+  const {sites, sides} = view.cluster;
+  if (sites || sides.length > 1) return siteLayout(sites ?? sides, BOX);
   const ids = Object.keys(view.nodes ?? {}).sort(byName);
   const ry = Math.max(140, 26 * ids.length);
-  const rx = ry * (innerWidth < 640 ? 1.1 : 2);
+  const rx = ry * (innerWidth < 640 ? 1.1 : 1.3);
   const places = new Map(ids.map((id, i) => {
     const angle = 2 * Math.PI * i / ids.length;
     return [id, {x: rx * Math.sin(angle), y: -ry * Math.cos(angle)}];
@@ -39,32 +40,68 @@ const translate = ({x, y}) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
 const degrees = (a, b) => (Math.atan2(b.y - a.y, b.x - a.x) * 180 / Math.PI).toFixed(1);
 const lineOf = (a, b, style) => h('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, class: style});
 
-function drawOverview(view, actions) {
+function drawRing(view, actions) {
   const {viewBox, at, frames} = ringLayout(view);
   const nodes = nodesOf(view);
-  const {links, held, siteLinks} = view.cluster;
+  const onLink = (a, b) => showDetails(`The link between ${a} and ${b}`, actions, [`cut ${a} <-> ${b}`, `slow ${a} <-> ${b} 200ms`, `heal ${a} <-> ${b}`]);
+  return h('div', {class: 'ring', onpointerdown: event => actions?.beginCut(event)},
+    h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
+      h('g', {}, nodes.map((a, i) => nodes.slice(0, i).filter(b => !areApart(view, a.id, b.id)).map(b =>
+        h('g', {onclick: () => onLink(b.id, a.id)}, lineOf(at(a.id), at(b.id), 'faint'), lineOf(at(a.id), at(b.id), 'handle'))))),
+      h('g', {}, frames?.map(frame => drawSite(frame, at))),
+      !view.cluster.sites && h('text', {class: 'dim halo', dy: 4, ...at('client')}, 'clients'),
+      h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
+      h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
+    h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'}));
+}
+
+/**
+ * Whether the frames of a partition show that two nodes cannot reach each other.
+ * @param {any} view
+ * @param {string[]} ends
+ */
+function areApart({cluster, nodes}, ...ends) {
+  return !cluster.sites && ends.every(id => id in nodes) && !cluster.sides.some(side => ends.every(id => side.processes.includes(id)));
+}
+
+/**
+ * @param {string} message the id of a held message, a colon, and its description
+ * @param {Actions | undefined} actions
+ */
+const showHeld = (message, actions) => showDetails(message, actions, ['deliver', 'drop', 'dup'].map(verb => `${verb} ${message.split(':')[0]}`));
+
+/**
+ * @param {{from: string, to: string, text: string, fate: string, held?: string}} call
+ * @param {Actions | undefined} actions
+ */
+function showCall({from, to, text, fate, held}, actions) {
+  const details = `${text} from ${from} to ${to}: ${fate}`;
+  if (held) showHeld(`${held}: ${details}`, actions);
+  else showDetails(details, actions, []);
+}
+
+function drawOverview(view, actions) {
+  const {links, held, siteLinks, sides} = view.cluster;
   return [
-    h('div', {class: 'ring'},
-      h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
-        h('g', {}, nodes.map((a, i) => nodes.slice(0, i).map(b => lineOf(at(a.id), at(b.id), 'faint')))),
-        frames ? h('g', {}, frames.map(frame => drawSite(frame, at))) : h('text', {class: 'dim halo', y: 4}, 'clients'),
-        h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
-        h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
-      h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'})),
-    siteLinks && h('ul', {id: 'site-links'}, siteLinks.map(line => h('li', {}, line))),
+    h('p', {id: 'state'}, h('strong', {}, view.story.state), h('span', {class: 'dim'}, view.story.client)),
+    h('div', {class: `together highlight-${view.lesson?.focus}`},
+      drawRing(view, actions),
+      h('div', {class: 'stored'}, drawLogTable(view, actions, shortHeading), drawChunkTable(view, view.chunks, actions, shortHeading))),
+    siteLinks && h('ul', {id: 'site-links'}, [...siteLinks, ...sides.length > 1 ? sides.map(side => `${side.processes.join(', ')}: ${side.title}`) : []].map(line => h('li', {}, line))),
     drawVotes(view.cluster),
-    held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.slice(0, HELD_LISTED).join('; ')}`, held.length > HELD_LISTED && '; and more: the command "held" lists all'),
+    held.length > 0 && h('p', {id: 'held', class: 'row warn'}, 'The lab holds', held.slice(0, HELD_LISTED).map(message => h('button', {onclick: () => showHeld(message, actions)}, message)),
+      held.length > HELD_LISTED && 'and more: the command "held" lists all'),
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
-      view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; after the tick, the node may start an election'],
+      view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; at the tick, this node starts an election'],
       links.length > 0 && ['dashed link', 'a fault; with an arrow, only in that direction'],
       ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'Messages are drawn slower than they are.'),
-    actions && caption('Click a node to kill, pause or start it. Drag between two nodes to cut or heal their link.'),
+    actions && caption('Click a node, link, message, entry or chunk. Drag from node to node to cut a link, or across the picture to cut a partition.'),
   ];
 }
 
 /** A frame with the site's name above its nodes, and its clients below them. */
 function drawSite({title, clients, ...box}, at) {
-  return h('g', {class: 'site dim'},
+  return h('g', {class: `site ${title.endsWith('no quorum') ? 'bad' : title.endsWith('quorum') ? 'good' : 'dim'}`},
     h('rect', {...box, rx: 14, fill: 'none', stroke: 'currentColor'}),
     h('text', {class: 'halo', x: box.x + box.width / 2, y: box.y + 17}, title),
     clients.length > 0 && h('text', {class: 'halo accent', dy: 4, ...at(clients[0])}, clients.join(', ')));
@@ -84,7 +121,8 @@ function drawNode(node, place, actions) {
 }
 
 /** The same fault in both directions is one link. */
-function faultyLinks({cluster: {links}}) {
+function faultyLinks(view) {
+  const links = view.cluster.links.filter(({from, to}) => !areApart(view, from, to));
   return links
     .map(link => ({
       ...link, tone: link.fault === 'cut' ? 'bad' : 'warn',
@@ -117,16 +155,17 @@ function drawMotion(player, actions) {
   const {at} = ringLayout(view);
   const calls = [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})];
   render($('dots'),
-    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), player.time - view.heard?.[node.id]))),
-    h('g', {}, calls.map(call => drawDot(call, isStill(player.mode) ? stillProgress(call, player) : progress(call, player), at))),
+    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), player.time - view.heard?.[node.id], view.timeouts?.[node.id]))),
+    h('g', {}, calls.map(call => drawDot(call, isStill(player.mode) ? stillProgress(call, player) : progress(call, player), at, actions))),
     h('g', {}, faultyLinks(view).map(link => drawFault(link, at))),
-    actions?.drag && lineOf(at(actions.drag.from), actions.drag.to, 'bad dashed'));
+    actions?.drag && lineOf(actions.drag.start ?? at(actions.drag.from), actions.drag.to, 'bad dashed'));
 }
 
-function drawTimer(node, place, silence) {
+function drawTimer(node, place, silence, ownTimeout) {
+  const tick = 50 * (ownTimeout || node.timeout) / node.timeout;
   const width = Math.round(Math.min(100, Math.max(0, 50 * silence / node.timeout))) || 0;
-  return h('g', {transform: translate(place), class: width > 50 ? 'bad' : 'dim'},
-    h('path', {d: 'M-50 32h100M0 28v8'}), h('rect', {class: 'solid', x: -50, y: 30, height: 4, width}));
+  return h('g', {transform: translate(place), class: width > tick ? 'bad' : 'dim'},
+    h('path', {d: `M-50 32h100M${tick - 50} 28v8`}), h('rect', {class: 'solid', x: -50, y: 30, height: 4, width}));
 }
 
 /** How far a call was seen to get: 0 to 1 is the request's way, 1 to 2 the reply's. */
@@ -152,7 +191,7 @@ function stillProgress(call, player) {
   return progress(call, player) === undefined ? undefined : call.fate === 'open' && !call.received ? 0.5 : reach(call);
 }
 
-function drawDot(call, way, at) {
+function drawDot(call, way, at, actions) {
   if (way === undefined) return false;
   const reply = way > 1;
   const small = call.letter === 'H';
@@ -162,7 +201,7 @@ function drawDot(call, way, at) {
   const {x, y} = between(a, b, reply ? 2 - way : way);
   const aside = word ? LANE / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
   const r = lost ? 0 : word ? 7 + 2.5 * word.length : 3.5;
-  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
+  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], 'pointer-events': small ? 'none' : 'all', onclick: () => showCall(call, actions), transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
     h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${reply ? degrees(b, a) : degrees(a, b)})`}),
     h('circle', {r, class: reply ? 'hollow' : 'solid'}),
     h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Places the sites on a ring, and the nodes of each site in its frame.
+// Places the sites, or the sides of a partition, in frames beside each other.
 /* exported siteLayout */
 
 /**
@@ -10,23 +10,20 @@ function siteLayout(sites, box) {
   const [gap, label] = [24, 16];
   const [cellWidth, cellHeight] = [box.width + gap, box.height + gap];
   const nodes = sites.map(site => site.processes.filter(id => id.startsWith('node')));
-  const most = Math.max(1, ...nodes.map(ids => ids.length));
-  const columns = Math.ceil(most / 3); // in a row, messages would fly over the neighbours
-  const [width, height] = [columns * cellWidth, Math.ceil(most / columns) * cellHeight + 2 * label];
-  const radius = [0.65, 0.8, 0.95, 1.25][sites.length - 2];
+  const height = Math.min(3, Math.max(1, ...nodes.map(ids => ids.length))) * cellHeight + 2 * label;
   /** @type {Map<string, {x: number, y: number}>} */
   const places = new Map();
+  let right = -gap;
   const frames = sites.map(({title, processes}, i) => {
-    const angle = 2 * Math.PI * (i - 0.5) / sites.length;
-    const [x, y] = [2.2 * radius * width * Math.sin(angle), -0.85 * radius * height * Math.cos(angle)];
-    const left = x + (width - Math.min(columns, nodes[i].length) * cellWidth) / 2;
-    nodes[i].forEach((id, n) => places.set(id, {x: left + (n % columns + 0.5) * cellWidth, y: y + label + (Math.floor(n / columns) + 0.5) * cellHeight}));
+    const columns = Math.max(1, Math.ceil(nodes[i].length / 3));
+    const [x, width] = [right + gap, columns * cellWidth];
+    const top = (height - Math.ceil(nodes[i].length / columns) * cellHeight) / 2;
+    right = x + width;
+    nodes[i].forEach((id, n) => places.set(id, {x: x + (n % columns + 0.5) * cellWidth, y: top + (Math.floor(n / columns) + 0.5) * cellHeight}));
     const clients = processes.filter(id => !nodes[i].includes(id));
-    clients.forEach(id => places.set(id, {x: x + width / 2, y: y + height - label}));
-    return {title, clients, x, y, width, height};
+    clients.forEach(id => places.set(id, {x: x + width / 2, y: height - label}));
+    return {title, clients, x, y: 0, width, height};
   });
-  const [xs, ys] = [frames.map(frame => frame.x), frames.map(frame => frame.y)];
-  const [left, top] = [Math.min(...xs) - 4, Math.min(...ys) - 4];
-  const viewBox = [left, top, Math.max(...xs) + width + 4 - left, Math.max(...ys) + height + 4 - top].join(' ');
-  return {viewBox, frames, at: (/** @type {string} */ id) => places.get(id) ?? {x: width / 2, y: height / 2}};
+  const viewBox = [-4, -4, right + 8, height + gap + 4].join(' ');
+  return {viewBox, frames, at: (/** @type {string} */ id) => places.get(id) ?? {x: right / 2, y: height + gap / 2}};
 }

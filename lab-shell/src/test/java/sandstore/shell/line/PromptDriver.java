@@ -14,7 +14,7 @@ import org.jline.utils.ScreenTerminal;
 import sandstore.lab.LabSession;
 
 /** Types at a prompt of 80x24, and reads its screen. */
-final class PromptDriver implements AutoCloseable {
+public final class PromptDriver implements AutoCloseable {
 
   private final ScreenTerminal.VirtualTerminal virtual;
   private final Terminal terminal;
@@ -26,7 +26,7 @@ final class PromptDriver implements AutoCloseable {
   }
 
   /** The same, with something that takes the whole terminal. */
-  PromptDriver(LabSession lab, Path home, FullScreen views) throws IOException {
+  public PromptDriver(LabSession lab, Path home, FullScreen views) throws IOException {
     this(lab, home, Optional.empty(), views);
     sees("lab >");
   }
@@ -57,7 +57,7 @@ final class PromptDriver implements AutoCloseable {
     thread.start();
   }
 
-  void types(String keys) throws IOException {
+  public void types(String keys) throws IOException {
     virtual.terminal().processInputBytes(keys.getBytes(UTF_8));
   }
 
@@ -73,11 +73,11 @@ final class PromptDriver implements AutoCloseable {
     terminal.raise(Terminal.Signal.WINCH);
   }
 
-  void pressesControlC() {
+  public void pressesControlC() {
     terminal.raise(Terminal.Signal.INT);
   }
 
-  String screen() {
+  public String screen() {
     ScreenTerminal screen = virtual.screen();
     long[] cells = new long[screen.getColumns() * screen.getRows()];
     screen.dump(cells, new int[2]);
@@ -92,7 +92,7 @@ final class PromptDriver implements AutoCloseable {
     return text.toString();
   }
 
-  void sees(String text) {
+  public void sees(String text) {
     await().untilAsserted(() -> assertThat(screen()).contains(text));
   }
 

@@ -71,6 +71,11 @@ class GoldenTest {
     }
     all.add(Arguments.of("sites", "overview", "80x24", "unicode"));
     all.add(Arguments.of("sites", "chunks", "80x24", "unicode"));
+    for (String story :
+        List.of("election", "partition", "struck", "held", "seven", "fifteen", "sites")) {
+      all.add(Arguments.of(story, "all", "80x24", "unicode"));
+    }
+    all.add(Arguments.of("partition", "all", "140x45", "ascii"));
     return all.stream();
   }
 

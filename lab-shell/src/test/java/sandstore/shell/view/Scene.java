@@ -14,8 +14,10 @@ import sandstore.proto.ChunkCounts;
 import sandstore.proto.ChunkCrossed;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkStarted;
+import sandstore.proto.ChunkState;
 import sandstore.proto.ChunkStored;
 import sandstore.proto.CommitAdvanced;
+import sandstore.proto.ContentsSurveyed;
 import sandstore.proto.ElectionStarted;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.EntriesTruncated;
@@ -46,6 +48,7 @@ import sandstore.proto.RpcReceived;
 import sandstore.proto.RpcReleased;
 import sandstore.proto.RpcSent;
 import sandstore.proto.Sites;
+import sandstore.proto.SurveyStamp;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
@@ -408,5 +411,29 @@ public final class Scene {
                     ReplicationCounted.newBuilder()
                         .setLag(Lag.newBuilder().setChunks(2).setBytes(16 << 20).setSeconds(9))))
         .heartbeat(1, "node1", "node2");
+  }
+
+  /** A survey that began after this event has found so many files, each with one chunk on node1. */
+  Scene surveyed(long afterOrder, int files) {
+    var survey =
+        ContentsSurveyed.newBuilder()
+            .setStamp(
+                SurveyStamp.newBuilder()
+                    .setAfterOrder(afterOrder)
+                    .setNode("node1")
+                    .setAppliedIndex(4)
+                    .addAnswered("node1"));
+    for (int i = 0; i < files; i++) {
+      ChunkId id = ChunkId.newBuilder().setUpload("%016x".formatted(i)).build();
+      survey.addFilesBuilder().setPath("/photos/summer-2024-%05d.jpg".formatted(i)).addChunks(id);
+      survey
+          .addChunksBuilder()
+          .setId(id)
+          .addListed("node1")
+          .addCopiesBuilder()
+          .setNode("node1")
+          .setCondition(ChunkState.Condition.STORED);
+    }
+    return lab(Event.newBuilder().setContentsSurveyed(survey));
   }
 }

@@ -145,7 +145,7 @@ final class BrowserTest {
     browser.awaitText("#events", MARKUP, "secret");
     assertSameAsTerminal(browser, web);
     assertFitsSmallWindows(browser);
-    Map.of("Logs", "CommitFile", "Messages", "node1dead", "Metrics", "operations done")
+    Map.of("Logs", "put /", "Messages", "node1dead", "Metrics", "operations done")
         .forEach(
             (view, text) -> {
               browser.click(view);

@@ -118,16 +118,23 @@ final class FramesTest {
   @Test
   void chunksFollowTheirFolder() throws IOException {
     FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frame -> {});
+    List<Object> files = new ArrayList<>();
     for (String event :
         List.of(
             "chunk_stored { id { upload: 'u' } }",
-            "file_committed { path: '/a/f' uploads: 'u' }",
+            "file_committed { path: '/a/f' chunks: 1 uploads: 'u' }",
             "file_renamed { from: '/a' to: '/b' }",
             "file_removed { path: '/b' }")) {
       writer.add(
           new LabEvent(
               writer.order() + 1, 0, TextFormat.parse("node: 'node1' " + event, Event.class)));
+      writer
+          .state
+          .whole()
+          .getOrDefault("chunks", Map.of())
+          .values()
+          .forEach(row -> files.add(String.valueOf(((Map<?, ?>) row).get("file"))));
     }
-    assertThat(text(PageJson.line(writer.whole()))).contains("/b/f (an old version)");
+    assertThat(files).containsExactly("(in no file)", "/a/f", "/b/f", "(in no file)");
   }
 }

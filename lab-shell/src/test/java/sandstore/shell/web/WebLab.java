@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -24,7 +25,11 @@ public final class WebLab implements AutoCloseable {
   final String looking;
 
   public WebLab(Path folder) {
-    lab = new LocalLab(TestNodes.settings(folder));
+    this(TestNodes.settings(folder));
+  }
+
+  WebLab(LabSettings settings) {
+    lab = new LocalLab(settings);
     List<String> links = links("serve web");
     acting = links.get(0);
     looking = links.get(1);

@@ -51,7 +51,7 @@ final class SidePanelWriter {
       Lesson.Screen screen = lesson.screens().get(passed);
       player.values().shown(passed).forEach(this::addReadOnly);
       add(Kind.ONWARD, "an earlier screen; `next` goes forward, `task` returns to your place");
-      return new SidePanel(where, screen.title(), view, "", pieces, true);
+      return new SidePanel(where, screen.title(), view, "", pieces, true, screen.focus());
     }
     List<ScreenPart> parts = player.values().shown(position.screen());
     int reached = Math.min(position.part(), parts.size() - 1);
@@ -60,7 +60,8 @@ final class SidePanelWriter {
     }
     addVerdicts();
     addNextStep();
-    return new SidePanel(where, position.now().title(), view, suggests, pieces);
+    return new SidePanel(
+        where, position.now().title(), view, suggests, pieces, false, position.now().focus());
   }
 
   private void add(Kind kind, String text) {

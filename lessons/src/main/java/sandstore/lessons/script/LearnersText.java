@@ -5,11 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The text of a lesson for learners: without the parts for authors. Pure. */
 public final class LearnersText {
   private static final String BEGIN = "<details";
   private static final String END = "</details>";
+
+  /** Names a part of the picture. It is a comment, so older labs and Markdown viewers ignore it. */
+  static final Pattern FOCUS = Pattern.compile("(?i) *<!-- *highlight *: *(\\w+) *-->\\s*");
 
   private LearnersText() {}
 
@@ -41,6 +46,9 @@ public final class LearnersText {
 
   /** SHA-256 of the learners' text, in hexadecimal. */
   static String edition(String text) {
-    return Hashing.sha256().hashString(of(text), UTF_8).toString();
+    // A highlight changes no question, so earlier work still counts.
+    String graded =
+        text.lines().filter(FOCUS.asMatchPredicate().negate()).collect(Collectors.joining("\n"));
+    return Hashing.sha256().hashString(of(graded), UTF_8).toString();
   }
 }

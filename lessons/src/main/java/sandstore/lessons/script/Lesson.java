@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sandstore.lab.SidePanel;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -51,10 +52,12 @@ public record Lesson(
    * One idea, on one screen.
    *
    * @param values expressions in its texts
+   * @param focus the part of the picture that matters
    */
-  public record Screen(String title, int line, List<ScreenPart> parts, Set<String> values) {
+  public record Screen(
+      String title, int line, List<ScreenPart> parts, Set<String> values, SidePanel.Focus focus) {
     Screen with(List<ScreenPart> others) {
-      return new Screen(title, line, others, values);
+      return new Screen(title, line, others, values, focus);
     }
 
     /** Whether it has the final task, which names no command. */

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
+import sandstore.lab.SidePanel;
 
 /** Reads a lesson's file. It runs nothing, and does not check commands and conditions. */
 public final class LessonReader {
@@ -35,6 +37,7 @@ public final class LessonReader {
   private String title = "";
   private String screenTitle = "";
   private int screenLine;
+  private SidePanel.Focus focus = SidePanel.Focus.NONE;
   private List<ScreenPart> parts = new ArrayList<>();
   private final List<String> prose = new ArrayList<>();
   private int proseLine;
@@ -224,7 +227,7 @@ public final class LessonReader {
             .filter(Placeholder::closed)
             .map(Placeholder::expression)
             .collect(Collectors.toUnmodifiableSet());
-    return new Lesson.Screen(screen.title(), screen.line(), screen.parts(), values);
+    return new Lesson.Screen(screen.title(), screen.line(), screen.parts(), values, screen.focus());
   }
 
   private void body(BlockReader blocks) {
@@ -256,10 +259,12 @@ public final class LessonReader {
         endScreen();
         screenTitle = words;
         screenLine = line;
+        focus = SidePanel.Focus.NONE;
         forAuthors = false;
       }
     } else if (node instanceof HtmlBlock html) {
       forAuthors |= html.getLiteral().contains("<details");
+      readFocus(html.getLiteral(), line);
     } else if (node instanceof FencedCodeBlock fence && BlockReader.plays(fence)) {
       endProse();
       List<String> body = fence.getLiteral().lines().toList();
@@ -270,6 +275,16 @@ public final class LessonReader {
     } else if (!forAuthors) {
       node.accept(new NestedFences());
       addProse(node, line);
+    }
+  }
+
+  private void readFocus(String html, int line) {
+    Matcher mark = LearnersText.FOCUS.matcher(html);
+    if (mark.matches()) {
+      focus = SidePanel.Focus.named(mark.group(1));
+      if (!focus.word().equalsIgnoreCase(mark.group(1))) {
+        wrong(line, 1, "highlight takes nodes, messages, logs, chunks or none");
+      }
     }
   }
 
@@ -293,7 +308,7 @@ public final class LessonReader {
   private void endScreen() {
     endProse();
     if (screenLine > 0) {
-      screens.add(new Lesson.Screen(screenTitle, screenLine, List.copyOf(parts), Set.of()));
+      screens.add(new Lesson.Screen(screenTitle, screenLine, List.copyOf(parts), Set.of(), focus));
     } else if (isPuzzle
         && parts.stream()
             .allMatch(p -> p instanceof ScreenPart.Prose || p instanceof ScreenPart.Typing)) {

@@ -18,7 +18,7 @@ import sandstore.lab.reply.CommandResult;
 public final class Linter {
   /** The live views that a lesson can show. */
   private static final Set<String> VIEWS =
-      Set.of("overview", "log", "messages", "chunks", "events", "metrics");
+      Set.of("all", "overview", "log", "messages", "chunks", "events", "metrics");
 
   /** Commands that control a lesson. A lesson cannot type them. */
   private static final Set<String> PLAYING =

@@ -1,6 +1,8 @@
 package sandstore.lab;
 
+import com.google.common.base.Enums;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The text that a {@link SessionExtension} shows beside a live view. It has no layout, so another
@@ -11,6 +13,7 @@ import java.util.List;
  * @param suggestion a line that the user could type now, or empty
  * @param pieces from top to bottom
  * @param earlier whether it is a screen that the learner has passed; its prose includes the answers
+ * @param focus the part of the picture that matters on this screen
  */
 public record SidePanel(
     String position,
@@ -18,7 +21,28 @@ public record SidePanel(
     String view,
     String suggestion,
     List<Piece> pieces,
-    boolean earlier) {
+    boolean earlier,
+    Focus focus) {
+
+  /** A part of the picture. Lessons name it in lower case. */
+  public enum Focus {
+    NONE,
+    NODES,
+    MESSAGES,
+    LOGS,
+    CHUNKS;
+
+    /** Returns {@link #NONE} for an unknown name. */
+    public static Focus named(String name) {
+      return Enums.getIfPresent(Focus.class, name.toUpperCase(Locale.ROOT)).or(NONE);
+    }
+
+    /** The name as lessons write it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /** No extension is active. */
   public static final SidePanel NONE = new SidePanel("", "", "", "", List.of());
 
@@ -29,7 +53,7 @@ public record SidePanel(
   /** A panel of the present screen. */
   public SidePanel(
       String position, String title, String view, String suggestion, List<Piece> pieces) {
-    this(position, title, view, suggestion, pieces, false);
+    this(position, title, view, suggestion, pieces, false, Focus.NONE);
   }
 
   public boolean isEmpty() {

@@ -51,12 +51,12 @@ public final class WatchSuite implements BenchmarkSuite {
           List<Double> first = new ArrayList<>();
           for (int i = 0; i < bed.times(); i++) {
             bed.progress().accept("opening the view, " + (i + 1) + " of " + bed.times());
-            try (FrameTimer tester = new FrameTimer(lab, "overview")) {
+            try (FrameTimer tester = new FrameTimer(lab, "all")) {
               first.add(tester.firstFrameMillis());
             }
           }
           figures.add(new MeasuredFigure("watch -> first frame", first, "ms", 200));
-          try (FrameTimer tester = new FrameTimer(lab, "overview")) {
+          try (FrameTimer tester = new FrameTimer(lab, "all")) {
             figures.addAll(idle(bed, tester));
             figures.add(keys(bed, tester));
             figures.add(freshness(bed, lab, cluster, tester));
@@ -82,7 +82,7 @@ public final class WatchSuite implements BenchmarkSuite {
     }
     return List.of(
         new MeasuredFigure("view of idle nodes: of one core", busy, "%", 10),
-        new MeasuredFigure("view of idle nodes: frames", rate, "/s", 30),
+        new MeasuredFigure("view of idle nodes: frames", rate, "/s", 15),
         new MeasuredFigure("view of idle nodes: written", bytes, "KiB/s", Double.NaN));
   }
 
@@ -131,7 +131,7 @@ public final class WatchSuite implements BenchmarkSuite {
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("under load, " + (i + 1) + " of " + bed.times());
       double without = createFolders(cluster, "without-" + i, LOAD);
-      try (FrameTimer tester = new FrameTimer(lab, "overview")) {
+      try (FrameTimer tester = new FrameTimer(lab, "all")) {
         FrameTimer.Usage before = tester.usage();
         double with = createFolders(cluster, "with-" + i, LOAD);
         kept.add(with / without);

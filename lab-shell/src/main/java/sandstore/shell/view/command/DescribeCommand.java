@@ -24,12 +24,12 @@ public final class DescribeCommand implements LabCommand {
       paramLabel = "VIEW",
       arity = "0..1",
       defaultValue = "overview",
-      description = "overview, log, messages, chunks, events, metrics")
+      description = "all, overview, log, messages, chunks, events, metrics")
   private String view = "overview";
 
   @Override
   public void run(CommandContext context) {
-    context.cluster();
+    context.cluster().survey().refresh();
     List<String> lines = ViewCatalog.named(view).describe(Moment.live(context.lab()));
     context.result("description", Map.of("view", view, "sentences", lines), lines);
   }

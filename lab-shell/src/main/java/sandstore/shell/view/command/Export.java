@@ -22,6 +22,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.TimeSteps;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
@@ -70,17 +71,8 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   }
 
   private Canvas frame(long nanos) {
-    long low = timeline.first() - 1;
-    long high = timeline.last();
-    while (low < high) {
-      long middle = (low + high + 1) >>> 1;
-      if (timeline.event(middle).map(LabEvent::receivedNanos).orElse(0L) <= nanos) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    Moment moment = new Moment(timeline.viewAt(low), timeline, low, nanos, false);
+    long order = TimeSteps.orderAt(timeline, nanos);
+    Moment moment = new Moment(timeline.viewAt(order), timeline, order, nanos, false);
     return Frame.draw(size, moment, options, 0, SidePanel.NONE);
   }
 

@@ -46,7 +46,7 @@ public final class ExportCommand implements LabCommand {
       paramLabel = "VIEW",
       arity = "0..1",
       defaultValue = "overview",
-      description = "overview, log, messages, chunks, events, metrics")
+      description = "all, overview, log, messages, chunks, events, metrics")
   private String view = "overview";
 
   @Option(
@@ -81,6 +81,7 @@ public final class ExportCommand implements LabCommand {
   public void run(CommandContext context) throws IOException {
     Path path = context.local(file);
     ViewOptions options = ViewSettings.options(view, theme);
+    context.lab().cluster().ifPresent(cluster -> cluster.survey().refresh());
     if (ReplayFile.isNameOf(path)) {
       writeReplay(context, path);
       return;

@@ -28,6 +28,7 @@ public final class ReplayCommand {
 
   private final Recording recording;
   private final String view;
+  private final String playedView;
   private final long at;
 
   /**
@@ -42,6 +43,7 @@ public final class ReplayCommand {
       throw new UsageException("there is no recording " + file, "record FILE makes one");
     }
     this.view = ViewCatalog.named(view.isEmpty() ? "overview" : view).name();
+    this.playedView = view.isEmpty() ? ViewCatalog.FIRST : view;
     this.at =
         at.isEmpty()
             ? -1
@@ -97,6 +99,13 @@ public final class ReplayCommand {
   public void play(Terminal terminal, String theme) {
     long begin = at < 0 ? recording.nanos(recording.first()) : at;
     RecordingPlayer player = new RecordingPlayer(recording, begin, System::nanoTime);
-    new Watch(terminal, player, Optional.empty(), ViewSettings.options(view, theme), false).run();
+    new Watch(
+            terminal,
+            player,
+            Optional.empty(),
+            ViewOptions.of(
+                playedView, ViewSettings.liveTheme(theme, terminal.getType(), System.getenv())),
+            false)
+        .run();
   }
 }

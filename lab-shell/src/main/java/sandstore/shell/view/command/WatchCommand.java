@@ -33,10 +33,11 @@ import sandstore.shell.view.screen.Frame;
     headerHeading = "Looking",
     description = "Shows the live cluster: nodes, logs, messages, chunks, events, metrics.",
     footer = {
-      "Keys: 1 to 6 and Tab switch the view, : opens a command line, space freezes the view, ?",
+      "Keys: 0 to 6 and Tab switch the view, : opens a command line, space freezes the view, ?",
       "explains it, and q quits.",
-      "A running lesson is shown beside the view. With --once, or without a terminal, the command",
-      "prints one frame as text.",
+      "In the first view, click a node, link, message, entry or chunk to see its actions.",
+      "A running lesson is shown with the view. With --once, or without a terminal, the command",
+      "prints one frame as text; the default is then the overview.",
       "",
       "  watch",
       "  watch log",
@@ -50,7 +51,7 @@ public final class WatchCommand implements LabCommand {
       paramLabel = "VIEW",
       arity = "0..1",
       defaultValue = "",
-      description = "overview, log, messages, chunks, events, metrics")
+      description = "all, overview, log, messages, chunks, events, metrics")
   private String view = "";
 
   @Option(names = "--once", description = "print one frame, and return")
@@ -70,12 +71,15 @@ public final class WatchCommand implements LabCommand {
   @Option(
       names = "--theme",
       paramLabel = "THEME",
-      description = "dark, light, colour-blind or mono (default: $$SANDSTORE_LAB_THEME)")
+      description =
+          "dark, light, neutral, basic, colour-blind or mono (default: fits the terminal)")
   private @Nullable String theme;
 
   @Override
   public void run(CommandContext context) {
     SidePanel panel = context.lab().sidePanel();
+    boolean named = !view.isEmpty();
+    context.lab().cluster().ifPresent(cluster -> cluster.survey().refresh());
     String shown = view.isEmpty() ? panel.view() : view;
     view = ViewCatalog.named(shown.isEmpty() ? "overview" : shown).name();
     FrameSize frameSize = FrameSize.of(size == null ? USUAL_SIZE : size);
@@ -84,6 +88,7 @@ public final class WatchCommand implements LabCommand {
     Moment moment = Moment.live(context.lab());
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("view", view);
+    fields.put("named", named);
     fields.put("once", once);
     fields.put("ascii", ascii);
     fields.put("theme", look);

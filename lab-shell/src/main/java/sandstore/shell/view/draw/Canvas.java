@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jline.utils.WCWidth;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.WordWrap;
 
 /**
@@ -17,6 +18,7 @@ public final class Canvas {
 
   private final String[] cells;
   private final byte[] inks;
+  private final @Nullable ClickTarget[] targets;
   private final int stride;
   private final int left;
   private final int top;
@@ -24,14 +26,30 @@ public final class Canvas {
   private final int height;
 
   public Canvas(int width, int height) {
-    this(new String[width * height], new byte[width * height], width, 0, 0, width, height);
+    this(
+        new String[width * height],
+        new byte[width * height],
+        new ClickTarget[width * height],
+        width,
+        0,
+        0,
+        width,
+        height);
     Arrays.fill(cells, " ");
   }
 
   private Canvas(
-      String[] cells, byte[] inks, int stride, int left, int top, int width, int height) {
+      String[] cells,
+      byte[] inks,
+      @Nullable ClickTarget[] targets,
+      int stride,
+      int left,
+      int top,
+      int width,
+      int height) {
     this.cells = cells;
     this.inks = inks;
+    this.targets = targets;
     this.stride = stride;
     this.left = left;
     this.top = top;
@@ -53,7 +71,8 @@ public final class Canvas {
     int fromY = Math.max(0, Math.min(y, height));
     int toX = Math.max(fromX, Math.min(x + w, width));
     int toY = Math.max(fromY, Math.min(y + h, height));
-    return new Canvas(cells, inks, stride, left + fromX, top + fromY, toX - fromX, toY - fromY);
+    return new Canvas(
+        cells, inks, targets, stride, left + fromX, top + fromY, toX - fromX, toY - fromY);
   }
 
   /** A part with the whole width. */
@@ -67,7 +86,7 @@ public final class Canvas {
 
   /** Sets a cell. If it was half of a wide character, the other half is cleared. */
   private void put(int x, int y, String cell, Ink ink) {
-    if (x < 0 || y < 0 || x >= width || y >= height) {
+    if (!contains(x, y)) {
       return;
     }
     int at = at(x, y);
@@ -94,6 +113,29 @@ public final class Canvas {
 
   public Ink inkAt(int x, int y) {
     return INKS[inks[at(x, y)]];
+  }
+
+  private boolean contains(int x, int y) {
+    return x >= 0 && y >= 0 && x < width && y < height;
+  }
+
+  /** Sets what a click on any cell of this canvas means. */
+  public void onClick(ClickTarget target) {
+    for (int y = 0; y < height; y++) {
+      Arrays.fill(targets, at(0, y), at(width, y), target);
+    }
+  }
+
+  /** What a click on the cell means; null for nothing, also outside of the canvas. */
+  public @Nullable ClickTarget targetAt(int x, int y) {
+    return contains(x, y) ? targets[at(x, y)] : null;
+  }
+
+  /** Writes a key and its meaning, which can also be clicked. Returns the column after them. */
+  public int button(int x, int y, String key, String meaning, ClickTarget target) {
+    int end = text(text(x, y, key, Ink.TITLE), y, " " + meaning, Ink.PLAIN);
+    part(x, y, end - x, 1).onClick(target);
+    return end;
   }
 
   /** Whether another canvas has the same cell there. */
@@ -125,6 +167,23 @@ public final class Canvas {
   /** Writes text. If it is wider than {@code room} columns, it ends with an ellipsis. */
   public int fitted(int x, int y, String text, int room, Ink ink) {
     return text(x, y, fit(text, room), ink);
+  }
+
+  /**
+   * Shortens a path in its middle, because the names in one folder often differ only at their end.
+   */
+  public static String fitPath(String path, int room) {
+    if (Glyphs.width(path) <= room || room < 4) {
+      return fit(path, room);
+    }
+    String head = Glyphs.cut(path, room / 4) + "…";
+    List<String> glyphs = Glyphs.split(path);
+    int first = glyphs.size();
+    int left = room - Glyphs.width(head);
+    while (Glyphs.width(glyphs.get(first - 1)) <= left) {
+      left -= Glyphs.width(glyphs.get(--first));
+    }
+    return head + String.join("", glyphs.subList(first, glyphs.size()));
   }
 
   public static String fit(String text, int room) {
@@ -209,7 +268,7 @@ public final class Canvas {
   void dot(int px, int py, Ink ink) {
     int x = Math.floorDiv(px, 2);
     int y = Math.floorDiv(py, 4);
-    if (x < 0 || y < 0 || x >= width || y >= height) {
+    if (!contains(x, y)) {
       return;
     }
     String there = cellAt(x, y);
@@ -243,6 +302,9 @@ public final class Canvas {
     for (int y = 0; y < other.height; y++) {
       for (int x = 0; x < other.width; x++) {
         put(x, y, other.cellAt(x, y), other.inkAt(x, y));
+        if (contains(x, y)) {
+          targets[at(x, y)] = other.targetAt(x, y);
+        }
       }
     }
   }
@@ -285,6 +347,6 @@ public final class Canvas {
   /** A copy with only ASCII characters. */
   public Canvas inAscii() {
     String[] plain = Arrays.stream(cells).map(AsciiCharacters::of).toArray(String[]::new);
-    return new Canvas(plain, inks, stride, left, top, width, height);
+    return new Canvas(plain, inks, targets, stride, left, top, width, height);
   }
 }

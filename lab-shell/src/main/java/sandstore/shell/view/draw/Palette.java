@@ -32,8 +32,11 @@ public final class Palette {
     return look.background() < 0 ? defaultBackground(theme) : rgb(look.background());
   }
 
-  /** For the colours 16 to 255; themes use no others. */
+  /** For the colours 0 to 7 and 16 to 255; themes use no others. */
   private static int rgb(int index) {
+    if (index < 8) {
+      return (index & 1) * 0xcd0000 + ((index >> 1) & 1) * 0xcd00 + (index >> 2) * 0xcd;
+    }
     if (index >= 232) {
       int grey = 8 + (index - 232) * 10;
       return grey << 16 | grey << 8 | grey;

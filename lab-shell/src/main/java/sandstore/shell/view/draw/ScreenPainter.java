@@ -18,6 +18,9 @@ import sandstore.shell.view.draw.Theme.Look;
 
 /** Copies a canvas to Lanterna's screen, which writes only the cells that changed. */
 public final class ScreenPainter {
+  /** The first eight are in the order of their ANSI numbers. */
+  private static final List<TextColor> BASIC = List.of(TextColor.ANSI.values());
+
   private final TerminalScreen screen;
   private final Map<Ink, Map<String, TextCharacter>> cells = new EnumMap<>(Ink.class);
   private @Nullable Theme theme;
@@ -119,6 +122,8 @@ public final class ScreenPainter {
   }
 
   private static TextColor colour(int index) {
-    return index < 0 ? TextColor.ANSI.DEFAULT : new TextColor.Indexed(index);
+    return index < 0
+        ? TextColor.ANSI.DEFAULT
+        : index < 8 ? BASIC.get(index) : new TextColor.Indexed(index);
   }
 }

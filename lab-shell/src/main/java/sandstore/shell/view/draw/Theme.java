@@ -9,24 +9,40 @@ import java.util.stream.Collectors;
 
 /**
  * The colours of each {@link Ink}. The user chooses a theme with {@code $SANDSTORE_LAB_THEME}, or
- * with {@code T} in a view. All colours are among the 256 that every terminal has.
+ * with {@code T} in a view.
  */
 public enum Theme {
   DARK(
-      "252 -;244 -;231 -b;80 -;114 -;221 -;210 -b;87 -b;240 -;81 -b;252 236;231 236b;222 236b;210 236b;16 252"),
+      "- -;244 -;- -b;80 -;114 -;221 -;210 -b;87 -b;240 -;81 -b;252 236;231 236b;222 236b;210 236b;16 252"),
   LIGHT(
-      "236 -;245 -;16 -b;25 -;28 -;130 -;124 -b;19 -b;250 -;25 -b;236 254;16 254b;130 254b;124 254b;231 238"),
+      "- -;242 -;- -b;25 -;28 -;130 -;124 -b;19 -b;250 -;25 -b;236 254;16 254b;130 254b;124 254b;231 238"),
   /** The colours of Okabe and Ito, which differ for every common kind of colour vision. */
   COLOUR_BLIND(
-      "252 -;244 -;231 -b;117 -;75 -;214 -;208 -b;227 -b;240 -;117 -b;252 236;231 236b;214 236b;208 236b;16 252"),
+      "- -;244 -;- -b;117 -;75 -;214 -;208 -b;227 -b;240 -;117 -b;252 236;231 236b;214 236b;208 236b;16 252"),
+  /** Medium tones, for a terminal whose background is not known. */
+  NEUTRAL(
+      "- -;244 -;- -b;32 -;64 -;166 -;196 -b;33 -b;244 -;32 -b;252 236;231 236b;222 236b;210 236b;- -r"),
+  /**
+   * For terminals with 8 or 16 colours. Yellow and cyan are hard to read on white, and blue on
+   * black.
+   */
+  BASIC("- -;- -d;- -b;- -b;2 -;5 -;1 -b;- -b;- -d;- -b;- -r;- -rb;- -rb;7 1b;- -r"),
   MONO("- -;- -d;- -b;- -;- -;- -b;- -b;- -b;- -d;- -b;- -r;- -rb;- -rb;- -rb;- -r");
 
   private static final Map<Theme, int[]> TERMS =
       Map.of(
-          DARK, new int[] {75, 114, 221, 213, 209, 147},
-          LIGHT, new int[] {25, 28, 130, 127, 160, 55},
-          COLOUR_BLIND, new int[] {75, 214, 36, 227, 32, 175},
-          MONO, new int[0]);
+          DARK,
+          new int[] {75, 114, 221, 213, 209, 147},
+          LIGHT,
+          new int[] {25, 28, 130, 127, 160, 55},
+          COLOUR_BLIND,
+          new int[] {75, 214, 36, 227, 32, 175},
+          NEUTRAL,
+          new int[] {32, 64, 166, 133, 167, 30},
+          BASIC,
+          new int[] {5, 2},
+          MONO,
+          new int[0]);
 
   /**
    * Colours and styles.
@@ -74,7 +90,8 @@ public enum Theme {
     }
     int colour = terms[(ink.ordinal() - Ink.TERM_A.ordinal()) % terms.length];
     return ink.isBlock()
-        ? new Look(this == LIGHT ? 231 : 16, colour, true, false, false)
+        ? new Look(
+            this == LIGHT ? 231 : this == BASIC ? 0 : 16, colour, this != BASIC, false, false)
         : new Look(colour, -1, false, false, false);
   }
 

@@ -1,20 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.events;
 
-import com.google.common.base.Joiner;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
+import sandstore.shell.view.NodeNames;
 import sandstore.wire.NodeId;
 
 /** An event, with the later events that say nearly the same. A list shows them as one line. */
 public final class EventGroup {
   private final LabEvent first;
   private final Set<String> reporters = new HashSet<>();
-  private final Set<NodeId> peers = new TreeSet<>();
+  private final Map<NodeId, Set<NodeId>> peersByReporter = new TreeMap<>();
   private int size;
 
   EventGroup(LabEvent first) {
@@ -30,7 +36,9 @@ public final class EventGroup {
             + event.getPeerDead().getPeer()
             + event.getPeerAlive().getPeer();
     if (!peer.isEmpty()) {
-      peers.add(new NodeId(peer));
+      peersByReporter
+          .computeIfAbsent(new NodeId(event.getNode()), node -> new TreeSet<>())
+          .add(new NodeId(peer));
     }
   }
 
@@ -58,20 +66,31 @@ public final class EventGroup {
           EventSentence.of(event)
               + (reporters.size() == 1
                   ? " (" + size + " times)"
-                  : " (likewise " + EventSentence.count(reporters.size() - 1, "other node") + ")");
+                  : " (likewise "
+                      + NodeNames.of(
+                          reporters.stream()
+                              .filter(node -> !node.equals(event.getNode()))
+                              .map(NodeId::new)
+                              .toList())
+                      + ")");
     };
   }
 
-  /** With several reporters and several peers, not each reporter means each peer. */
+  /** Nodes that report the same peers share one clause. */
   private String aboutPeers(String verb, String end) {
-    String subject =
-        reporters.size() == 1
-            ? first.event().getNode() + " " + verb + "s "
-            : reporters.size() + " nodes " + verb + " ";
-    String object = peers.size() > 3 ? peers.size() + " nodes" : Joiner.on(", ").join(peers);
-    return subject
-        + (reporters.size() > 1 && size < reporters.size() * peers.size() ? "some of " : "")
-        + object
-        + end;
+    Map<Set<NodeId>, List<NodeId>> alike = new LinkedHashMap<>();
+    peersByReporter.forEach(
+        (node, peers) -> alike.computeIfAbsent(peers, unused -> new ArrayList<>()).add(node));
+    StringJoiner clauses = new StringJoiner("; ");
+    alike.forEach(
+        (peers, nodes) ->
+            clauses.add(
+                NodeNames.of(nodes)
+                    + " "
+                    + verb
+                    + (nodes.size() == 1 ? "s " : " ")
+                    + NodeNames.of(peers)
+                    + end));
+    return clauses.toString();
   }
 }

@@ -2,6 +2,7 @@
 package sandstore.shell.view.events;
 
 import com.google.common.collect.Lists;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class EventGrouping {
     EventGrouping grouping = new EventGrouping();
     List<EventGroup> groups =
         Lists.reverse(moment.newest(Math.max(limit, 20) * EVENTS_PER_GROUP, reach, wanted)).stream()
+            .sorted(Comparator.comparingLong(EventList::nanos))
             .map(grouping::add)
             .distinct()
             .toList();

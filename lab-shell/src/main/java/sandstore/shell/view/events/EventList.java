@@ -25,6 +25,7 @@ public final class EventList {
           REPLICATION_COUNTED,
           REPAIR_PROGRESS,
           NODE_STATE,
+          CONTENTS_SURVEYED,
           ORDERS_OBEYED,
           CHUNK_VERIFIED,
           RPC_DROPPED,
@@ -49,6 +50,7 @@ public final class EventList {
           FILE_COMMITTED,
           FILE_REMOVED,
           NOTE_ADDED,
+          BYTES_FLIPPED,
           OPERATION_FAILED,
           RPC_RELEASED ->
           true;
@@ -91,6 +93,17 @@ public final class EventList {
 
   /** Seconds since the first event. */
   public static String clock(Moment moment, LabEvent e) {
-    return String.format(Locale.ROOT, "%8.3f", moment.seconds(e));
+    return String.format(
+        Locale.ROOT, "%8.3f", Math.max(0, nanos(e) - moment.timeline().originNanos()) / 1e9);
+  }
+
+  /**
+   * When the event happened. Lists are sorted by it, because an effect can reach the lab before its
+   * cause on another node.
+   */
+  static long nanos(LabEvent e) {
+    return e.event().getNanos() == 0
+        ? e.receivedNanos()
+        : Math.min(e.receivedNanos(), e.event().getNanos());
   }
 }

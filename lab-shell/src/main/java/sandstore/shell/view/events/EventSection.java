@@ -24,7 +24,7 @@ public final class EventSection implements PageSection {
       state.append(
           "events",
           group.first().order(),
-          List.of(state.millis(group.first().receivedNanos()), tone, text),
+          List.of(Math.max(0, state.millis(EventList.nanos(group.first()))), tone, text),
           KEPT);
     }
   }

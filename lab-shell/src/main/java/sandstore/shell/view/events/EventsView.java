@@ -40,11 +40,11 @@ public final class EventsView implements View {
   public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
     int up = key.rowsUp(1, 20);
     if (up != 0) {
-      return options.freeze(moment).at(0, options.down() + up);
+      return options.freeze(moment).at(options.down() + up);
     }
     if (key.is(Key.ENTER)) {
       return chosen(moment, options)
-          .map(e -> options.frozenAt(e.order()).at(0, 0).with(Flag.DETAIL, true))
+          .map(e -> options.frozenAt(e.order()).at(0).with(Flag.DETAIL, true))
           .orElse(options);
     }
     return options;

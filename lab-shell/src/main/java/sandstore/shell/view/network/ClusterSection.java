@@ -26,6 +26,7 @@ import sandstore.shell.view.FaultSummary;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
+import sandstore.shell.view.PartitionSides;
 import sandstore.wire.NodeId;
 
 /** The nodes, faults and votes of the web page. */
@@ -36,6 +37,12 @@ public final class ClusterSection implements PageSection {
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
+    if (event.event().hasElectionTimerReset()) {
+      state.set(
+          "timeouts",
+          event.event().getNode(),
+          event.event().getElectionTimerReset().getTimeoutMillis());
+    }
     if (HeartbeatAges.fromLeader(event.event(), Map.of())) {
       state.set("heard", event.event().getNode(), state.millis(event.receivedNanos()));
     }
@@ -87,6 +94,13 @@ public final class ClusterSection implements PageSection {
     fields.put("voters", names(view.voters()));
     fields.put("majority", view.majority());
     fields.put("faults", FaultSummary.of(view));
+    fields.put("holds", !view.heldMessages().rules().isEmpty());
+    fields.put(
+        "sides",
+        PartitionSides.of(view).stream()
+            .map(
+                side -> Map.of("title", PartitionSides.votes(view, side), "processes", names(side)))
+            .toList());
     fields.put("unsafe", SafetySetting.words(view));
     fields.put("invariants", InvariantSummary.of(view).text());
     fields.put("links", view.faults().stream().map(ClusterSection::link).toList());
@@ -127,13 +141,8 @@ public final class ClusterSection implements PageSection {
   }
 
   private static Map<String, Object> link(LinkRule rule) {
-    String fault =
-        rule.getCut()
-            ? "cut"
-            : rule.getLoss() > 0
-                ? "loses " + Math.round(100 * rule.getLoss()) + " %"
-                : rule.getDelayMillis() > 0 ? "+" + rule.getDelayMillis() + " ms" : "faulty";
-    return Map.of("from", rule.getFrom(), "to", rule.getTo(), "fault", fault);
+
+    return Map.of("from", rule.getFrom(), "to", rule.getTo(), "fault", MessageRows.fault(rule));
   }
 
   private static String held(HeldMessagesView.Held held) {

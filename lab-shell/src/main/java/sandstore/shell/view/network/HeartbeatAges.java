@@ -5,26 +5,52 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
 /**
- * How long ago each follower last heard from a leader. JRaft does not report when a node's timer
- * will fire. It fires at a random time between one and at most two election timeouts after the last
- * heartbeat, so the views show that range.
+ * How long ago each follower last heard from a leader, and how long it will wait. Older recordings
+ * and backups report no timeout of their own, so the bar then shows the possible range.
  */
-final class HeartbeatAges {
+public final class HeartbeatAges {
   private static final int REACH = 30_000;
   private static final int TIMEOUTS = 3;
 
+  /** The longest timeout of a follower, in election timeouts of the cluster. */
+  private static final double LONGEST = 1.4;
+
+  private static final ViewMemory<Map<String, Long>> REPORTED =
+      new ViewMemory<>(HashMap::new, HeartbeatAges::noteTimeout);
+
   private final Map<String, Long> millis = new HashMap<>();
 
-  static HeartbeatAges in(Moment moment) {
-    HeartbeatAges ages = new HeartbeatAges();
+  private final Map<String, Long> timeouts;
+
+  private HeartbeatAges(Map<String, Long> timeouts) {
+    this.timeouts = Map.copyOf(timeouts);
+  }
+
+  private static void noteTimeout(Map<String, Long> timeouts, LabEvent at) {
+    if (at.event().hasElectionTimerReset()) {
+      timeouts.put(at.event().getNode(), at.event().getElectionTimerReset().getTimeoutMillis());
+    } else if (at.event().hasNodeSpawned()) {
+      timeouts.remove(at.event().getNodeSpawned().getNode());
+    }
+  }
+
+  /** The random timeout of this node, in milliseconds; 0 if it has reported none. */
+  public long timeoutMillis(NodeView node) {
+    return timeouts.getOrDefault(node.id().name(), 0L);
+  }
+
+  public static HeartbeatAges in(Moment moment) {
+    HeartbeatAges ages = REPORTED.read(moment, HeartbeatAges::new);
     Set<String> waiting = new HashSet<>();
     Map<String, String> primaryOf = new HashMap<>();
     long timeout = 1000;
@@ -42,7 +68,10 @@ final class HeartbeatAges {
         REACH,
         e -> {
           // A leader needs no heartbeat, so its silence begins when it steps down.
-          if ((fromLeader(e.event(), primaryOf) || e.event().hasLeaderStepped())
+          // A vote also restarts the timer.
+          if ((fromLeader(e.event(), primaryOf)
+                  || e.event().hasLeaderStepped()
+                  || e.event().hasVoteCast())
               && waiting.remove(e.event().getNode())) {
             ages.millis.put(e.event().getNode(), Math.max(0, moment.ageMillis(e.receivedNanos())));
           }
@@ -75,7 +104,7 @@ final class HeartbeatAges {
   }
 
   /** Whether the node waits for heartbeats. */
-  static boolean waits(NodeView node) {
+  public static boolean waits(NodeView node) {
     return node.alive() && !node.leads() && node.electionTimeoutMillis() > 0;
   }
 
@@ -83,7 +112,7 @@ final class HeartbeatAges {
    * Draws the time since the last heartbeat on a scale of two timeouts. In the second half the node
    * starts an election.
    */
-  void bar(Canvas canvas, int x, int y, int width, NodeView node) {
+  private void range(Canvas canvas, int x, int y, int width, NodeView node) {
     long timeout = node.electionTimeoutMillis();
     long age = ageMillis(node).orElse(2 * timeout);
     int half = width / 2;
@@ -93,6 +122,30 @@ final class HeartbeatAges {
       char c = i < filled ? (band ? '▓' : '━') : band ? '░' : '─';
       Ink ink = i < filled ? (band ? Ink.BAD : Ink.GOOD) : Ink.FRAME;
       canvas.put(x + i, y, c, ink);
+    }
+  }
+
+  /**
+   * Draws the time since the last heartbeat. All bars have one scale, and each ends at its node's
+   * timeout.
+   */
+  public void bar(Canvas canvas, int x, int y, int width, NodeView node) {
+    long own = timeoutMillis(node);
+    if (own == 0) {
+      range(canvas, x, y, width, node);
+      return;
+    }
+    int length =
+        (int) Math.min(width, Math.round(width * own / (LONGEST * node.electionTimeoutMillis())));
+    long age = ageMillis(node).orElse(own);
+    // The usual gap between two heartbeats would make the bar flicker.
+    long filled = age < node.electionTimeoutMillis() / 5 ? 0 : length * age / own;
+    for (int i = 0; i < length; i++) {
+      canvas.put(
+          x + i,
+          y,
+          i < filled ? '━' : i == length - 1 ? '┤' : '─',
+          i >= filled ? Ink.DIM : filled >= length ? Ink.BAD : Ink.WARN);
     }
   }
 }

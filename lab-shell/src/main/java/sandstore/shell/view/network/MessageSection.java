@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.network;
+import sandstore.lab.command.script.Wait;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
@@ -53,7 +56,7 @@ public final class MessageSection implements PageSection {
           // A restarted node numbers its calls from the beginning.
           if (known == null || (event.event().hasRpcSent() && known.call().sent != null)) {
             RpcCall call = new RpcCall(from, to, kind);
-            if (!listed || id == 0 || from.equals(to)) {
+            if (!listed || id == 0 || from.equals(to) || kind.equals("MemberHeartbeat")) {
               return call;
             }
             known = list(state, key, call, event);
@@ -106,6 +109,10 @@ public final class MessageSection implements PageSection {
       return;
     }
     fields.put("text", call.question());
+    Stream.of(call.requestWait, call.replyWait)
+        .filter(Objects::nonNull)
+        .filter(MessageSection::waits)
+        .forEach(wait -> fields.put("held", wait.id));
     if (call.received != null) {
       fields.put("received", call.received.order());
     }

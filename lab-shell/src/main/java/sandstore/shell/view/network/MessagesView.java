@@ -28,7 +28,7 @@ public final class MessagesView implements View {
   @Override
   public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
     int up = key.rowsUp(3, 30);
-    return up == 0 ? options : options.freeze(moment).at(0, options.down() + up);
+    return up == 0 ? options : options.freeze(moment).at(options.down() + up);
   }
 
   @Override

@@ -14,6 +14,7 @@ import sandstore.proto.LinkRule;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Glyphs;
 import sandstore.shell.view.draw.Ink;
@@ -105,7 +106,9 @@ final class NetworkDiagram {
       return; // the regions show it
     }
     boolean wrong = there.getCut() || back.getCut();
-    line(a, b, 0, 1, wrong ? 3 : 5, wrong ? Ink.BAD : Ink.FRAME);
+    if (wrong) {
+      line(a, b, 0, 1, 3, Ink.BAD);
+    }
     mark(a, b, there);
     mark(b, a, back);
   }
@@ -185,7 +188,7 @@ final class NetworkDiagram {
       }
       case FAILED -> at(from, to, 0.22, call.letter() + "╳", Ink.BAD);
       default -> {
-        line(from, to, 0, 1, call.letter() == 'H' ? 2 : 1, call.ink());
+        line(from, to, 0, 1, 1, call.ink());
         String answer = call.asksForVote() ? " " + call.answer() : "";
         at(from, to, 0.45, call.letter() + arrow(from, to) + answer, call.ink());
       }
@@ -256,6 +259,7 @@ final class NetworkDiagram {
     NodeSymbol symbol = NodeSymbol.of(node);
     Canvas box = canvas.part(place.x(), place.y(), place.width(), place.height());
     box.fill(' ', Ink.PLAIN);
+    box.onClick(new Selection.OfNode(node.id()));
     String name = symbol.glyph + " " + node.id();
     if (place.height() == 1) {
       box.text(0, 0, name + " t" + node.term(), symbol.ink);

@@ -22,16 +22,12 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.events.EventGroup;
-import sandstore.shell.view.events.EventGrouping;
-import sandstore.shell.view.events.EventList;
-import sandstore.shell.view.events.EventRows;
+import sandstore.shell.view.events.RecentEvents;
 import sandstore.wire.NodeId;
 
 /** Shows the nodes, the links between them, and the latest election. */
 @AutoService(View.class)
 public final class Overview implements View {
-  private static final int REACH = 20_000;
 
   @Override
   public Info info() {
@@ -46,8 +42,8 @@ public final class Overview implements View {
         new LegendEntry("t3", "the node is in term 3"),
         new LegendEntry("log 8", "its log, a numbered list of changes, ends at entry 8"),
         new LegendEntry("commit 7, (7)", "it knows that a majority has entry 7: it is committed"),
-        new LegendEntry("━━━──", "the bar fills while the node hears no leader"),
-        new LegendEntry("▓▓░░░", "its second half: now the node may start an election"),
+        new LegendEntry("━━━──┤", "silence of the leader; at the end, this node's timeout"),
+        new LegendEntry("▓▓░░░", "if the timeout is not known: its possible range"),
         new LegendEntry("H  V→ yes", "Heartbeat (I am alive); RequestVote, with its answer"),
         new LegendEntry("A", "AppendEntries: the leader sends entries of its log"),
         new LegendEntry("P", "pre-vote: asks whether it could win, before an election"),
@@ -55,7 +51,7 @@ public final class Overview implements View {
         new LegendEntry("R C M", "ReadIndex (confirm a read), chunk data, file metadata"),
         new LegendEntry("A→ A… A╳", "a message that came, has no answer yet, was lost"),
         new LegendEntry("[A node1.3]", "a held message: deliver node1.3 lets it go"),
-        new LegendEntry("· · ╳", "a link between two nodes; with ╳ it is cut"),
+        new LegendEntry("· · ╳", "a link that is cut"),
         new LegendEntry(
             "last, applied", "the log's last entry; the last one that the node has run"),
         new LegendEntry("2<", "an older term than that of other nodes"),
@@ -81,7 +77,7 @@ public final class Overview implements View {
       int above = canvas.height() - needed >= 4 ? needed : canvas.height();
       ring(canvas.rows(0, above), moment, ages, options);
       if (above < canvas.height()) {
-        recent(canvas.rows(above, canvas.height() - above).panel("Lately"), moment);
+        RecentEvents.draw(canvas.rows(above, canvas.height() - above).panel("Lately"), moment);
       }
     } else {
       int below = moment.view().nodes().size() + 3;
@@ -106,7 +102,7 @@ public final class Overview implements View {
     if (left >= table + 5) {
       side(below, moment, ages, options);
     } else if (left >= 4) {
-      recent(below.panel("Lately"), moment);
+      RecentEvents.draw(below.panel("Lately"), moment);
     }
   }
 
@@ -146,24 +142,7 @@ public final class Overview implements View {
       y += rows;
     }
     if (canvas.height() - y >= 3) {
-      recent(canvas.rows(y, canvas.height() - y).panel("Lately"), moment);
-    }
-  }
-
-  /** The newest event is at the bottom. */
-  private static void recent(Canvas canvas, Moment moment) {
-    List<EventGroup> events =
-        EventGrouping.newest(moment, canvas.height(), REACH, e -> EventList.notable(e.event()));
-    int room = canvas.width() - EventList.CLOCK - 1;
-    List<EventRows> rows = EventRows.of(events, room, canvas.height());
-    int y = EventRows.height(rows);
-    for (EventRows row : rows) {
-      y -= row.lines().size();
-      canvas.text(0, y, EventList.clock(moment, row.event()), Ink.DIM);
-      Ink ink = EventList.ink(row.event().event());
-      for (int i = 0; i < row.lines().size(); i++) {
-        canvas.fitted(EventList.CLOCK + 1, y + i, row.lines().get(i), room, ink);
-      }
+      RecentEvents.draw(canvas.rows(y, canvas.height() - y).panel("Lately"), moment);
     }
   }
 

@@ -7,8 +7,7 @@
  * RpcCall}s, which join the events of the caller and of the callee.
  *
  * <p>Nothing is simulated. A finished call is visible for 300 ms. A delayed message moves as its
- * delay passes. A held message is named where it waits. JRaft does not report when an election
- * timer will fire, so {@code HeartbeatAges} shows the range in which it can.
+ * delay passes. A held message is named where it waits.
  */
 @NullMarked
 package sandstore.shell.view.network;

@@ -10,6 +10,7 @@ import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.View;
@@ -179,17 +180,22 @@ public final class Frame {
       bar.text(x + 2, 0, "Enter keeps it, Esc shows all", Ink.BAR);
       return;
     }
+    // In a bar that is reversed itself, a reversed name would not stand out.
+    Ink current = options.theme().look(Ink.BAR).reverse() ? Ink.STRONG : Ink.CURSOR;
     boolean wide = bar.width() >= ALL_NAMES;
     for (View view : ViewCatalog.ALL) {
       boolean here = view.equals(shown);
+      int begin = x;
       x = bar.text(x, 0, String.valueOf(view.info().number()), Ink.BAR_STRONG);
       String name = wide || here ? view.name() : view.name().substring(0, 3);
-      x = bar.text(x + 1, 0, name, here ? Ink.CURSOR : Ink.BAR) + 1;
+      x = bar.text(x + 1, 0, name, here ? current : Ink.BAR) + 1;
+      bar.part(begin, 0, x - begin, 1)
+          .onClick(KeyPress.of(Character.forDigit(view.info().number(), 10)));
     }
     String keys =
         ": command  space " + (options.frozen() ? "live" : "freeze") + "  ? help  q leave";
-    if (bar.width() < ROOMY) {
-      keys = wide ? ": type ? help q leave" : "? help q leave";
+    if (x + keys.length() >= bar.width()) {
+      keys = wide ? "? help  q leave" : "? q leave";
     }
     String own = shown.info().keys();
     int end = bar.width() - 1 - keys.length();
@@ -197,5 +203,8 @@ public final class Frame {
       bar.text(x + 1, 0, "│ " + own.toLowerCase(Locale.ROOT), Ink.BAR);
     }
     bar.text(end, 0, keys, Ink.BAR);
+    for (char key : new char[] {'?', 'q'}) {
+      bar.part(end + keys.indexOf(key), 0, keys.length(), 1).onClick(KeyPress.of(key));
+    }
   }
 }

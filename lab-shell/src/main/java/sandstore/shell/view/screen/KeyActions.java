@@ -1,8 +1,12 @@
 package sandstore.shell.view.screen;
 
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.TimeSteps;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
@@ -15,6 +19,12 @@ public final class KeyActions {
   private KeyActions() {}
 
   public static ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    if (key.is(Key.NOTHING)) {
+      return options;
+    }
+    if (options.mode() == Mode.CONFIRMING) {
+      return options.with(key.is('y') ? Mode.ACTING : Mode.LOOKING);
+    }
     if (options.mode() == Mode.FILTERING) {
       return filter(options, key);
     }
@@ -27,9 +37,11 @@ public final class KeyActions {
           case BACK_TAB -> options.withView(ViewCatalog.after(options.view(), -1).name());
           case ESCAPE -> back(options);
           case INTERRUPT -> options.with(Mode.LEAVING);
-          case END -> options.frozenAt(0).at(0, 0);
-          case LEFT -> options.frozen() ? step(options, moment, -1) : inView(options, key, moment);
-          case RIGHT -> options.frozen() ? step(options, moment, 1) : inView(options, key, moment);
+          case END -> options.frozenAt(0).at(0).select(null);
+          case LEFT, RIGHT ->
+              options.frozen() && !options.view().equals(ViewCatalog.FIRST)
+                  ? step(options, moment, key.is(Key.LEFT) ? -1 : 1, event -> true)
+                  : inView(options, key, moment);
           case CHARACTER -> character(options, key.character(), moment);
           default -> inView(options, key, moment);
         };
@@ -42,8 +54,8 @@ public final class KeyActions {
   }
 
   private static ViewOptions character(ViewOptions options, char c, Moment moment) {
-    if (c >= '1' && c < '1' + ViewCatalog.ALL.size()) {
-      return options.withView(ViewCatalog.ALL.get(c - '1').name());
+    if (c >= '0' && c < '0' + ViewCatalog.ALL.size()) {
+      return options.withView(ViewCatalog.ALL.get(c - '0').name());
     }
     return switch (c) {
       case 'q' -> options.with(Mode.LEAVING);
@@ -54,28 +66,40 @@ public final class KeyActions {
       case 'b' -> options.with(Flag.ROUTINE, !options.has(Flag.ROUTINE));
       case 'T' -> options.with(options.theme().next());
       case ' ' -> options.frozen() ? options.frozenAt(0) : options.freeze(moment);
-      case ',' -> step(options, moment, -1);
-      case '.' -> step(options, moment, 1);
-      case '<' -> step(options, moment, -50);
-      case '>' -> step(options, moment, 50);
-      case '/' -> options.withView("events").with(Mode.FILTERING);
+      case ',', '.' ->
+          step(
+              options,
+              moment,
+              c == ',' ? -1 : 1,
+              event -> options.has(Flag.ROUTINE) || TimeSteps.isStep(event));
+      case '<', '>' -> step(options, moment, c == '<' ? -1 : 1, TimeSteps::isMark);
+      case '/' ->
+          options
+              .withView(
+                  options.view().equals("chunks")
+                          || options.selection() instanceof Selection.OfChunk
+                      ? "chunks"
+                      : "events")
+              .with(Mode.FILTERING);
       case ':' -> options.with(Mode.COMMANDING);
       default -> inView(options, KeyPress.of(c), moment);
     };
   }
 
-  /** Closes the detail, then the filter, then the view. */
+  /** Closes the detail, then the selection, then the filter, then the view. */
   private static ViewOptions back(ViewOptions options) {
     if (options.has(Flag.DETAIL)) {
       return options.with(Flag.DETAIL, false);
     }
+    if (options.selection() != null) {
+      return options.select(null);
+    }
     return options.filter().isEmpty() ? options.with(Mode.LEAVING) : options.filtering("");
   }
 
-  private static ViewOptions step(ViewOptions options, Moment moment, int by) {
-    long first = moment.timeline().first();
-    long last = moment.timeline().last();
-    return options.frozenAt(Math.max(1, Math.max(first, Math.min(last, moment.order() + by))));
+  private static ViewOptions step(
+      ViewOptions options, Moment moment, int direction, Predicate<Event> wanted) {
+    return options.frozenAt(TimeSteps.next(moment, direction, wanted));
   }
 
   private static ViewOptions filter(ViewOptions options, KeyPress key) {
@@ -85,7 +109,7 @@ public final class KeyActions {
       case BACKSPACE ->
           word.isEmpty()
               ? options.with(Mode.LOOKING)
-              : options.filtering(word.substring(0, word.length() - 1));
+              : options.filtering(word.substring(0, word.offsetByCodePoints(word.length(), -1)));
       case ENTER, TAB -> options.with(Mode.LOOKING);
       case ESCAPE, INTERRUPT -> options.filtering("").with(Mode.LOOKING);
       default -> options;

@@ -5,21 +5,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
-import sandstore.lab.reply.Style;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.StyledText;
 
 /** Draws a lesson beside a view: the present screen, with its checks. Pure. */
 final class LessonPane {
-  private static final Pattern STYLE = Pattern.compile("\u001b\\[([0-9;]*)m");
   private static final int MARK = 2;
   private static final Set<Kind> CHECKS = Set.of(Kind.TICKED, Kind.OPEN, Kind.BROKEN);
   private static final Set<Kind> PARAGRAPHS = Set.of(Kind.PROSE, Kind.QUESTION, Kind.GRADED);
@@ -157,31 +154,8 @@ final class LessonPane {
     }
   }
 
-  /** Draws a row, whose text has the escape sequences of {@link Style}. */
   private static void row(Canvas canvas, int y, Row row) {
     canvas.text(0, y, row.mark(), row.markInk());
-    String text = row.text();
-    Matcher style = STYLE.matcher(text);
-    Ink ink = row.ink();
-    int x = row.mark().isEmpty() ? 0 : MARK;
-    int at = 0;
-    while (style.find()) {
-      x = canvas.text(x, y, text.substring(at, style.start()), ink);
-      ink = ink(style.group(1), row.ink());
-      at = style.end();
-    }
-    canvas.text(x, y, text.substring(at), ink);
-  }
-
-  private static Ink ink(String code, Ink plain) {
-    return switch (code) {
-      case "1" -> Ink.STRONG;
-      case "2" -> Ink.DIM;
-      case "31" -> Ink.BAD;
-      case "32" -> Ink.GOOD;
-      case "33" -> Ink.WARN;
-      case "36" -> Ink.ACCENT;
-      default -> plain;
-    };
+    StyledText.draw(canvas, row.mark().isEmpty() ? 0 : MARK, y, row.text(), row.ink());
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.shell.view.screen;
 
+import sandstore.lab.SidePanel;
 import sandstore.shell.view.draw.Canvas;
 
 /**
@@ -33,7 +34,7 @@ public record SplitScreen(Canvas picture, Canvas lesson) {
     int width = body.width();
     int height = body.height();
     if (width >= BESIDE) {
-      int pane = Math.max(NARROWEST_PANE, Math.min(WIDEST_PANE, width * 36 / 100));
+      int pane = paneWidth(width);
       return new SplitScreen(
           body.part(0, 0, width - pane, height), body.part(width - pane, 0, pane, height));
     }
@@ -44,5 +45,25 @@ public record SplitScreen(Canvas picture, Canvas lesson) {
     return swapped
         ? new SplitScreen(body.part(0, 0, 0, 0), body)
         : new SplitScreen(body.rows(0, height - 1), body.rows(height - 1, 1));
+  }
+
+  private static int paneWidth(int width) {
+    return Math.max(NARROWEST_PANE, Math.min(WIDEST_PANE, width * 36 / 100));
+  }
+
+  /** The columns of the view on a screen of this width. */
+  public static int pictureWidth(int width, SidePanel lesson) {
+    return lesson.isEmpty() || width < BESIDE ? width : width - paneWidth(width);
+  }
+
+  /**
+   * The rows of a lesson's text and command line below the picture. On a small screen, they give
+   * way to the actions while the learner does not type.
+   */
+  public static int lessonRows(int height, boolean hasCluster, boolean typing) {
+    if (!hasCluster) {
+      return height - 1;
+    }
+    return height >= ABOVE ? height * 2 / 5 : height / 2 - (typing ? 0 : Math.min(4, height / 6));
   }
 }

@@ -24,11 +24,13 @@ public final class ViewHelp {
           new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("space", "freezes the picture; the cluster goes on"),
-          new LegendEntry(", .", "1 event back, forward (frozen: arrows too); < > 50 events"),
+          new LegendEntry(", .", "one step back, forward; < > to a fault or a new leader"),
+          new LegendEntry("S", "slow motion, step by step; , and . set its direction"),
+          new LegendEntry("M", "mouse off or on; with Shift, the mouse selects text"),
           new LegendEntry("w", "walks through the last election or fault, step by step"),
           new LegendEntry("End", "live again"),
-          new LegendEntry("/ b T", "filter events; heartbeats too; another theme"),
-          new LegendEntry("q Esc", "leaves"));
+          new LegendEntry("/ b T", "filter events or files; heartbeats too; another theme"),
+          new LegendEntry("q Esc", "leaves; Ctrl-Z suspends the lab"));
 
   private ViewHelp() {}
 

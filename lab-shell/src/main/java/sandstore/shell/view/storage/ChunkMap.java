@@ -1,202 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.storage;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Queue;
 import java.util.TreeMap;
+import org.pcollections.TreePMap;
+import sandstore.lab.event.ChunkEvents;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkState;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
+import sandstore.proto.FileRenamed;
 import sandstore.proto.RepairDone;
-import sandstore.shell.view.draw.Ink;
-import sandstore.wire.chunk.Redundancy;
-import sandstore.wire.chunk.StoragePolicy;
+import sandstore.proto.SurveyStamp;
+import sandstore.proto.SurveyedChunk;
+import sandstore.proto.SurveyedCopy;
+import sandstore.proto.SurveyedFile;
 
-/** Which node has which copy of which chunk, by the events so far. */
+/**
+ * The files and chunks of the last survey, with the events since then. So a write appears at once,
+ * and a recording without surveys still has a picture. Not thread-safe.
+ */
 final class ChunkMap {
-  /** One copy on one node. */
-  enum Copy {
-    WRITING('~', Ink.WARN),
-    STORED('●', Ink.GOOD),
-    CORRUPT('!', Ink.BAD),
-    TRASHED('○', Ink.DIM);
+  private static final int MAX_REMEMBERED = 20_000;
 
-    final char glyph;
-    final Ink ink;
+  /** These apply again after the next survey, if that began before them. */
+  private final Queue<LabEvent> applied = EvictingQueue.create(MAX_REMEMBERED);
 
-    Copy(char glyph, Ink ink) {
-      this.glyph = glyph;
-      this.ink = ink;
+  private final Queue<LabEvent> waiting = EvictingQueue.create(10 * MAX_REMEMBERED);
+
+  /** By chunk: the state of its last repair. */
+  private final Map<String, String> repairs = new LinkedHashMap<>();
+
+  /** By upload: the path that the client means to commit. */
+  private final Map<String, String> uploads = new LinkedHashMap<>();
+
+  private SurveyStamp stamp = SurveyStamp.getDefaultInstance();
+  private TreePMap<String, SurveyedFile> files = TreePMap.empty();
+  private TreePMap<String, SurveyedChunk> chunks = TreePMap.empty();
+  private long index;
+  private List<Object> nodes = List.of();
+  private List<ChunkRow> rows = List.of();
+
+  void add(LabEvent at) {
+    if (ChunkEvents.changesPlacement(at.event())) {
+      waiting.add(at);
     }
   }
 
-  /** One chunk of one upload. */
-  static final class Chunk {
-    final TreeMap<String, Copy> copies = new TreeMap<>();
-
-    /** Of a coded chunk, the fragment that each node has. */
-    final TreeMap<String, Integer> fragments = new TreeMap<>();
-
-    boolean repairing;
-
-    /** What the last repair of a fragment read; empty if there was none. */
-    String rebuilt = "";
-  }
-
-  /** One upload: chunks that were written together. Copies of a file share them. */
-  static final class Upload {
-    final TreeMap<Integer, Chunk> chunks = new TreeMap<>();
-    final Set<String> owners = new LinkedHashSet<>();
-    Redundancy redundancy = Redundancy.DEFAULT;
-    String path = "";
-    boolean removed;
-    long newest;
-
-    /** The position of its chunks in their file minus their index. Above 0 for a joined part. */
-    int shift;
-
-    /** Whether the events show its write. If not, nodes can have copies that this map lacks. */
-    boolean seenWritten;
-  }
-
-  final Map<String, Upload> uploads = new LinkedHashMap<>();
-  private final NavigableMap<String, List<String>> current = new TreeMap<>();
-
-  /** Returns whether the event is about chunks or files. */
-  boolean add(LabEvent at) {
-    Event e = at.event();
-    switch (e.getKindCase()) {
-      case CHUNK_STARTED -> set(at, e.getChunkStarted().getId(), Copy.WRITING);
-      case CHUNK_STORED -> set(at, e.getChunkStored().getId(), Copy.STORED);
-      case REPLICA_CORRUPT -> set(at, e.getReplicaCorrupt().getId(), Copy.CORRUPT);
-      case REPLICA_REPAIRED -> set(at, e.getReplicaRepaired().getId(), Copy.STORED);
-      case CHUNK_TRASHED -> set(at, e.getChunkTrashed().getId(), Copy.TRASHED);
-      case CHUNK_DELETED -> deleted(at, e.getChunkDeleted().getId());
-      case REPAIR_QUEUED -> chunk(at, e.getRepairQueued().getId()).repairing = true;
-      case REPAIR_DONE -> repaired(chunk(at, e.getRepairDone().getId()), e.getRepairDone());
-      case FILE_COMMITTED -> committed(e.getFileCommitted());
-      case FILE_REMOVED -> removed(e.getFileRemoved().getPath());
-      case FILE_RENAMED -> renamed(e.getFileRenamed().getFrom(), e.getFileRenamed().getTo());
-      default -> {
-        return false;
+  /**
+   * The rows for the view after the last added event. It returns the same list until something
+   * changes.
+   */
+  List<ChunkRow> rows(ClusterView view) {
+    boolean surveyed = !view.contents().stamp().equals(stamp);
+    if (surveyed) {
+      stamp = view.contents().stamp();
+      files = view.contents().files();
+      chunks = view.contents().chunks();
+      index = stamp.getAppliedIndex();
+      applied.removeIf(at -> at.order() <= stamp.getAfterOrder());
+      applied.forEach(at -> apply(at.event()));
+    }
+    List<Object> now = List.of(List.copyOf(view.nodes().keySet()), view.nodeIds(NodeView::alive));
+    if (surveyed || !waiting.isEmpty() || !now.equals(nodes)) {
+      for (LabEvent at : Iterables.consumingIterable(waiting)) {
+        remember(at.event());
+        if (at.order() > stamp.getAfterOrder()) {
+          apply(at.event());
+          applied.add(at);
+        }
       }
+      nodes = now;
+      rows = new ChunkRows(view, repairs, uploads).of(files.values(), chunks);
     }
-    return true;
+    return rows;
   }
 
-  /** Forgets the oldest uploads. */
-  void trim(int kept) {
-    while (uploads.size() > kept) {
-      var oldest = uploads.entrySet().iterator().next();
-      uploads.remove(oldest.getKey());
-      current.computeIfPresent(
-          oldest.getValue().path,
-          (path, ids) -> ids.stream().anyMatch(uploads::containsKey) ? ids : null);
-    }
-  }
-
-  private Chunk chunk(LabEvent at, ChunkId id) {
-    Upload upload = uploads.computeIfAbsent(id.getUpload(), u -> new Upload());
-    upload.seenWritten |=
-        upload.newest == 0
-            && upload.path.isEmpty()
-            && (at.event().hasChunkStarted() || at.event().hasChunkStored());
-    upload.newest = at.order();
-    return upload.chunks.computeIfAbsent(id.getIndex(), i -> new Chunk());
-  }
-
-  private void set(LabEvent at, ChunkId id, Copy copy) {
-    Chunk chunk = chunk(at, id);
-    String node = at.event().getNode();
-    if (copy == Copy.TRASHED
-        && chunk.fragments.getOrDefault(node, id.getFragment()) != id.getFragment()) {
-      return; // the node has another fragment now
-    }
-    chunk.copies.put(node, copy);
-    if (id.getFragment() != 0) {
-      chunk.fragments.put(node, id.getFragment());
+  private void remember(Event event) {
+    RepairDone done = event.getRepairDone();
+    switch (event.getKindCase()) {
+      case CHUNK_SENT ->
+          remember(
+              uploads, event.getChunkSent().getId().getUpload(), event.getChunkSent().getPath());
+      case FILE_COMMITTED -> event.getFileCommitted().getUploadsList().forEach(uploads::remove);
+      case REPLICA_CORRUPT -> repairs.remove(StoreContents.key(event.getReplicaCorrupt().getId()));
+      case REPAIR_QUEUED ->
+          remember(repairs, StoreContents.key(event.getRepairQueued().getId()), "repair queued");
+      case REPAIR_DONE ->
+          remember(
+              repairs,
+              StoreContents.key(done.getId()),
+              done.getRebuilt() == 0
+                  ? "repaired"
+                  : "repair read "
+                      + ByteSizes.of(done.getBytes())
+                      + " for "
+                      + ByteSizes.of(done.getRebuilt()));
+      default -> {}
     }
   }
 
-  private static void repaired(Chunk chunk, RepairDone done) {
-    chunk.repairing = false;
-    if (done.getRebuilt() > 0) {
-      chunk.rebuilt =
-          "repair read "
-              + ByteSizes.of(done.getBytes())
-              + " for "
-              + ByteSizes.of(done.getRebuilt());
+  private static void remember(Map<String, String> texts, String key, String text) {
+    texts.put(key, text);
+    if (texts.size() > MAX_REMEMBERED) {
+      texts.remove(texts.keySet().iterator().next());
     }
   }
 
-  private void deleted(LabEvent at, ChunkId id) {
-    Chunk chunk = chunk(at, id);
-    if (chunk.fragments.remove(at.event().getNode(), id.getFragment()) || id.getFragment() == 0) {
-      chunk.copies.remove(at.event().getNode());
+  private void apply(Event event) {
+    long entry =
+        event.getFileCommitted().getIndex()
+            + event.getFileRemoved().getIndex()
+            + event.getFileRenamed().getIndex()
+            + event.getReplicasReplaced().getIndex();
+    if (entry > 0 && entry <= index) {
+      return; // each node reports each entry
     }
-    Upload upload = uploads.get(id.getUpload());
-    if (upload != null && upload.chunks.values().stream().allMatch(c -> c.copies.isEmpty())) {
-      uploads.remove(id.getUpload());
-    }
-  }
-
-  private void committed(FileCommitted file) {
-    committed(file.getUploadsList(), file.getPath());
-    Redundancy redundancy = StoragePolicy.of(file.getPolicy()).redundancy();
-    file.getUploadsList()
-        .forEach(id -> uploads.computeIfAbsent(id, u -> new Upload()).redundancy = redundancy);
-    for (int i = 0; i < file.getUploadsCount(); i++) {
-      Objects.requireNonNull(uploads.get(file.getUploads(i))).shift =
-          i < file.getShiftsCount() ? file.getShifts(i) : 0;
+    index = Math.max(index, entry);
+    switch (event.getKindCase()) {
+      case FILE_COMMITTED -> commit(event.getFileCommitted());
+      case FILE_REMOVED -> take(event.getFileRemoved().getPath());
+      case FILE_RENAMED -> rename(event.getFileRenamed());
+      default -> ChunkEvents.id(event).ifPresent(id -> change(id, event));
     }
   }
 
-  private void committed(List<String> ids, String path) {
-    List<String> before = current.put(path, ids);
-    if (before != null) {
-      before.stream().filter(id -> !ids.contains(id)).forEach(id -> disown(id, path));
-    }
-    for (String id : ids) {
-      Upload upload = uploads.computeIfAbsent(id, u -> new Upload());
-      upload.owners.add(path);
-      upload.path = upload.owners.iterator().next();
-      upload.removed = false;
-    }
+  private SurveyedChunk.Builder chunk(ChunkId id, boolean fromItsWrite) {
+    SurveyedChunk known = chunks.get(StoreContents.key(id));
+    return known == null
+        ? SurveyedChunk.newBuilder().setId(id.toBuilder().clearFragment()).setPartial(!fromItsWrite)
+        : known.toBuilder();
   }
 
-  private void removed(String path) {
-    take(path).forEach((file, ids) -> ids.forEach(id -> disown(id, file)));
+  private void put(SurveyedChunk.Builder chunk) {
+    chunks = chunks.plus(StoreContents.key(chunk.getId()), chunk.build());
+  }
+
+  private void change(ChunkId id, Event event) {
+    SurveyedChunk.Builder chunk =
+        chunk(id, event.hasChunkSent() || event.hasChunkStarted() || event.hasChunkStored());
+    var copy = SurveyedCopy.newBuilder().setNode(event.getNode()).setFragment(id.getFragment());
+    switch (event.getKindCase()) {
+      case CHUNK_STARTED -> setCopy(chunk, copy.setCondition(ChunkState.Condition.WRITING));
+      case CHUNK_STORED, REPLICA_REPAIRED ->
+          setCopy(chunk, copy.setCondition(ChunkState.Condition.STORED));
+      case REPLICA_CORRUPT -> setCopy(chunk, copy.setCondition(ChunkState.Condition.CORRUPT));
+      case CHUNK_TRASHED -> setCopy(chunk, copy.setCondition(ChunkState.Condition.TRASHED));
+      case CHUNK_DELETED -> {
+        int trashed =
+            chunk.getCopiesList().indexOf(copy.setCondition(ChunkState.Condition.TRASHED).build());
+        if (trashed >= 0) {
+          chunk.removeCopies(trashed);
+        }
+      }
+      case REPLICAS_REPLACED ->
+          chunk.clearListed().addAllListed(event.getReplicasReplaced().getReplicasList());
+      default -> {}
+    }
+    put(chunk);
+  }
+
+  private static void setCopy(SurveyedChunk.Builder chunk, SurveyedCopy.Builder copy) {
+    var others =
+        chunk.getCopiesList().stream()
+            .filter(
+                old ->
+                    !old.getNode().equals(copy.getNode())
+                        || old.getFragment() != copy.getFragment())
+            .toList();
+    chunk.clearCopies().addAllCopies(others).addCopies(copy);
+  }
+
+  /**
+   * The event names only the uploads. At each position, the last upload and its last attempt count.
+   */
+  private void commit(FileCommitted event) {
+    Map<Integer, ChunkId> byPosition = new TreeMap<>();
+    for (int i = 0; i < event.getUploadsCount(); i++) {
+      String upload = event.getUploads(i);
+      int shift = i < event.getShiftsCount() ? event.getShifts(i) : 0;
+      chunks
+          .subMap(upload + '-', upload + (char) ('-' + 1))
+          .values()
+          .forEach(chunk -> byPosition.put(chunk.getId().getIndex() + shift, chunk.getId()));
+    }
+    var file = SurveyedFile.newBuilder().setPath(event.getPath()).setIndex(event.getIndex());
+    for (int position = 0;
+        position < event.getChunks() && event.getUploadsCount() > 0;
+        position++) {
+      ChunkId id =
+          byPosition.getOrDefault(
+              position,
+              ChunkId.newBuilder().setUpload(event.getUploads(0)).setIndex(position).build());
+      SurveyedChunk.Builder chunk = chunk(id, false);
+      if (chunk.getCopiesList().stream().anyMatch(copy -> copy.getFragment() > 0)) {
+        chunk.setData(event.getPolicy().getData()).setParity(event.getPolicy().getParity());
+      }
+      put(chunk);
+      file.addChunks(id);
+    }
+    files =
+        file.getChunksCount() == 0
+            ? files.minus(event.getPath())
+            : files.plus(event.getPath(), file.build());
   }
 
   /** Removes and returns a file, or all files of a folder. */
-  private Map<String, List<String>> take(String path) {
-    Map<String, List<String>> files = new TreeMap<>(current.subMap(path, true, path, true));
-    files.putAll(current.subMap(path + '/', path + (char) ('/' + 1)));
-    files.keySet().forEach(current::remove);
-    return files;
+  private List<SurveyedFile> take(String path) {
+    List<SurveyedFile> taken = new ArrayList<>(files.subMap(path, true, path, true).values());
+    taken.addAll(files.subMap(path + '/', path + (char) ('/' + 1)).values());
+    files = files.minusAll(Lists.transform(taken, SurveyedFile::getPath));
+    return taken;
   }
 
-  private void disown(String id, String path) {
-    Upload upload = uploads.get(id);
-    if (upload != null) {
-      upload.owners.remove(path);
-      upload.removed = upload.owners.isEmpty();
-      upload.path = upload.removed ? path : upload.owners.iterator().next();
+  private void rename(FileRenamed event) {
+    for (SurveyedFile file : take(event.getFrom())) {
+      String path = event.getTo() + file.getPath().substring(event.getFrom().length());
+      files = files.plus(path, file.toBuilder().setPath(path).build());
     }
-  }
-
-  private void renamed(String from, String to) {
-    take(from)
-        .forEach(
-            (path, ids) -> {
-              ids.forEach(id -> disown(id, path));
-              committed(ids, to + path.substring(from.length()));
-            });
   }
 }

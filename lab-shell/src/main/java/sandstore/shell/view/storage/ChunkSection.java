@@ -4,83 +4,72 @@ package sandstore.shell.view.storage;
 import com.google.common.collect.Iterables;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.NodeView;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
-import sandstore.wire.NodeId;
 
-/** The placement of the newest chunks, for the web page. */
+/**
+ * The first rows of the chunks, for the web page. The live page asks for further rows when the user
+ * turns to them.
+ */
 public final class ChunkSection implements PageSection {
-  private static final int UPLOADS = 30;
-  private static final int REMEMBERED = 1000;
   private static final int ROWS = 80;
 
-  private final ChunkMap map = new ChunkMap();
+  /** The rows of a large store take long to sort, so they are not made for each frame. */
+  private static final long PAUSE_NANOS_PER_ROW = 100_000;
 
-  private List<NodeId> running = List.of();
-  private boolean changed;
+  private final ChunkMap map = new ChunkMap();
+  private List<ChunkRow> shown = List.of();
+  private long dueNanos = Long.MIN_VALUE;
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
-    if (map.add(event)) {
-      changed = true;
-
-      map.trim(REMEMBERED);
+    map.add(event);
+    if (event.event().hasContentsSurveyed() || event.event().hasNodeExited()) {
+      dueNanos = Long.MIN_VALUE;
     }
   }
 
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
-    List<NodeId> now = view.nodeIds(NodeView::alive);
-    if (!changed && now.equals(running)) {
-      return;
+    List<ChunkRow> rows = nanos < dueNanos ? shown : map.rows(view);
+    if (!rows.equals(shown)) {
+      shown = rows;
+      dueNanos = nanos + (rows.size() - ROWS) * PAUSE_NANOS_PER_ROW;
+      state.replace("chunks", page(rows, 0));
+      state.replace(
+          "chunkRows", Map.of("all", rows.size(), "page", ROWS, "changed", state.millis(nanos)));
     }
-    changed = false;
-    running = now;
-    Map<ChunkMap.Upload, String> ids = new LinkedHashMap<>();
-    Iterables.skip(map.uploads.entrySet(), Math.max(0, map.uploads.size() - UPLOADS))
-        .forEach(upload -> ids.put(upload.getValue(), upload.getKey()));
-    Map<String, Object> rows = new LinkedHashMap<>();
-    for (ChunksView.Row row : Iterables.limit(ChunksView.rows(ids.keySet(), view), ROWS)) {
+  }
+
+  /** The rows from this position on, as the page draws them. */
+  public static Map<String, Object> page(List<ChunkRow> rows, int from) {
+    Map<String, Object> page = new LinkedHashMap<>();
+    for (ChunkRow row : Iterables.limit(Iterables.skip(rows, from), ROWS)) {
       Map<String, String> copies = new TreeMap<>();
-      if (row.isPartial()) {
-        view.nodes().keySet().forEach(node -> copies.put(node.name(), "?"));
-      }
-      row.chunk()
-          .copies
-          .forEach(
-              (node, copy) ->
-                  copies.put(
-                      node,
-                      copy == ChunkMap.Copy.STORED && !ChunksView.runs(view, node)
-                          ? "x"
-                          : row.sign(node, copy)));
-      rows.put(
-          ids.get(row.upload()) + "-" + row.first(),
+      row.copies().cells().forEach((node, cell) -> copies.put(node.name(), cell.sign()));
+      page.put(
+          row.chunks().get(0) + row.file(),
           Map.of(
+              "rank",
+              page.size(),
               "file",
-              row.upload().path.isEmpty() ? "" : ChunksView.file(row.upload()),
-              "old",
-              row.upload().removed,
-              "first",
-              row.first(),
-              "last",
-              row.last(),
-              "live",
-              row.live(),
-              "code",
-              row.isCoded() ? row.amount() : "",
-              "margin",
-              row.margin(),
-              "remark",
-              row.remark(),
+              row.file(),
+              "tone",
+              row.ink().name().toLowerCase(Locale.ROOT),
+              "chunk",
+              row.chunks().get(0),
+              "positions",
+              row.positions(),
+              "summary",
+              row.summary(),
               "copies",
               copies));
     }
-    state.replace("chunks", rows);
+    return page;
   }
 }

@@ -2,9 +2,9 @@ package sandstore.shell.view.storage;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.EventSentence;
-import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
 import sandstore.shell.view.Moment;
@@ -22,7 +22,57 @@ final class EntryText {
           "RegisterNode", ": the leader records the chunks of a node",
           "configuration", ": the leader records which nodes vote");
 
+  /** The command that makes each kind of entry. */
+  private static final Map<String, String> COMMANDS =
+      Map.of(
+          "CommitFile",
+          "put",
+          "MakeFolder",
+          "mkdir",
+          "Remove",
+          "rm",
+          "Rename",
+          "mv",
+          "CopyFile",
+          "cp",
+          "SetPolicy",
+          "policy",
+          "SetQuota",
+          "quota",
+          "Restore",
+          "restore",
+          "SetDraining",
+          "drain");
+
+  private static final Set<String> BOOKKEEPING =
+      Set.of(
+          "",
+          "empty",
+          "no-op",
+          "configuration",
+          "RegisterNode",
+          "OpenSession",
+          "CloseSession",
+          "MarkGarbage",
+          "ReplaceReplicas");
+
   private EntryText() {}
+
+  static boolean isByUser(String operation) {
+    return !BOOKKEEPING.contains(kind(operation));
+  }
+
+  /** {@code put /a} for {@code CommitFile /a}. */
+  static String label(String operation) {
+    String kind = kind(operation);
+    return isByUser(operation)
+        ? COMMANDS.getOrDefault(kind, kind) + operation.substring(kind.length())
+        : kind;
+  }
+
+  private static String kind(String operation) {
+    return operation.split(" ", 2)[0];
+  }
 
   /** What the entry holds; empty if no event shows it. */
   static Optional<String> words(Moment moment, long index) {
@@ -37,11 +87,11 @@ final class EntryText {
     return name + PURPOSES.getOrDefault(name, "");
   }
 
-  /** The operation's name from the event of the append. */
   private static Optional<String> written(Moment moment, long index) {
-    return newest(moment, e -> names(e.getEntriesAppended(), index))
-        .map(Event::getEntriesAppended)
-        .map(a -> a.getOperations((int) (index - a.getFirst())))
+    return EntryRows.at(moment, index).stream()
+        .map(EntryRow::operation)
+        .filter(name -> !name.isEmpty())
+        .findFirst()
         .map(EntryText::explained);
   }
 
@@ -49,11 +99,6 @@ final class EntryText {
     return moment.newest(1, REACH, e -> wanted.test(e.event())).stream()
         .findFirst()
         .map(e -> e.event());
-  }
-
-  private static boolean names(EntriesAppended added, long index) {
-    long place = index - added.getFirst();
-    return place >= 0 && place < added.getOperationsCount();
   }
 
   /**

@@ -2,37 +2,62 @@
 package sandstore.shell.view.storage;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.view.LogTerms;
-import sandstore.proto.EntriesAppended;
-import sandstore.proto.EntriesTruncated;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.StoreContents;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
-/** What the latest log entries hold, and which ones each node struck out last, for the web page. */
+/** The newest log entries of all nodes, for the web page. */
 public final class LogSection implements PageSection {
-  private static final int ENTRIES = 60;
+  private static final int ENTRIES = 40;
+
+  private final EntryRows memory = new EntryRows();
+  private List<EntryRow> shown = List.of();
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
-    EntriesAppended added = event.event().getEntriesAppended();
-    for (int i = 0; listed && i < added.getOperationsCount(); i++) {
-      long index = added.getFirst() + i;
-      state.append(
+    memory.add(event);
+  }
+
+  @Override
+  public void update(PageState state, ClusterView view, long nanos) {
+    List<EntryRow> rows = memory.rows(view, ENTRIES);
+    if (!rows.equals(shown)) {
+      shown = rows;
+      state.replace(
           "entries",
-          index + "/" + LogTerms.termAt(added.getTermsList(), index),
-          EntryText.explained(added.getOperations(i)),
-          ENTRIES);
+          rows.stream()
+              .collect(
+                  Collectors.toMap(
+                      row -> StoreContents.key(row.first(), row.term()), LogSection::fields)));
     }
-    if (event.event().hasEntriesTruncated()) {
-      EntriesTruncated gone = event.event().getEntriesTruncated();
-      var terms = gone.getTermsList().stream().map(run -> List.of(run.getFirst(), run.getTerm()));
-      state.set(
-          "struck",
-          event.event().getNode(),
-          Map.of(
-              "firstIndex", gone.getFirst(), "lastIndex", gone.getLast(), "terms", terms.toList()));
-    }
+  }
+
+  private static Map<String, Object> fields(EntryRow row) {
+    Map<String, String> cells = new TreeMap<>();
+    row.cells()
+        .forEach((node, state) -> cells.put(node.name(), state.name().toLowerCase(Locale.ROOT)));
+    return Map.of(
+        "first",
+        row.first(),
+        "indexes",
+        row.indexes(),
+        "term",
+        row.term(),
+        "label",
+        row.label(),
+        "user",
+        row.byUser(),
+        "diverges",
+        row.diverges(),
+        "cells",
+        cells,
+        "details",
+        row.describe());
   }
 }

@@ -3,14 +3,12 @@ package sandstore.shell.view.storage;
 import com.google.auto.service.AutoService;
 import com.google.common.base.Strings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
@@ -20,6 +18,7 @@ import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
@@ -29,12 +28,10 @@ import sandstore.wire.NodeId;
 /**
  * Shows the logs of all nodes: a row for each node, a column for each index. A solid block is an
  * entry that the node knows to be committed. A dashed block is not known to be committed. A crossed
- * block was just removed.
+ * block was removed.
  */
 @AutoService(View.class)
 public final class LogView implements View {
-  private static final long TRUNCATED_MILLIS = 12_000;
-  private static final int REACH = 20_000;
   private static final int LABEL = 20;
   private static final int EXPLANATION = 6;
 
@@ -49,11 +46,16 @@ public final class LogView implements View {
     int older = key.is(Key.LEFT) || key.is('h') ? 1 : 0;
     int newer = key.is(Key.RIGHT) || key.is('l') ? 1 : 0;
     int by = older - newer + key.rowsUp(0, 20);
-    if (key.is(Key.HOME)) {
-      return options.at(Integer.MAX_VALUE / 2, 0);
-    }
-    long span = Math.max(0, last(moment.view(), Map.of()) - 1);
-    return by == 0 ? options : options.at((int) Math.min(span, options.across() + by), 0);
+    long last = last(moment.view(), EntryRows.truncated(moment));
+    long index = key.is(Key.HOME) ? 1 : Math.max(1, Math.min(last, chosen(options, last) - by));
+    return by == 0 && !key.is(Key.HOME) ? options : options.select(new Selection.OfEntry(index, 0));
+  }
+
+  /** The selected index; without one, the view follows the newest entry. */
+  private static long chosen(ViewOptions options, long last) {
+    return options.selection() instanceof Selection.OfEntry entry
+        ? entry.index()
+        : Math.max(1, last);
   }
 
   private static long last(ClusterView view, Map<NodeId, EntriesTruncated> truncated) {
@@ -79,13 +81,13 @@ public final class LogView implements View {
   @Override
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     ClusterView view = moment.view();
-    Map<NodeId, EntriesTruncated> truncated = truncated(moment);
+    Map<NodeId, EntriesTruncated> truncated = EntryRows.truncated(moment);
     Canvas inside = canvas.panel("Log");
     int digits = String.valueOf(Math.max(1, view.term())).length();
     long last = last(view, truncated);
     int cell = Math.max(digits + 3, String.valueOf(last).length() + 1);
     int columns = Math.max(1, (inside.width() - LABEL) / cell);
-    long chosen = Math.max(1, last - Math.min(options.across(), Math.max(0, last - 1)));
+    long chosen = chosen(options, last);
     long end = Math.max(Math.min(chosen + columns / 3, last + 1), Math.min(last + 1, columns));
     long begin = Math.max(1, end - columns + 1);
     Grid grid = new Grid(inside, moment, begin, end, cell, digits);
@@ -104,7 +106,7 @@ public final class LogView implements View {
     legend(canvas);
     int top = Math.min(inside.height() - explanation, y);
     if (top > 1 && last > 0) {
-      explain(inside.part(0, top, inside.width(), explanation), moment, chosen, truncated);
+      explain(inside.part(0, top, inside.width(), explanation), moment, chosen);
     }
   }
 
@@ -115,17 +117,6 @@ public final class LogView implements View {
     canvas.footer(full.length() + 6 > canvas.width() ? brief : full);
   }
 
-  /** The entries that each node removed from its log in the last seconds. */
-  private static Map<NodeId, EntriesTruncated> truncated(Moment moment) {
-    Map<NodeId, EntriesTruncated> truncated = new HashMap<>();
-    for (LabEvent e : moment.recent(TRUNCATED_MILLIS, REACH)) {
-      if (e.event().hasEntriesTruncated()) {
-        truncated.put(new NodeId(e.event().getNode()), e.event().getEntriesTruncated());
-      }
-    }
-    return truncated;
-  }
-
   /** The rows of the logs, for the shown range of indexes. */
   private record Grid(Canvas canvas, Moment moment, long begin, long end, int cell, int digits) {
 
@@ -133,7 +124,13 @@ public final class LogView implements View {
       canvas.text(0, 0, "index", Ink.DIM);
       for (long i = begin; i <= end; i++) {
         boolean here = i == chosen;
-        canvas.textTo(at(i) + digits + 2, 0, String.valueOf(i), here ? Ink.CURSOR : Ink.DIM);
+        boolean byUser = EntryRows.at(moment, i).stream().anyMatch(EntryRow::byUser);
+        canvas.part(at(i), 0, cell, canvas.height()).onClick(new Selection.OfEntry(i, 0));
+        canvas.textTo(
+            at(i) + digits + 2,
+            0,
+            String.valueOf(i),
+            here ? Ink.CURSOR : byUser ? Ink.STRONG : Ink.DIM);
       }
     }
 
@@ -210,10 +207,9 @@ public final class LogView implements View {
     }
   }
 
-  private static void explain(
-      Canvas canvas, Moment moment, long index, Map<NodeId, EntriesTruncated> truncated) {
+  private static void explain(Canvas canvas, Moment moment, long index) {
     int y = 0;
-    for (String line : words(moment, index, truncated)) {
+    for (String line : words(moment, index)) {
       Ink ink = y == 0 ? Ink.STRONG : Ink.PLAIN;
       for (String part : Canvas.wrap(line, canvas.width())) {
         canvas.text(0, y++, part, ink);
@@ -222,8 +218,11 @@ public final class LogView implements View {
   }
 
   /** The entry in sentences. */
-  private static List<String> words(
-      Moment moment, long index, Map<NodeId, EntriesTruncated> truncated) {
+  private static List<String> words(Moment moment, long index) {
+    List<EntryRow> entries = EntryRows.at(moment, index);
+    if (entries.stream().anyMatch(EntryRow::diverges)) {
+      return entries.stream().map(EntryRow::describe).toList();
+    }
     ClusterView view = moment.view();
     Map<Long, List<String>> byTerm = new TreeMap<>();
     List<String> committed = new ArrayList<>();
@@ -253,15 +252,7 @@ public final class LogView implements View {
     String known = "known to be committed by " + (all ? "all" : String.join(", ", committed));
     lines.add(committed.isEmpty() ? "no node knows it to be committed" : known);
     EntryText.client(moment, index).ifPresent(c -> lines.add("it answers " + c));
-    truncated.forEach(
-        (node, gone) -> {
-          if (index >= gone.getFirst() && index <= gone.getLast()) {
-            String operations = String.join(", ", gone.getOperationsList());
-            String line =
-                node + " struck out its entries " + gone.getFirst() + ".." + gone.getLast();
-            lines.add(operations.isEmpty() ? line : line + ": " + operations);
-          }
-        });
+
     return lines;
   }
 
@@ -280,8 +271,9 @@ public final class LogView implements View {
           "%s has %s; it knows %s to be committed and has applied %s."
               .formatted(n.id(), log, n.commitIndex(), n.appliedIndex()));
     }
-    String removal = "%s struck out entries %s to %s a moment ago.";
-    truncated(moment).forEach((n, e) -> lines.add(removal.formatted(n, e.getFirst(), e.getLast())));
+    String removal = "%s struck out entries %s to %s.";
+    EntryRows.truncated(moment)
+        .forEach((n, e) -> lines.add(removal.formatted(n, e.getFirst(), e.getLast())));
     return lines;
   }
 }

@@ -1,9 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
 /**
  * The views of what the nodes store: log entries ({@code LogView}) and chunks ({@code ChunksView}).
  *
- * <p>They read no disk and ask no node, so they also work on a recording. {@code EntryText} and
- * {@code ChunkMap} find the details in the saved events. If an entry or a chunk is older than those
- * events, the view says so.
+ * <p>{@code EntryRows} and {@code ChunkRows} make the rows that these views, the first view and the
+ * web page draw. They begin with the lab's last survey of the nodes, and add the events since then.
+ * They ask no node themselves, so they also work on a recording.
  */
 @NullMarked
 package sandstore.shell.view.storage;

@@ -8,6 +8,7 @@ import java.io.IOError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,13 +24,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSession;
+import sandstore.lab.SidePanel;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.input.EnteredText;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.reply.WrappedLines;
+import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.screen.LessonTranscript;
 
 /**
  * The command line inside a view. It is a JLine reader, with completion and history, on a terminal
@@ -52,6 +57,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private @Nullable Thread thread;
   private Queue<String> notes = new ArrayDeque<>();
   private final JobReplies jobReplies = new JobReplies(this);
+  private final JobReplies announcements =
+      new JobReplies(reply -> transcribe(ActionRunner.text(reply)));
   private Runnable beforeLessonText = () -> {};
   private String suggested = "";
   private TerminalPosition cursor = TerminalPosition.TOP_LEFT_CORNER;
@@ -71,6 +78,14 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private volatile long frozenAt;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean closing;
+  private final ActionRunner actions;
+
+  /** Present while a lesson is played below the picture. */
+  private @Nullable LessonTranscript transcript;
+
+  private String firstLine = "";
+  private boolean lessonSeen;
+  private volatile boolean startFailed;
 
   /**
    * Makes a closed command line.
@@ -89,6 +104,68 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     this.terminal = new MemoryTerminal(type);
     this.readers = readers;
     this.scrollback = scrollback;
+    this.actions =
+        new ActionRunner(
+            lab,
+            line -> echo(line, scrollback),
+            lines -> {
+              lines.forEach(scrollback);
+              transcribe(lines);
+            });
+  }
+
+  /**
+   * Shows all replies as a lesson below the picture, and runs a first line. Call it before the view
+   * opens.
+   */
+  public void playLesson(String line, int columns) {
+    transcript = new LessonTranscript(columns);
+    firstLine = line;
+    terminal.resize(columns);
+  }
+
+  /** Adds a reply that belongs to no command, such as a met check, to the lesson's text. */
+  public void announce(Reply reply) {
+    announcements.accept(reply);
+  }
+
+  private void transcribe(List<String> lines) {
+    if (transcript != null) {
+      transcript.add(lines);
+    }
+  }
+
+  private void echo(String line, Consumer<String> prompt) {
+    prompt.accept(": " + Style.sanitize(line));
+    if (transcript != null) {
+      transcript.begin(line);
+    }
+  }
+
+  @Nullable LessonTranscript transcript() {
+    return transcript;
+  }
+
+  ActionRunner actions() {
+    return actions;
+  }
+
+  /** Whether the lesson below the picture did not start, or the learner has quit it. */
+  boolean lessonEnded() {
+    if (transcript == null || !running.isEmpty()) {
+      return false;
+    }
+    boolean active = !lab.position().isEmpty();
+    lessonSeen |= active;
+    return !active && (lessonSeen || startFailed);
+  }
+
+  /**
+   * After {@link #close}: the thread of a typed command that still runs. An interrupt stops the
+   * command.
+   */
+  public Optional<Thread> unfinished() {
+    return Optional.ofNullable(thread).filter(unused -> !running.isEmpty());
   }
 
   /** Also shows the lines that arrive in this thread-safe queue. */
@@ -149,6 +226,11 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     Predicate<String> leaves = line -> leaves(line, !lab.position().isEmpty());
     EnteredText entered =
         new EnteredText(this::run, () -> stopped, leaves, this, reader.getHistory()::add);
+    if (!firstLine.isEmpty()) {
+      CommandResult outcome = execute(firstLine);
+      ended(outcome);
+      startFailed = outcome.status() != 0;
+    }
     int failures = 0;
     while (!closing && failures < MOST_FAILURES) {
       try {
@@ -156,6 +238,9 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
         String line = withoutColon(reader.readLine(": "));
         MemoryTerminal.clear(inner);
         answer.clear();
+        if (line.isEmpty() && transcript != null) {
+          transcript.turnPage(1);
+        }
         stopped = false;
         shownInLesson = false;
         closed.set(!entered.run(line));
@@ -199,10 +284,16 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   private CommandResult run(String line) {
+    echo(line, this::keep);
+    return execute(line);
+  }
+
+  private CommandResult execute(String line) {
     jobReplies.hold();
+    announcements.hold();
     running = line;
     ran = line;
-    keep(": " + Style.sanitize(line));
+
     AtomicBoolean returned = new AtomicBoolean();
     try {
       return lab.run(
@@ -210,6 +301,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     } finally {
       returned.set(true);
       jobReplies.release();
+      announcements.release();
       running = "";
       progress = "";
       var unused = Thread.interrupted(); // Ctrl-C was for the command
@@ -230,12 +322,15 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     if (reply instanceof Reply.Result result) {
       progress = ""; // its task has ended
       if (result.kind().equals("watch")) {
-        requestedView.set(String.valueOf(result.fields().get("view")));
+        requestedView.set(requestedView(result, lab.sidePanel()));
       } else if (result.kind().equals("lesson") && !lab.sidePanel().isEmpty()) {
         shownInLesson = true; // it is in the lesson's pane
         lessonChanged.set(true);
         beforeLessonText.run();
+        announcements.release(); // they belong to the text above
+
         result.text().forEach(this::keep);
+        transcribe(result.text());
       } else if (result.kind().equals("as")) {
         requestedNode.set(String.valueOf(result.fields().get("node")));
       } else {
@@ -251,13 +346,21 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   /** Adds a line to the reply. */
   private void addReplyLine(String text) {
     answer.add(Style.strip(text));
+    transcribe(List.of(text));
     keep(text);
   }
 
   private void keep(String text) {
-    if (closing || !lab.position().isEmpty()) {
+    if (closing || transcript != null || !lab.position().isEmpty()) {
       scrollback.accept(text);
     }
+  }
+
+  /** The live view that a reply of {@code watch} asks for. */
+  public static String requestedView(Reply.Result watch, SidePanel lesson) {
+    return Boolean.FALSE.equals(watch.fields().get("named")) && lesson.view().isEmpty()
+        ? ViewCatalog.FIRST
+        : String.valueOf(watch.fields().get("view"));
   }
 
   /** The view that a command asked for, once. */
@@ -286,19 +389,48 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     Iterables.consumingIterable(notes).forEach(note -> answer.add(Style.strip(note)));
     List<String> lines =
         new ArrayList<>(WrappedLines.lines(List.copyOf(answer), Math.max(8, width - 2)));
-    String now = running;
-    if (!now.isEmpty()) {
-      lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
+    if (!running.isEmpty()) {
+      lines.add(waiting());
     }
     TerminalCells typed = terminal.cells();
     String failed =
         WrappedLines.lines(failure, Math.max(8, width - 2)).stream().findFirst().orElse("");
     Canvas canvas = ReplyPane.draw(lines, failed, width, mostRows, typed.rowsUsed());
+    drawLine(canvas, typed);
+    return canvas;
+  }
+
+  private String waiting() {
+    return "… " + (progress.isEmpty() ? running : progress) + "  (Ctrl-C stops it)";
+  }
+
+  private void drawLine(Canvas canvas, TerminalCells typed) {
     int top = canvas.height() - typed.rowsUsed();
     typed.draw(canvas, top);
     cursor =
         new TerminalPosition(
-            Math.min(typed.cursor().getColumn(), width - 1), top + typed.cursor().getRow());
+            Math.min(typed.cursor().getColumn(), canvas.width() - 1),
+            top + typed.cursor().getRow());
+  }
+
+  /** Draws the lesson's text, and the line below it. */
+  Canvas drawLesson(int width, int rows, SidePanel panel, boolean typing) {
+    followSuggestion();
+    Iterables.consumingIterable(notes).forEach(note -> transcribe(List.of(note)));
+    Canvas canvas = new Canvas(width, rows);
+    TerminalCells typed = terminal.cells();
+    Objects.requireNonNull(transcript).draw(canvas.rows(0, rows - typed.rowsUsed()), panel, typing);
+    drawLine(canvas, typed);
+    if (!typing || !running.isEmpty()) {
+      canvas.row(rows - 1, ' ', Ink.PLAIN);
+      canvas.text(
+          0,
+          rows - 1,
+          typing
+              ? waiting()
+              : "Keys act on the picture now. Enter: type a command  ?: help  0 to 6: views",
+          typing ? Ink.DIM : Ink.WARN);
+    }
     return canvas;
   }
 
@@ -320,8 +452,9 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   public void close() {
     Thread reading = thread;
     closing = true;
+    actions.close();
     terminal.close();
-    if (reading != null) {
+    if (reading != null && running.isEmpty()) {
       reading.interrupt();
     }
   }

@@ -18,6 +18,7 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.Terminal.SignalHandler;
+import org.jline.terminal.spi.TerminalExt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,10 @@ final class JLineTerminal extends ANSITerminal {
   private static final String MARK_PASTES = "\033[?2004h";
 
   private static final String MARK_NO_PASTES = "\033[?2004l";
+
+  /** Ends all modes of a view. */
+  static final String RESTORE =
+      END_UPDATE + MouseMode.OFF + MARK_NO_PASTES + "\033[0m\033[?1049l\033[?25h";
 
   private final Terminal terminal;
   private final Charset charset;
@@ -126,7 +131,7 @@ final class JLineTerminal extends ANSITerminal {
 
   /** Restores the terminal if the process ends while a view is open. */
   static void restoreAtExit(Terminal terminal) {
-    terminal.writer().write(END_UPDATE + MARK_NO_PASTES + "\033[0m\033[?1049l\033[?25h");
+    terminal.writer().write(RESTORE);
     terminal.flush();
   }
 
@@ -155,5 +160,29 @@ final class JLineTerminal extends ANSITerminal {
   @Override
   public @Nullable KeyStroke readInput() {
     return null;
+  }
+
+  /** Whether it is the terminal of this process, and not one in memory. */
+  static boolean isReal(Terminal terminal) {
+    return terminal instanceof TerminalExt known && known.getSystemStream() != null;
+  }
+
+  /**
+   * Asks for the background colour. The answer arrives among the keys; some terminals send none.
+   */
+  void askForBackground() {
+    if (isReal(terminal)) {
+      terminal.writer().write("\033]11;?\033\\");
+      terminal.flush();
+    }
+  }
+
+  /**
+   * Stops the process group, as the terminal does for Ctrl-Z. Returns when the user continues it.
+   */
+  static void suspend(Terminal terminal) throws IOException {
+    if (isReal(terminal)) {
+      new ProcessBuilder("sh", "-c", "kill -s TSTP 0").start().onExit().join();
+    }
   }
 }

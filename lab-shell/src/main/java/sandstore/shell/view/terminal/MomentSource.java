@@ -21,6 +21,9 @@ public interface MomentSource {
   /** Takes keys that the views do not use. */
   default void press(KeyPress key) {}
 
+  /** The process continues after Ctrl-Z. */
+  default void onContinue() {}
+
   /** Why there are no more moments; empty while there are. */
   default String ended() {
     return "";
@@ -37,6 +40,11 @@ public interface MomentSource {
       @Override
       public SidePanel sidePanel() {
         return lab.sidePanel();
+      }
+
+      @Override
+      public void onContinue() {
+        lab.onContinue();
       }
 
       @Override

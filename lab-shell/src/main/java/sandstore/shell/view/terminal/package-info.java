@@ -6,8 +6,10 @@
  * terminal and reads its keys. Lanterna writes the cells that changed. The command line inside a
  * view ({@code CommandBar}) is a second JLine reader on a terminal in memory.
  *
- * <p>Left out: Lanterna's widgets (they are four times as slow, and not needed), the mouse, and
- * asking the terminal for its colours.
+ * <p>{@code ViewSession} holds the state, and gives keys and clicks their meaning. {@code
+ * ActionRunner} runs the commands of actions.
+ *
+ * <p>Left out: the widgets of Lanterna, which are four times as slow.
  */
 @NullMarked
 package sandstore.shell.view.terminal;

@@ -43,7 +43,7 @@ class KeyActionsTest {
     }
     assertThat(seen).containsExactly("overview", "log", "messages", "chunks", "events", "metrics");
     press(KeyPress.of(Key.TAB));
-    assertThat(options.view()).isEqualTo("overview");
+    assertThat(options.view()).isEqualTo("all");
     press(KeyPress.of(Key.BACK_TAB));
     assertThat(options.view()).isEqualTo("metrics");
   }
@@ -83,7 +83,9 @@ class KeyActionsTest {
     for (int i = 0; i < 10; i++) {
       press(KeyPress.of('<'));
     }
-    assertThat(options.frozenAt()).isEqualTo(1);
+    assertThat(scene.log().viewAt(options.frozenAt()).faults())
+        .as("the whole partition is one mark")
+        .hasSize(12);
     press(KeyPress.of(Key.END));
     assertThat(options.frozen()).isFalse();
   }

@@ -18,6 +18,7 @@ final class SidePanelCodec {
             .setWhere(panel.position())
             .setTitle(panel.title())
             .setEarlier(panel.earlier())
+            .setFocus(panel.focus().word())
             .setView(panel.view())
             .setSuggests(panel.suggestion());
     for (SidePanel.Piece piece : panel.pieces()) {
@@ -41,7 +42,8 @@ final class SidePanelCodec {
         pieces,
         picture.hasEarlier()
             ? picture.getEarlier()
-            : pieces.stream().anyMatch(SidePanelCodec::isOldMark));
+            : pieces.stream().anyMatch(SidePanelCodec::isOldMark),
+        SidePanel.Focus.named(picture.getFocus()));
   }
 
   /** An older lab marks an earlier screen only by this text. */

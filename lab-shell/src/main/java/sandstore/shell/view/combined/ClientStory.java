@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.collect.Iterables;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.LogTerms;
+import sandstore.proto.ChunkSent;
+import sandstore.proto.EntriesAppended;
+import sandstore.proto.Event;
+import sandstore.proto.OperationInvoked;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
+
+/**
+ * Follows the newest operation of the lab's client: its chunks, its log entry, and its outcome. Not
+ * thread-safe.
+ */
+final class ClientStory {
+  /**
+   * The operation at one moment.
+   *
+   * @param operation such as {@code put /a}; empty before the first one
+   * @param stage the last step, in a word or two
+   * @param progress the share of the chunks that are stored, 0 to 1; negative if no chunks are
+   *     being sent
+   * @param steps all steps so far, in one line
+   */
+  record Scene(String operation, String stage, Ink ink, double progress, String steps) {}
+
+  /** After this time, an outcome is no news. */
+  private static final long NEWS_NANOS = 5_000_000_000L;
+
+  private long endNanos;
+  private OperationInvoked operation = OperationInvoked.getDefaultInstance();
+  private Event end = Event.getDefaultInstance();
+
+  /** By the position of a chunk: the nodes that have not stored it yet. */
+  private final Map<Integer, Set<String>> sending = new HashMap<>();
+
+  private ChunkSent lastChunk = ChunkSent.getDefaultInstance();
+  private int stored;
+  private long index;
+  private long term;
+
+  void add(LabEvent at) {
+    Event event = at.event();
+    if (event.getNode().equals(NodeId.CLIENT.name())) {
+      addOwn(event, at.receivedNanos());
+    } else if (event.hasChunkStored()
+        && event.getChunkStored().getId().getUpload().equals(lastChunk.getId().getUpload())) {
+      Set<String> nodes = sending.get(event.getChunkStored().getId().getIndex());
+      if (nodes != null && nodes.remove(event.getNode()) && nodes.isEmpty()) {
+        stored++;
+      }
+    } else if (event.hasEntriesAppended() && !hasEnded()) {
+      EntriesAppended added = event.getEntriesAppended();
+      int position =
+          Iterables.indexOf(
+              added.getOperationsList(), text -> text.endsWith(" " + operation.getPath()));
+      if (position >= 0 && writes()) {
+        index = added.getFirst() + position;
+        term = LogTerms.termAt(added.getTermsList(), index);
+      }
+    }
+  }
+
+  private void addOwn(Event event, long nanos) {
+    // Commands make these two calls for their own output.
+    if (event.hasOperationInvoked()
+        && !event.getOperationInvoked().getKind().matches("stat|manifest")) {
+      operation = event.getOperationInvoked();
+      end = Event.getDefaultInstance();
+      lastChunk = ChunkSent.getDefaultInstance();
+      sending.clear();
+      stored = 0;
+      index = 0;
+    } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
+      lastChunk = event.getChunkSent();
+      sending.put(lastChunk.getId().getIndex(), new HashSet<>(lastChunk.getNodesList()));
+    } else if (event.getOperationOk().getId()
+            + event.getOperationFailed().getId()
+            + event.getOperationUnknown().getId()
+        == operation.getId()) {
+      end = event;
+      endNanos = nanos;
+    }
+  }
+
+  private boolean writes() {
+    return !operation.getKind().matches("get|list");
+  }
+
+  Scene scene(ClusterView view, long nowNanos) {
+    Scene scene = newest(view);
+    return hasEnded() && nowNanos - endNanos > NEWS_NANOS
+        ? new Scene(scene.operation, scene.stage, Ink.DIM, -1, "earlier: " + scene.steps)
+        : scene;
+  }
+
+  private boolean hasEnded() {
+    return end.hasOperationOk() || end.hasOperationFailed() || end.hasOperationUnknown();
+  }
+
+  private Scene newest(ClusterView view) {
+    if (operation.getId() == 0) {
+      return new Scene("", "idle", Ink.DIM, -1, "");
+    }
+    String name = EventSentence.command(operation.getKind()) + " " + operation.getPath();
+    StringJoiner steps = new StringJoiner(" → ").add(Canvas.fitPath(name, 24));
+    int chunks = Math.max(sending.size(), lastChunk.getChunks());
+    if (chunks > 0) {
+      steps.add(
+          (end.hasOperationOk() || index > 0 ? "" : stored + " of ")
+              + EventSentence.count(chunks, "chunk")
+              + " stored");
+    }
+    if (end.hasOperationOk()) {
+      if (writes()) {
+        steps.add("entry " + end.getOperationOk().getIndex() + " committed");
+      }
+      return new Scene(name, "✔ OK", Ink.GOOD, -1, steps.add("OK").toString());
+    }
+    if (index > 0) {
+      int logs =
+          view.nodeIds(
+                  node -> index <= node.lastIndex() && LogTerms.termAt(node.terms(), index) == term)
+              .size();
+      steps.add("entry %s in %s of %s logs".formatted(index, logs, view.nodes().size()));
+    }
+    if (end.hasOperationFailed() || end.hasOperationUnknown()) {
+      return new Scene(
+          name,
+          end.hasOperationFailed() ? "✘ failed" : "? unknown",
+          Ink.BAD,
+          -1,
+          steps
+              .add(end.hasOperationFailed() ? "did not happen" : "the client got no OK")
+              .toString());
+    }
+    return new Scene(
+        name,
+        "… waits",
+        Ink.WARN,
+        index == 0 && lastChunk.getChunks() > 0 ? (double) stored / chunks : -1,
+        steps.add("…").toString());
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import sandstore.lab.reply.Style;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.LegendEntry;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.View;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.ViewOptions.Mode;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.events.RecentEvents;
+import sandstore.shell.view.storage.EntryRow;
+import sandstore.shell.view.storage.EntryRows;
+
+/** Shows the nodes, their messages, their logs and the chunks together. */
+@AutoService(View.class)
+public final class CombinedView implements View {
+  /** With fewer rows, a command line hides the details and the actions. */
+  private static final int ROOMY = 20;
+
+  /** From this height on, the latest events are listed. */
+  private static final int TALL = 36;
+
+  @Override
+  public Info info() {
+    return new Info(
+        ViewCatalog.FIRST,
+        0,
+        "nodes, logs and chunks together; select and act",
+        "click, n l m e c, arrows: select  drag: partition");
+  }
+
+  @Override
+  public List<LegendEntry> legend() {
+    return List.of(
+        new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
+        new LegendEntry("✖ ‖ …", "a node that is dead, paused, starting"),
+        new LegendEntry("╭──┬──╮", "these nodes follow the leader; ~ is a bad link"),
+        new LegendEntry("t3 ━━─┤", "term 3; the leader's silence, up to this node's timeout"),
+        new LegendEntry("║", "a partition"),
+        new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
+        new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
+        new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
+        new LegendEntry("● 1 P ~", "a copy of a chunk, a fragment, a parity; being written"),
+        new LegendEntry("! x - ○", "damaged, on a node that does not run, lost, in the trash"),
+        new LegendEntry("★ ▲", "on the timeline: a new leader; a fault or its end"));
+  }
+
+  @Override
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    if (moment.view().nodes().isEmpty()) {
+      return options;
+    }
+    PictureContent content = PictureContent.at(moment, options);
+    return Stream.concat(
+            TouchAction.onSelection(content).stream(), TouchAction.general(content).stream())
+        .filter(action -> key.is(action.key()))
+        .findFirst()
+        .map(action -> options.run(action.command().get(), action.destroys()))
+        .orElseGet(() -> options.select(new SelectionKeys(content).after(key)));
+  }
+
+  @Override
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
+    PictureContent content = PictureContent.at(moment, options);
+    int dock =
+        options.has(Flag.GUIDED) || (canvas.height() < ROOMY && options.mode() == Mode.COMMANDING)
+            ? 0
+            : ActionPane.ROWS;
+    int events = canvas.height() >= TALL ? canvas.height() / 7 : 0;
+    Canvas picture = canvas.rows(1, canvas.height() - 1 - dock - events);
+    canvas.fitted(1, 0, StateSentence.of(moment.view()), canvas.width() - 1, Ink.STRONG);
+    NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
+    int boxes = new NodeBoxes(content, columns).draw(picture);
+    new RowSections(content, columns).draw(picture.rows(boxes, picture.height() - boxes));
+    columns.drawWalls(picture);
+    if (events > 0) {
+      Canvas list = canvas.rows(1 + picture.height(), events);
+      RowSections.heading(list, "Events", "", false);
+      RecentEvents.draw(list.rows(1, events - 1), moment);
+    }
+    if (dock > 0) {
+      new ActionPane(content).draw(canvas.rows(canvas.height() - dock, dock));
+    }
+  }
+
+  @Override
+  public List<String> describe(Moment moment) {
+    List<String> lines = new ArrayList<>(List.of(StateSentence.of(moment.view()) + "."));
+    List<EntryRow> entries = EntryRows.at(moment);
+    VisibleEntries.choose(entries, ROOMY, null)
+        .forEach(row -> lines.add(Style.sanitize(row.describe())));
+    lines.addAll(ViewCatalog.named("chunks").describe(moment));
+    return lines;
+  }
+}

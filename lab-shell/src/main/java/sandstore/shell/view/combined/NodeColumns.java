@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.base.Joiner;
+import com.google.common.primitives.Ints;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.view.ClusterView;
+import sandstore.shell.view.PartitionSides;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
+
+/**
+ * Gives each node a column. The nodes of one side of a partition, and of one site, are neighbours.
+ * The names of the rows and the client are at the left.
+ */
+public final class NodeColumns {
+  private static final int MIN_LABEL = 20;
+  private static final int MAX_LABEL = 44;
+  private static final int MAX_COLUMN = 26;
+
+  final List<NodeId> nodes;
+  final List<List<NodeId>> sides;
+
+  /** The cells of the names, and of one column. The first cell of a column is a gap. */
+  final int label;
+
+  final int width;
+
+  public NodeColumns(ClusterView view, int screenWidth) {
+    sides = PartitionSides.of(view);
+    nodes = order(view);
+    int count = Math.max(1, nodes.size());
+    width =
+        Ints.constrainToRange(
+            (screenWidth - Math.max(MIN_LABEL, screenWidth / 4)) / count, 2, MAX_COLUMN);
+    label = Math.min(MAX_LABEL, screenWidth - count * width);
+  }
+
+  /** The nodes from left to right. */
+  static List<NodeId> order(ClusterView view) {
+    return PartitionSides.of(view).stream()
+        .flatMap(side -> view.nodesBySite().stream().filter(side::contains))
+        .toList();
+  }
+
+  int left(NodeId node) {
+    return label + nodes.indexOf(node) * width + 1;
+  }
+
+  /** A client has the last cell of the names. */
+  int middle(NodeId node) {
+    return nodes.contains(node) ? left(node) + (width - 2) / 2 : label - 1;
+  }
+
+  /** The command that cuts these nodes off from the others; empty if a side would have no node. */
+  static Optional<String> partition(List<NodeId> all, List<NodeId> side) {
+    List<NodeId> others = all.stream().filter(node -> !side.contains(node)).toList();
+    return side.isEmpty() || others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "partition " + Joiner.on(',').join(side) + " | " + Joiner.on(',').join(others));
+  }
+
+  /** The command that cuts the network at this column of the screen. */
+  public Optional<String> cutAt(int x) {
+    return partition(nodes, nodes.stream().filter(node -> middle(node) < x).toList());
+  }
+
+  /** The command that cuts off two nodes and those between them. */
+  public Optional<String> cutAround(NodeId one, NodeId other) {
+    int a = nodes.indexOf(one);
+    int b = nodes.indexOf(other);
+    return a < 0 || b < 0 || a == b
+        ? Optional.empty()
+        : partition(nodes, nodes.subList(Math.min(a, b), Math.max(a, b) + 1));
+  }
+
+  /** Draws a wall between two sides. It covers lines, but no text. */
+  void drawWalls(Canvas canvas) {
+    int x = label;
+    for (List<NodeId> side : sides) {
+      for (int y = 0; x > label && x + 1 < canvas.width() && y < canvas.height(); y++) {
+        if (canvas.cellAt(x, y).equals("─")
+            || (canvas.cellAt(x, y).equals(" ") && canvas.inkAt(x, y) == Ink.PLAIN)) {
+          canvas.put(x, y, '║', Ink.BAD);
+        }
+      }
+      x += side.size() * width;
+    }
+  }
+}

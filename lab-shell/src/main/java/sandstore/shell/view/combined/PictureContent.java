@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.collect.Lists;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.LinkRule;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.PartitionSides;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewMemory;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.network.MessageRow;
+import sandstore.shell.view.network.MessageRows;
+import sandstore.shell.view.storage.ChunkRow;
+import sandstore.shell.view.storage.ChunkRows;
+import sandstore.shell.view.storage.EntryRow;
+import sandstore.shell.view.storage.EntryRows;
+import sandstore.wire.NodeId;
+
+/**
+ * What the first view has to show at one moment.
+ *
+ * @param messages the held ones in their order, and the recent ones
+ */
+record PictureContent(
+    Moment moment,
+    ViewOptions options,
+    List<MessageRow> messages,
+    List<EntryRow> entries,
+    List<ChunkRow> chunks,
+    ClientStory.Scene client) {
+  private static final ViewMemory<ClientStory> CLIENT =
+      new ViewMemory<>(ClientStory::new, ClientStory::add);
+
+  static PictureContent at(Moment moment, ViewOptions options) {
+    List<MessageRow> held = MessageRows.held(moment.view());
+    List<EntryRow> entries = EntryRows.at(moment);
+    List<MessageRow> recent =
+        MessageRows.recent(
+            moment,
+            index ->
+                entries.stream()
+                    .anyMatch(
+                        row ->
+                            row.first() <= index
+                                && index <= row.last()
+                                && !row.byUser()
+                                && !row.diverges()
+                                && !row.operation().isEmpty()));
+    return new PictureContent(
+        moment,
+        options,
+        held.isEmpty()
+            ? recent
+            : Stream.concat(held.stream(), Lists.reverse(recent).stream()).toList(),
+        entries,
+        ChunkRows.at(moment),
+        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())));
+  }
+
+  ClusterView view() {
+    return moment.view();
+  }
+
+  @Nullable Selection selection() {
+    return options.selection();
+  }
+
+  Optional<ChunkRow> selectedChunk() {
+    int position = ChunkRow.find(chunks, selection());
+    return position < 0 ? Optional.empty() : Optional.of(chunks.get(position));
+  }
+
+  /** The selected link, and the faulty links that no wall of a partition shows. */
+  List<MessageRow> links() {
+    Set<Selection.OfLink> links = new LinkedHashSet<>();
+    if (selection() instanceof Selection.OfLink link) {
+      links.add(link);
+    }
+    List<List<NodeId>> sides = PartitionSides.of(view());
+    for (LinkRule rule : view().faults()) {
+      NodeId from = new NodeId(rule.getFrom());
+      NodeId to = new NodeId(rule.getTo());
+      if (!from.isNode()
+          || !to.isNode()
+          || sides.stream().anyMatch(side -> side.contains(from) && side.contains(to))) {
+        links.add(Selection.OfLink.between(from, to));
+      }
+    }
+    Map<Object, MessageRow> rows = new LinkedHashMap<>();
+    links.stream()
+        .map(link -> MessageRows.link(view(), link))
+        .forEach(
+            row ->
+                rows.merge(
+                    row.id().equals(selection()) ? row.id() : row.from(),
+                    row,
+                    MessageRow::plusLink));
+    return List.copyOf(rows.values());
+  }
+}

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import java.util.Map;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
+import sandstore.shell.view.PageSection;
+import sandstore.shell.view.PageState;
+
+/** The sentence on the state and the story of the client, for the web page. */
+public final class StorySection implements PageSection {
+  private final ClientStory client = new ClientStory();
+
+  @Override
+  public void add(PageState state, LabEvent event, boolean listed) {
+    client.add(event);
+  }
+
+  @Override
+  public void update(PageState state, ClusterView view, long nanos) {
+    state.replace(
+        "story",
+        Map.of("state", StateSentence.of(view), "client", client.scene(view, nanos).steps()));
+  }
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The first view: nodes, messages, logs and chunks in one picture that the user can touch.
+ *
+ * <p>Each node has one column ({@code NodeColumns}). Its box is at the top; its messages, log
+ * entries and chunks are below. So a row compares all nodes, each row has room for a name, and a
+ * partition is one wall through everything. A ring was left out, because a terminal cannot draw
+ * clean slanted lines.
+ *
+ * <p>{@code PictureContent} is what one moment has to show. {@code SelectionKeys} moves the
+ * selection. {@code TouchAction} turns a selection into ordinary command lines. Nothing here runs a
+ * command: the terminal does that.
+ */
+@NullMarked
+package sandstore.shell.view.combined;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.network;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.proto.ChunkSent;
+import sandstore.proto.LinkRule;
+import sandstore.proto.RepairDone;
+import sandstore.proto.RpcDetail;
+import sandstore.proto.RpcHeld;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
+
+/**
+ * Chooses the messages that are worth an arrow: held ones, votes, log entries, chunks and repairs.
+ * Heartbeats get none.
+ */
+public final class MessageRows {
+  /** A call takes about a millisecond. Its arrow stays long enough to be read. */
+  private static final long VISIBLE_MILLIS = 3_000;
+
+  private static final int REACH = 2_000;
+
+  private MessageRows() {}
+
+  /** The held messages, oldest first. */
+  public static List<MessageRow> held(ClusterView view) {
+    List<MessageRow> rows = new ArrayList<>();
+    for (Held held : view.heldMessages().held()) {
+      RpcHeld message = held.message();
+      String label =
+          message.getReply()
+              ? "reply " + message.getKind()
+              : label(message.getKind(), message.getDetail());
+      rows.add(
+          new MessageRow(
+              new Selection.OfHeld(held.id()),
+              "‖ " + label,
+              Ink.WARN,
+              held.from(),
+              Map.of(held.to(), "held"),
+              held.id() + " is held: " + HeldMessageSentences.message(message)));
+    }
+    return rows;
+  }
+
+  /**
+   * The messages of the last seconds, oldest first. Equal requests of one sender share a row.
+   * Entries of bookkeeping, given by index, get none.
+   */
+  public static List<MessageRow> recent(Moment moment, LongPredicate isBookkeeping) {
+    List<LabEvent> events = moment.recent(VISIBLE_MILLIS, REACH);
+    Map<Long, MessageRow> rows = new TreeMap<>();
+    Map<String, List<RpcCall>> alike = new HashMap<>();
+    for (RpcCall call : RpcCall.in(Iterables.filter(events, at -> RpcCall.notable(at.event())))) {
+      if (call.sent != null
+          && (call.asksForVote()
+              || !LongStream.rangeClosed(1, call.asked.getEntries())
+                  .allMatch(i -> isBookkeeping.test(call.asked.getPreviousIndex() + i))
+              || call.kind.matches("InstallSnapshot|TimeoutNow"))) {
+        alike.computeIfAbsent(call.from + call.question(), unused -> new ArrayList<>()).add(call);
+      }
+    }
+    for (List<RpcCall> calls : alike.values()) {
+      long order = Objects.requireNonNull(calls.get(0).sent).order();
+      rows.put(order, ofCalls(order, calls));
+    }
+    for (LabEvent at : events) {
+      if (at.event().hasChunkSent()) {
+        rows.put(at.order(), ofChunk(at, moment.view()));
+      } else if (!at.event().getRepairDone().getFrom().isEmpty()) {
+        rows.put(at.order(), ofRepair(at));
+      }
+    }
+    return List.copyOf(rows.values());
+  }
+
+  private static MessageRow ofCalls(long order, List<RpcCall> calls) {
+    RpcCall first = calls.get(0);
+    Map<NodeId, String> answers = new TreeMap<>();
+    calls.forEach(
+        call ->
+            answers.put(
+                new NodeId(call.to),
+                switch (call.fate) {
+                  case OPEN -> "…";
+                  case ANSWERED -> call.answer();
+                  case DROPPED, REPLY_DROPPED -> "lost";
+                  case FAILED -> "failed";
+                }));
+    String sentence =
+        first.from
+            + " sent "
+            + first.question()
+            + ". "
+            + Joiner.on(", ").withKeyValueSeparator(": ").join(answers);
+    return new MessageRow(
+        new Selection.OfMessage(order),
+        label(first.kind, first.asked),
+        first.ink(),
+        new NodeId(first.from),
+        answers,
+        sentence);
+  }
+
+  private static String label(String kind, RpcDetail detail) {
+    long first = detail.getPreviousIndex() + 1;
+    if (detail.getEntries() > 0) {
+      return detail.getEntries() == 1
+          ? "append entry " + first
+          : "append " + first + ".." + (first + detail.getEntries() - 1);
+    }
+    return switch (kind) {
+      case "RequestVote" -> "vote for me? t" + detail.getTerm();
+      case "PreVote" -> "pre-vote t" + detail.getTerm();
+      default -> kind;
+    };
+  }
+
+  /** Fragments go to each node directly, and a chain has a branch for each site. */
+  private static MessageRow ofChunk(LabEvent at, ClusterView view) {
+    ChunkSent chunk = at.event().getChunkSent();
+    boolean chain = !chunk.getCoded() && view.sites().isEmpty();
+    Map<NodeId, String> hops = new LinkedHashMap<>();
+    chunk.getNodesList().forEach(node -> hops.put(new NodeId(node), ""));
+    String label =
+        "chunk "
+            + chunk.getId().getIndex()
+            + (chain ? ": " + String.join("→", chunk.getNodesList()).replace("node", "") : "");
+    return new MessageRow(
+        new Selection.OfMessage(at.order()),
+        label,
+        Ink.GOOD,
+        NodeId.CLIENT,
+        hops,
+        EventSentence.of(at.event()),
+        chain);
+  }
+
+  /** A fragment is computed from several sources; the arrow begins at the first. */
+  private static MessageRow ofRepair(LabEvent at) {
+    RepairDone repair = at.event().getRepairDone();
+    return new MessageRow(
+        new Selection.OfMessage(at.order()),
+        "repair " + at.event().getPath(),
+        Ink.GOOD,
+        new NodeId(repair.getFrom().split(",", 2)[0]),
+        Map.of(new NodeId(repair.getTo()), repair.getRebuilt() > 0 ? "rebuilt" : "copied"),
+        EventSentence.of(at.event()));
+  }
+
+  /** A link with its faults. If only one direction has a fault, the arrow shows that direction. */
+  public static MessageRow link(ClusterView view, Selection.OfLink link) {
+    boolean forward =
+        view.rule(link.one(), link.other()).isPresent()
+            || view.rule(link.other(), link.one()).isEmpty();
+    NodeId from = forward ? link.one() : link.other();
+    NodeId to = forward ? link.other() : link.one();
+    String there = view.rule(from, to).map(MessageRows::fault).orElse("works");
+    String back = view.rule(to, from).map(MessageRows::fault).orElse("works");
+    Ink ink =
+        view.rule(from, to).isEmpty() ? Ink.PLAIN : view.connected(from, to) ? Ink.WARN : Ink.BAD;
+    return new MessageRow(
+        link,
+        from + (there.equals(back) ? " ↔ " : " → ") + to,
+        ink,
+        from,
+        Map.of(to, there),
+        "The link from %s to %s: %s. From %s to %s: %s".formatted(from, to, there, to, from, back));
+  }
+
+  static String fault(LinkRule rule) {
+    return rule.getCut()
+        ? "cut"
+        : rule.getLoss() > 0
+            ? "loses " + Math.round(100 * rule.getLoss()) + " %"
+            : rule.getDelayMillis() > 0 ? "+" + rule.getDelayMillis() + " ms" : "faulty";
+  }
+}

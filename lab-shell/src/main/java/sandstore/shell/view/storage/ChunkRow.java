@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.storage;
+
+import com.google.common.collect.Iterables;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
+
+/**
+ * Consecutive chunks of one file that have the same copies.
+ *
+ * @param file its path, or what the chunks are if no current file has them
+ * @param first the position of the first chunk in the file
+ * @param chunks their names
+ */
+public record ChunkRow(String file, Owner owner, int first, List<String> chunks, Copies copies) {
+  /** What the chunks belong to, in the order of the rows. */
+  public enum Owner {
+    UPLOAD,
+    FILE,
+    OLDER_VERSION,
+    NONE
+  }
+
+  /** The state of a chunk on one node. */
+  public enum State {
+    STORED('●', Ink.GOOD, "has it"),
+    WRITING('~', Ink.WARN, "is writing it"),
+    CORRUPT('!', Ink.BAD, "has found its copy damaged"),
+    OFFLINE('x', Ink.BAD, "is listed for it, but does not run"),
+    MISSING('-', Ink.BAD, "should have it, but has lost it"),
+    TRASHED('○', Ink.DIM, "has it in the trash"),
+    UNKNOWN('?', Ink.DIM, "has not reported whether it has it"),
+    NONE('·', Ink.FRAME, "does not have it");
+
+    final char glyph;
+    public final Ink ink;
+    final String meaning;
+
+    State(char glyph, Ink ink, String meaning) {
+      this.glyph = glyph;
+      this.ink = ink;
+      this.meaning = meaning;
+    }
+  }
+
+  /** One cell. The sign of a stored fragment is its number or letter. */
+  public record Cell(State state, String sign) {
+    static Cell of(State state) {
+      return new Cell(state, String.valueOf(state.glyph));
+    }
+  }
+
+  /**
+   * Where a chunk is.
+   *
+   * @param margin how many more nodes may fail; negative if too few are left
+   * @param amount on running nodes: {@code 3 copies}, or {@code 4 of 3+2}
+   * @param remark about repair and sharing; may be empty
+   */
+  public record Copies(Map<NodeId, Cell> cells, int margin, String amount, String remark) {}
+
+  public Cell cell(NodeId node) {
+    return copies.cells.getOrDefault(node, Cell.of(State.NONE));
+  }
+
+  /** Whether a file lacks a copy that it should have. */
+  public boolean isDegraded() {
+    return owner == Owner.FILE
+        && copies.cells.values().stream()
+            .anyMatch(
+                cell ->
+                    cell.state == State.CORRUPT
+                        || cell.state == State.OFFLINE
+                        || cell.state == State.MISSING);
+  }
+
+  public Ink ink() {
+    return isDegraded() || owner == Owner.UPLOAD
+        ? Ink.WARN
+        : owner == Owner.FILE ? Ink.PLAIN : Ink.DIM;
+  }
+
+  /** {@code 3}, or {@code 0..3}. */
+  public String positions() {
+    return chunks.size() == 1
+        ? Integer.toString(first)
+        : first + ".." + (first + chunks.size() - 1);
+  }
+
+  /** Selects the first of the chunks on a node. */
+  public Selection.OfChunk on(NodeId node) {
+    return new Selection.OfChunk(file, chunks.get(0), node);
+  }
+
+  /** The amount and the remark. */
+  public String summary() {
+    return copies.amount + (copies.remark.isEmpty() ? "" : ", " + copies.remark);
+  }
+
+  /** Describes a selected chunk of this row. */
+  public String describe(Selection.OfChunk chosen) {
+    return "Chunk %s of %s: %s. %s %s."
+        .formatted(
+            first + chunks.indexOf(chosen.chunk()),
+            file,
+            summary(),
+            chosen.node(),
+            cell(chosen.node()).state.meaning);
+  }
+
+  /**
+   * The position of the row that has the selected chunk, also after a rename; -1 if there is none.
+   */
+  public static int find(List<ChunkRow> rows, @Nullable Selection selection) {
+    if (!(selection instanceof Selection.OfChunk chosen)) {
+      return -1;
+    }
+    int exact =
+        Iterables.indexOf(
+            rows, row -> row.file.equals(chosen.file()) && row.chunks.contains(chosen.chunk()));
+    return exact >= 0 ? exact : Iterables.indexOf(rows, row -> row.chunks.contains(chosen.chunk()));
+  }
+}

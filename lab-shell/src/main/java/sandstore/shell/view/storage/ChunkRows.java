@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.storage;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.StoreContents;
+import sandstore.proto.ChunkState;
+import sandstore.proto.SurveyedChunk;
+import sandstore.proto.SurveyedCopy;
+import sandstore.proto.SurveyedFile;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewMemory;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
+
+/**
+ * Groups chunks by file: uploads first, then the least safe files, and among equally safe files the
+ * newest.
+ */
+public final class ChunkRows {
+  private static final ViewMemory<ChunkMap> MEMORY = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
+
+  private record Group(ChunkRow.Owner owner, int margin, long index, List<ChunkRow> rows) {}
+
+  private final ClusterView view;
+  private final Map<String, String> repairs;
+  private final Map<String, String> uploads;
+  private final Map<String, Integer> sharers = new HashMap<>();
+
+  /** Thousands of chunks have the same few placements. */
+  private final Map<List<Object>, ChunkRow.Copies> placements = new HashMap<>();
+
+  ChunkRows(ClusterView view, Map<String, String> repairs, Map<String, String> uploads) {
+    this.view = view;
+    this.repairs = repairs;
+    this.uploads = uploads;
+  }
+
+  /** The rows of all chunks at a moment. */
+  public static List<ChunkRow> at(Moment moment) {
+    return MEMORY.read(moment, map -> map.rows(moment.view()));
+  }
+
+  /** Says why there are no rows. */
+  public static String whyEmpty(ClusterView view) {
+    if (view.contents().stamp().getTooLarge()) {
+      return "the store is too large to list; chunks FILE shows one file";
+    }
+    return view.nodes().values().stream().allMatch(node -> node.chunks() == 0)
+        ? "nothing is stored yet"
+        : "the lab has not read the list of files at this moment";
+  }
+
+  List<ChunkRow> of(Collection<SurveyedFile> files, Map<String, SurveyedChunk> chunks) {
+    files.forEach(
+        file ->
+            file.getChunksList()
+                .forEach(
+                    id ->
+                        sharers.merge(
+                            StoreContents.key(id),
+                            file.getOlderVersion() == 0 ? 1 : 0,
+                            Integer::sum)));
+    List<Group> groups = new ArrayList<>();
+    for (SurveyedFile file : files) {
+      Map<Integer, SurveyedChunk> own = new TreeMap<>();
+      file.getChunksList()
+          .forEach(
+              id ->
+                  own.put(
+                      own.size(),
+                      chunks.getOrDefault(
+                          StoreContents.key(id), SurveyedChunk.getDefaultInstance())));
+      groups.add(
+          file.getOlderVersion() == 0
+              ? group(file.getPath(), ChunkRow.Owner.FILE, file.getIndex(), own)
+              : group(
+                  file.getPath() + " (version " + file.getOlderVersion() + ")",
+                  ChunkRow.Owner.OLDER_VERSION,
+                  file.getIndex(),
+                  own));
+    }
+    Map<String, TreeMap<Integer, SurveyedChunk>> others = new TreeMap<>();
+    chunks.forEach(
+        (key, chunk) -> {
+          if (!sharers.containsKey(key) && chunk.getCopiesCount() > 0) {
+            others
+                .computeIfAbsent(
+                    chunk.getId().getUpload() + chunk.getId().getAttempt(),
+                    unused -> new TreeMap<>())
+                .put(chunk.getId().getIndex(), chunk);
+          }
+        });
+    others.values().forEach(upload -> groups.add(withoutFile(upload)));
+    groups.sort(
+        Comparator.comparing(Group::owner)
+            .thenComparingInt(Group::margin)
+            .thenComparingLong(group -> -group.index));
+    return groups.stream().flatMap(group -> group.rows.stream()).toList();
+  }
+
+  private Group withoutFile(NavigableMap<Integer, SurveyedChunk> upload) {
+    SurveyedChunk first = upload.firstEntry().getValue();
+    String path = uploads.get(first.getId().getUpload());
+    if (first.getCopiesList().stream()
+        .allMatch(copy -> copy.getCondition() == ChunkState.Condition.TRASHED)) {
+      return group("(trash)", ChunkRow.Owner.NONE, 0, upload);
+    }
+    return path == null
+        ? group(
+            first.getPartial() ? "(file not known)" : "(in no file)",
+            ChunkRow.Owner.NONE,
+            0,
+            upload)
+        : group(path, ChunkRow.Owner.UPLOAD, 0, upload);
+  }
+
+  private Group group(
+      String file, ChunkRow.Owner owner, long index, Map<Integer, SurveyedChunk> byPosition) {
+    List<ChunkRow> rows = new ArrayList<>();
+    byPosition.forEach(
+        (position, chunk) -> {
+          String key = StoreContents.key(chunk.getId());
+          String remark = owner == ChunkRow.Owner.UPLOAD ? "not committed" : remark(key);
+          var copies =
+              placements.computeIfAbsent(
+                  List.of(
+                      chunk.getCopiesList(),
+                      chunk.getListedList(),
+                      chunk.getData(),
+                      chunk.getParity(),
+                      chunk.getPartial(),
+                      remark),
+                  unused -> copies(chunk, remark));
+          ChunkRow run = rows.isEmpty() ? null : rows.get(rows.size() - 1);
+          if (run != null
+              && run.first() + run.chunks().size() == position
+              && run.copies().equals(copies)) {
+            run.chunks().add(key);
+          } else {
+            rows.add(new ChunkRow(file, owner, position, new ArrayList<>(List.of(key)), copies));
+          }
+        });
+    return new Group(
+        owner, rows.stream().mapToInt(row -> row.copies().margin()).min().orElse(0), index, rows);
+  }
+
+  private String remark(String chunk) {
+    String repair = repairs.getOrDefault(chunk, "");
+    int files = sharers.getOrDefault(chunk, 0);
+    return files < 2
+        ? repair
+        : (repair.isEmpty() ? "" : repair + ", ") + "shared by " + files + " files";
+  }
+
+  private ChunkRow.Copies copies(SurveyedChunk chunk, String remark) {
+    Redundancy code = Redundancy.of(chunk.getData(), chunk.getParity());
+    Map<NodeId, ChunkRow.Cell> cells = new TreeMap<>();
+    view.nodes().forEach((id, node) -> cells.put(id, cell(chunk, code, node)));
+    boolean coded =
+        code.isCoded() || chunk.getCopiesList().stream().anyMatch(copy -> copy.getFragment() > 0);
+    var stored = cells.values().stream().filter(cell -> cell.state() == ChunkRow.State.STORED);
+    int live = (int) (coded ? stored.distinct() : stored).count();
+    String amount =
+        code.isCoded()
+            ? live + " of " + code.describe(0)
+            : EventSentence.count(live, coded ? "fragment" : "copy");
+    return new ChunkRow.Copies(
+        cells,
+        live - code.needed(),
+        (cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN)) ? "at least " : "") + amount,
+        remark);
+  }
+
+  /**
+   * What the node reports counts. Without a report, the metadata says whether the node should have
+   * the chunk.
+   */
+  private ChunkRow.Cell cell(SurveyedChunk chunk, Redundancy code, NodeView node) {
+    String name = node.id().name();
+    SurveyedCopy copy =
+        chunk.getCopiesList().stream()
+            .filter(one -> one.getNode().equals(name))
+            .min(Comparator.comparing(SurveyedCopy::getCondition))
+            .orElse(SurveyedCopy.getDefaultInstance());
+    ChunkRow.State state =
+        switch (copy.getCondition()) {
+          case STORED -> node.alive() ? ChunkRow.State.STORED : ChunkRow.State.OFFLINE;
+          case WRITING -> ChunkRow.State.WRITING;
+          case CORRUPT -> ChunkRow.State.CORRUPT;
+          case TRASHED -> ChunkRow.State.TRASHED;
+          default -> unreported(chunk, node);
+        };
+    return state != ChunkRow.State.STORED || copy.getFragment() == 0
+        ? ChunkRow.Cell.of(state)
+        : new ChunkRow.Cell(
+            state,
+            code.isCoded() ? code.label(copy.getFragment()) : Integer.toString(copy.getFragment()));
+  }
+
+  private ChunkRow.State unreported(SurveyedChunk chunk, NodeView node) {
+    if (chunk.getPartial()) {
+      return ChunkRow.State.UNKNOWN;
+    }
+    if (!chunk.getListedList().contains(node.id().name())) {
+      return ChunkRow.State.NONE;
+    }
+    if (!node.alive()) {
+      return ChunkRow.State.OFFLINE;
+    }
+    return view.contents().stamp().getAnsweredList().contains(node.id().name())
+        ? ChunkRow.State.MISSING
+        : ChunkRow.State.UNKNOWN;
+  }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.storage;
+
+import com.google.common.collect.Maps;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import sandstore.shell.view.NodeNames;
+import sandstore.shell.view.Selection;
+import sandstore.wire.NodeId;
+
+/**
+ * One log entry on all nodes, or a run of entries that no user asked for. Two entries at one index
+ * have a row each.
+ *
+ * @param operation as the nodes report it, such as {@code CommitFile /a}; empty if it is not known
+ * @param diverges whether the index has another entry too, or this one was removed
+ */
+public record EntryRow(
+    long first,
+    long last,
+    long term,
+    String operation,
+    Map<NodeId, State> cells,
+    boolean diverges) {
+  /** The state of an entry on one node. */
+  public enum State {
+    COMMITTED("committed on"),
+    WRITTEN("not known to be committed on"),
+    REMOVED("struck out by"),
+    COMPACTED("in the snapshot of");
+
+    private final String meaning;
+
+    State(String meaning) {
+      this.meaning = meaning;
+    }
+  }
+
+  public boolean byUser() {
+    return EntryText.isByUser(operation);
+  }
+
+  /** Whether no log has the entry any more. */
+  public boolean isRemoved() {
+    return cells.values().stream().allMatch(state -> state == State.REMOVED);
+  }
+
+  /** {@code 7}, or {@code 3..6}. */
+  public String indexes() {
+    return first == last ? Long.toString(first) : first + ".." + last;
+  }
+
+  /** The command that made the entry, such as {@code put /a}. */
+  public String label() {
+    return operation.isEmpty()
+        ? "not read"
+        : first < last ? "bookkeeping" : EntryText.label(operation);
+  }
+
+  public Selection.OfEntry id() {
+    return new Selection.OfEntry(first, term);
+  }
+
+  public boolean has(@Nullable Selection selection) {
+    return selection instanceof Selection.OfEntry entry
+        && entry.index() >= first
+        && entry.index() <= last
+        && (entry.term() == term || entry.term() == 0);
+  }
+
+  /** The operation, and what each node knows about it. */
+  public String describe() {
+    StringJoiner text = new StringJoiner("; ", "", ".");
+    text.add(
+        "%s %s of term %s: %s"
+            .formatted(
+                first == last ? "Entry" : "Entries",
+                indexes(),
+                term,
+                first == last && !operation.isEmpty() ? EntryText.explained(operation) : label()));
+    for (State state : State.values()) {
+      if (cells.containsValue(state)) {
+        text.add(
+            state.meaning + " " + NodeNames.of(Maps.filterValues(cells, state::equals).keySet()));
+      }
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.SidePanel;
+import sandstore.shell.view.ViewOptions.Mode;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.screen.Frame;
+import sandstore.shell.view.screen.KeyActions;
+import sandstore.shell.view.storage.ChunkRow;
+import sandstore.shell.view.storage.ChunkRows;
+
+/** What the first view and its close-ups show after keys. */
+final class CombinedViewTest {
+  private static ViewOptions press(Scene scene, String keys) {
+    ViewOptions options = ViewOptions.of("all", Theme.DARK);
+    for (int i = 0; i < keys.length(); i++) {
+      options = KeyActions.press(options, KeyPress.of(keys.charAt(i)), scene.now());
+    }
+    return options;
+  }
+
+  private static String draw(Scene scene, ViewOptions options) {
+    return String.join(
+        "\n", Frame.draw(new FrameSize(80, 24), scene.now(), options, 0, SidePanel.NONE).lines());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "np,pause node1",
+    "ni,isolate node1",
+    "no,isolate node1; mkdir /dir1 --at node1 &",
+    "lx,cut node1 <-> node2",
+    "ls,slow node1 <-> node2 200ms",
+    "lh,heal node1 <-> node2",
+    "md,deliver node1.3",
+    "mx,drop node1.3",
+    "mu,dup node1.3",
+    "N,step",
+    "H,heal holds"
+  })
+  void anActionIsACommand(String keys, String command) {
+    ViewOptions options = press(Stories.held(), keys);
+    assertThat(options.mode()).isEqualTo(Mode.ACTING);
+    assertThat(options.interaction().command()).isEqualTo(command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cxn", "cxx", " nk", "k"})
+  void nothingRunsWithoutAYesInThePastOrWithoutASelection(String keys) {
+    assertThat(press(Stories.calm(), keys).mode()).isEqualTo(Mode.LOOKING);
+  }
+
+  @Test
+  void theSelectionStaysOnItsEntry() {
+    Scene scene = Stories.calm();
+    ViewOptions options = press(scene, "2hh");
+    assertThat(draw(scene.appended("node1", 6, 9, 1), options)).contains("Entry 3:");
+  }
+
+  @Test
+  void aRemovedEntryStaysInSight() {
+    Scene scene =
+        Stories.struck()
+            .truncated("node2", 5, 6, 1, "put /lost")
+            .after(600_000)
+            .appended("node3", 6, 900, 2);
+    assertThat(draw(scene, press(scene, ""))).containsPattern("5≠ put /lost +╳t1╳ +╳t1╳");
+  }
+
+  @Test
+  void aWriteDuringASurveyIsNotUndoneByIt() {
+    Scene scene = Scene.five();
+    long begun = scene.log().last();
+    scene.stored("/new", "00000000000000aa", 5, List.of("node2"));
+    assertThat(ChunkRows.at(scene.now())).hasSize(1);
+    assertThat(ChunkRows.at(scene.surveyed(begun, 1).now()))
+        .extracting(ChunkRow::file)
+        .containsExactly("/new", "/photos/summer-2024-00000.jpg");
+  }
+
+  @Test
+  void eachOfTwentyThousandFilesCanBeReached() {
+    Scene scene = Scene.five().surveyed(1, 20_000);
+    assertThat(draw(scene, press(scene, "4G")))
+        .contains("19998.jpg", "19999.jpg", "to 20000 of 20000");
+    assertThat(draw(scene, press(scene, "4/12345"))).contains("12345.jpg").doesNotContain("12346");
+  }
+
+  @Test
+  void aGroupOfSuspicionsNamesEachNode() {
+    Scene scene =
+        Scene.five()
+            .suspects("node1", "node3")
+            .suspects("node2", "node3")
+            .suspects("node3", "node1");
+    assertThat(draw(scene, press(scene, "5")))
+        .contains("node1 and node2 suspect node3; node3 suspects node1");
+  }
+
+  @Test
+  void anySizeSelectionAndHighlightCanBeDrawn() {
+    Random random = new Random(55);
+    List<KeyPress> keys =
+        Stream.concat(
+                "nlmec".chars().mapToObj(c -> KeyPress.of((char) c)),
+                Stream.of(
+                        KeyPress.Key.UP,
+                        KeyPress.Key.DOWN,
+                        KeyPress.Key.LEFT,
+                        KeyPress.Key.RIGHT,
+                        KeyPress.Key.PAGE_DOWN)
+                    .map(KeyPress::of))
+            .toList();
+    for (Scene scene :
+        List.of(
+            Stories.shared(),
+            Stories.struck(),
+            Stories.held(),
+            Stories.crowd(7),
+            Stories.crowd(15),
+            Stories.partition().inSites())) {
+      ViewOptions options = press(scene, "");
+      for (int i = 0; i < 80; i++) {
+        options =
+            KeyActions.press(options, keys.get(random.nextInt(keys.size())), scene.now())
+                .showing("", List.of(SidePanel.Focus.values()).get(i % 5));
+        FrameSize size = new FrameSize(60 + random.nextInt(100), 16 + random.nextInt(35));
+        assertThat(
+                Frame.draw(
+                        size,
+                        scene.now(),
+                        options,
+                        random.nextInt(size.rows() / 2 + 1),
+                        SidePanel.NONE)
+                    .lines()
+                    .get(1))
+            .containsAnyOf("leads", "No leader");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "xterm-256color,COLORFGBG,0;15,LIGHT",
+    "xterm-256color,LANG,C,NEUTRAL",
+    "screen,COLORTERM,truecolor,BASIC",
+    "linux,LANG,C,BASIC",
+    "linux,NO_COLOR,1,MONO",
+    "linux,SANDSTORE_LAB_THEME,dark,DARK"
+  })
+  void theThemeFitsTheTerminal(String type, String variable, String value, Theme theme) {
+    assertThat(ViewSettings.liveTheme("", type, Map.of(variable, value))).isEqualTo(theme);
+  }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.ChangingFiles;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.lab.SidePanel;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.record.Recording;
+import sandstore.lab.view.LogTerms;
+import sandstore.proto.EntriesAppended;
+import sandstore.proto.LogItem;
+import sandstore.proto.LogRequest;
+import sandstore.proto.LogResponse;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.screen.Frame;
+import sandstore.shell.view.storage.ChunkRow;
+import sandstore.shell.view.storage.ChunkRows;
+import sandstore.shell.view.storage.EntryRow;
+import sandstore.shell.view.storage.EntryRows;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
+
+/** At the quiet points of seeded runs, the views show what the disks and the nodes' logs hold. */
+@Tag("slow")
+final class ViewTruthTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void viewsAgreeWithDisksAndLogs(int seed) throws IOException {
+    Random random = new Random(seed);
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
+      lab.runOrThrow(
+          "up raft --nodes 4; sample 600KiB data; mkdir /d; put data /d/coded --code 2+1; put data /keep; put --text a /a; put --text b /b");
+      String follower = "node" + (2 + random.nextInt(3));
+      List<String> steps =
+          new ArrayList<>(
+              List.of(
+                  "rm /a",
+                  "append --text more /b",
+                  "mv /d /e",
+                  "cp /keep /copy",
+                  "down; up",
+                  "corrupt HOLDER /keep; scrub now",
+                  "kill " + follower + "; put --text c /c; start " + follower));
+      Collections.shuffle(steps, random);
+      for (String step : steps) {
+        awaitAgreement(lab);
+        ChunkRow kept =
+            ChunkRows.at(Moment.live(lab)).stream()
+                .filter(row -> row.file().equals("/keep"))
+                .findFirst()
+                .orElseThrow();
+        lab.runOrThrow(
+            step.replace(
+                "HOLDER",
+                lab.view()
+                    .nodeIds(node -> kept.cell(node.id()).state() == ChunkRow.State.STORED)
+                    .get(0)
+                    .name()));
+      }
+      awaitAgreement(lab);
+      lab.runOrThrow("record run.rec");
+      Recording recording = Recording.read(folder.resolve("run.rec"));
+      assertThat(ChunkRows.at(Moment.at(recording, recording.last())))
+          .isEqualTo(ChunkRows.at(Moment.at(lab.timeline().orElseThrow(), recording.last())))
+          .filteredOn(row -> row.owner() == ChunkRow.Owner.FILE)
+          .extracting(ChunkRow::file)
+          .containsExactlyInAnyOrder("/e/coded", "/keep", "/copy", "/b", "/c");
+    }
+  }
+
+  private static void awaitAgreement(Lab lab) {
+    lab.runOrThrow(
+        "wait underReplicated == 0 && nodes.all(n, n.appliedIndex == node(leader).lastIndex) within 60s");
+    await()
+        .untilAsserted(
+            () -> {
+              Moment moment = Moment.live(lab);
+              Canvas all = draw(moment, "all");
+              Canvas chunks = draw(moment, "chunks");
+              for (NodeId node : moment.view().nodes().keySet()) {
+                Map<String, String> disk = onDisk(lab.home().resolve(node.name()));
+                assertThat(shownCopies(all, node)).as("all, %s", node).isEqualTo(disk);
+                assertThat(shownCopies(chunks, node)).as("chunks, %s", node).isEqualTo(disk);
+                compareLog(
+                    moment,
+                    all,
+                    node,
+                    lab.cluster()
+                        .orElseThrow()
+                        .calls()
+                        .observe(node)
+                        .log(LogRequest.getDefaultInstance()));
+              }
+            });
+  }
+
+  private static Canvas draw(Moment moment, String view) {
+    return Frame.draw(
+        new FrameSize(260, 130), moment, ViewOptions.of(view, Theme.DARK), 0, SidePanel.NONE);
+  }
+
+  /** The sign that each chunk file calls for, by the name of its chunk. */
+  private static Map<String, String> onDisk(Path node) {
+    Map<String, String> signs = new TreeMap<>();
+    try (Stream<Path> files = ChangingFiles.walk(node)) {
+      for (Path file :
+          files.filter(path -> ChunkKey.isName(path.getFileName().toString())).toList()) {
+        ChunkKey key = ChunkKey.parse(file.getFileName().toString());
+        if (node.relativize(file).toString().contains("trash")) {
+          signs.putIfAbsent(key.whole().toString(), "○");
+        } else {
+          signs.put(key.whole().toString(), List.of("●", "1", "2", "P").get(key.fragment()));
+        }
+      }
+    }
+    return signs;
+  }
+
+  /** Reads the signs from the cells on which a click selects a chunk of the node. */
+  private static Map<String, String> shownCopies(Canvas frame, NodeId node) {
+    Map<String, String> signs = new TreeMap<>();
+    for (int y = 0; y < frame.height(); y++) {
+      for (int x = 0; x < frame.width(); x++) {
+        String sign = frame.cellAt(x, y);
+        if (frame.targetAt(x, y) instanceof Selection.OfChunk chunk
+            && chunk.node().equals(node)
+            && (sign.matches("[○?~]") || Set.of(Ink.GOOD, Ink.BAD).contains(frame.inkAt(x, y)))) {
+          signs.put(chunk.chunk(), sign);
+        }
+      }
+    }
+    return signs;
+  }
+
+  private static void compareLog(Moment moment, Canvas all, NodeId node, LogResponse log) {
+    assertThat(log.getItemsList()).isNotEmpty();
+    for (LogItem item : log.getItemsList()) {
+      assertThat(EntryRows.at(moment))
+          .filteredOn(row -> row.has(new Selection.OfEntry(item.getIndex(), item.getTerm())))
+          .singleElement()
+          .satisfies(
+              row -> {
+                assertThat(row.cells()).containsEntry(node, EntryRow.State.COMMITTED);
+                assertThat(all.lines())
+                    .anyMatch(
+                        line ->
+                            line.startsWith(" " + row.indexes() + " " + row.label())
+                                && line.matches(".*[ ▐]t" + item.getTerm() + "[ ▌].*"));
+                assertThat(row.label())
+                    .endsWith(item.getOperation().getCommitFile().getPath())
+                    .isNotEqualTo("not read");
+              });
+    }
+    String blocks =
+        log.getItemsList().stream()
+            .map(item -> "▐" + item.getTerm() + "▌")
+            .collect(Collectors.joining(" "));
+    assertThat(draw(moment, "log").lines())
+        .anyMatch(line -> line.contains(node.name()) && line.contains(" " + blocks + "  ·"));
+    assertThat(draw(moment, "overview").lines())
+        .anyMatch(
+            line ->
+                line.matches(
+                    ".*%s +\\w+ +\\d+ +%s +%s +%s .*"
+                        .formatted(
+                            node,
+                            log.getLastIndex(),
+                            log.getCommitIndex(),
+                            log.getAppliedIndex())));
+    assertThat(draw(moment, "metrics").lines())
+        .anyMatch(line -> line.matches(".*" + node + " +0 +0 +0 .*"));
+    compareEvents(moment, node, log);
+  }
+
+  /**
+   * The views of events and messages draw events, so these must name only entries that the log has.
+   */
+  private static void compareEvents(Moment moment, NodeId node, LogResponse log) {
+    for (LabEvent at :
+        moment.newest(
+            1_000,
+            100_000,
+            one -> one.event().hasEntriesAppended() && one.event().getNode().equals(node.name()))) {
+      EntriesAppended added = at.event().getEntriesAppended();
+      assertThat(log.getItemsList())
+          .anyMatch(
+              item ->
+                  item.getIndex() == added.getLast()
+                      && item.getTerm() == LogTerms.termAt(added.getTermsList(), added.getLast()));
+    }
+  }
+}

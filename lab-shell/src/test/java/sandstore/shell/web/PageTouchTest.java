@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
+import sandstore.OnProcesses;
+import sandstore.TestNodes;
+
+/** A learner breaks and repairs a real cluster in Chromium, without typing a command. */
+@Tag("slow")
+@OnProcesses
+final class PageTouchTest {
+  private static final String EQUAL_LOGS =
+      "wait underReplicated == 0 && nodes.all(n, n.commitIndex == node(leader).lastIndex) within 60s";
+
+  @TempDir Path folder;
+
+  @Test
+  void storesBreaksAndRepairs() {
+    try (Browser browser = new Browser();
+        WebLab web = new WebLab(TestNodes.withoutElections(folder))) {
+      web.ok("up raft");
+      browser.resize(1366, 768);
+      browser.open(web.acting);
+      browser.click("Write a file");
+      browser.awaitText("#chunks", "/file1", "●●●");
+      web.ok(EQUAL_LOGS);
+      act(browser, "#node1", "kill node1", "node1 is dead");
+      act(browser, "#node3", "elect node3", "node3 leads");
+      act(browser, "#node1", "start node1", "all 3 nodes run");
+      web.ok(EQUAL_LOGS);
+      diverge(browser);
+      repair(browser);
+      deliver(browser);
+      turnPages(browser, web);
+      assertThat(browser.errors()).isEmpty();
+    }
+  }
+
+  private static void act(Browser browser, String object, String command, String state) {
+    browser.find(object).click();
+    browser.click(command);
+    browser.awaitText("#state", state);
+  }
+
+  /** node3 is at the left of the ring. */
+  private static void diverge(Browser browser) {
+    new Actions(browser.driver)
+        .moveToElement(browser.find(".ring"), -95, -100)
+        .clickAndHold()
+        .moveByOffset(0, 200)
+        .release()
+        .perform();
+    browser.awaitText(".ring", "2 of 3, quorum", "1 of 3, no quorum");
+    act(browser, "#node3", "mkdir /dir1", "in 1 of 3 logs");
+    act(browser, "#node2", "elect node2", "node3 is cut off");
+    browser.awaitText("#logs", "≠ configuration", "mkdir /dir1");
+    browser.click("Heal all");
+    browser.awaitText("#logs", "≠ mkdir /dir1✖t2");
+    browser.find("#logs tr + tr button").sendKeys(Keys.ENTER);
+    browser.awaitText("#menu", "of term", "committed on");
+    browser.click("Close");
+  }
+
+  private static void repair(Browser browser) {
+    browser.find(".copy").click();
+    browser.click("corrupt node1");
+    assertThat(browser.text("#output")).doesNotContain("corrupt");
+    browser.click("Yes, corrupt");
+    browser.awaitText("#output", "flipped");
+    browser.find(".copy").click();
+    browser.click("scrub now node1");
+    browser.awaitText("#events", "chunk 0 of /file1 is damaged");
+    browser.awaitText("#chunks", "3 copies, repaired");
+  }
+
+  private static void deliver(Browser browser) {
+    browser.click("Hold Raft");
+    browser.awaitText("#output", "held from now on");
+    browser.click("Write a file");
+    browser.find("#held button").sendKeys(Keys.ENTER);
+    browser.click("deliver node");
+    browser.awaitText("#output", "delivered");
+    browser.click("Release");
+    browser.awaitText("#state", "/file2", "committed → OK");
+  }
+
+  private static void turnPages(Browser browser, WebLab web) {
+    IntStream.range(0, 80).forEach(i -> web.ok("cp /file2 /copy" + i));
+    browser.click("Chunks");
+    browser.awaitText("#picture", "Rows 1 to 80 of 82");
+    browser.click("Next rows");
+    browser.awaitText("#picture", "Rows 81 to 82", "/file1");
+  }
+}
