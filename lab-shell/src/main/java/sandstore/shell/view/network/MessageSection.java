@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.network;
-import sandstore.lab.command.script.Wait;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -74,7 +74,7 @@ class RaftJournalTest {
         .containsExactly("configuration", "OpenSession", "MakeFolder");
     assertThat(kinds(leader))
         .containsSubsequence(
-            "TERM_ADVANCED", "VOTE_CAST", "ELECTION_STARTED", "LEADER_ELECTED", "COMMIT_ADVANCED");
+            "TERM_ADVANCED", "ELECTION_STARTED", "VOTE_CAST", "LEADER_ELECTED", "COMMIT_ADVANCED");
     assertThat(leader.events(Event.KindCase.ELECTION_STARTED).get(0).getElectionStarted())
         .matches(e -> e.getForced() && e.getTerm() == 1);
     Group.Member follower = group.member(1);

@@ -91,8 +91,8 @@ class RaftMetaTest {
             "term 1",
             "vote for node2 in 1",
             "term 2",
-            "vote for node1 in 2",
             "stands in 2",
+            "vote for node1 in 2",
             "term 3");
     meta.setVotedFor(OTHER);
     meta.shutdown();
