@@ -162,4 +162,17 @@ final class CombinedViewTest {
   void theThemeFitsTheTerminal(String type, String variable, String value, Theme theme) {
     assertThat(ViewSettings.liveTheme("", type, Map.of(variable, value))).isEqualTo(theme);
   }
+
+  @Test
+  void oneEntryRemovesSeveralFilesAndALateReportRemovesNone() {
+    Scene scene =
+        Stories.shared()
+            .removed("node1", "/a.txt", 8)
+            .removed("node1", "/b.txt", 8)
+            .linked("/a.txt", "00000000000000aa", 9)
+            .removed("node2", "/a.txt", 8);
+    assertThat(ChunkRows.at(scene.now()))
+        .extracting(ChunkRow::file)
+        .containsExactlyInAnyOrder("/a.txt", "/old.txt");
+  }
 }

@@ -24,6 +24,7 @@ import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
 import sandstore.proto.FaultSet;
 import sandstore.proto.FileCommitted;
+import sandstore.proto.FileRemoved;
 import sandstore.proto.HeldFate;
 import sandstore.proto.HoldRule;
 import sandstore.proto.Lag;
@@ -435,5 +436,11 @@ public final class Scene {
           .setCondition(ChunkState.Condition.STORED);
     }
     return lab(Event.newBuilder().setContentsSurveyed(survey));
+  }
+
+  Scene removed(String node, String path, long index) {
+    return node(
+        node,
+        Event.newBuilder().setFileRemoved(FileRemoved.newBuilder().setPath(path).setIndex(index)));
   }
 }

@@ -3,6 +3,7 @@ package sandstore.shell.view.combined;
 
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Ints;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -81,13 +82,16 @@ record RowSections(PictureContent content, NodeColumns columns) {
    * those.
    */
   private String logLegend(int rows) {
-    var states =
-        VisibleEntries.choose(content.entries(), Math.max(0, rows), content.selection()).stream()
-            .flatMap(row -> row.cells().values().stream())
-            .toList();
-    return states.contains(EntryRow.State.WRITTEN)
-        ? "dashed: commit not known"
-        : states.contains(EntryRow.State.REMOVED) ? "╳ struck out" : "";
+    List<EntryRow> shown =
+        VisibleEntries.choose(content.entries(), Math.max(0, rows), content.selection());
+    if (shown.stream().anyMatch(EntryRow::isRemoved)) {
+      return "╳ struck out";
+    }
+    return shown.stream()
+        .filter(row -> row.cells().containsValue(EntryRow.State.WRITTEN))
+        .max(Comparator.comparing(EntryRow::diverges))
+        .map(row -> row.diverges() ? "≠ the logs differ" : "dashed: commit not known")
+        .orElse("");
   }
 
   /** Returns the rows below the heading. */
@@ -249,11 +253,7 @@ record RowSections(PictureContent content, NodeColumns columns) {
   private int liveliest(List<ChunkRow> rows) {
     return IntStream.range(0, rows.size())
         .takeWhile(i -> rows.get(i).file().equals(rows.get(0).file()))
-        .filter(
-            i ->
-                rows.get(i).isDegraded()
-                    || columns.nodes.stream()
-                        .anyMatch(node -> rows.get(i).cell(node).state() == ChunkRow.State.WRITING))
+        .filter(i -> rows.get(i).isDegraded() || isWritten(rows.get(i)))
         .findFirst()
         .orElse(0);
   }
@@ -269,10 +269,10 @@ record RowSections(PictureContent content, NodeColumns columns) {
             chosen ? Ink.CURSOR : row.ink());
     int free = end - line.text(x, 0, place, Ink.DIM);
     String brief =
-        row.isDegraded() || row.copies().remark().isEmpty()
+        row.copies().remark().isEmpty() || (row.isDegraded() && !isWritten(row))
             ? row.copies().amount()
             : row.copies().remark();
-    Stream.of(row.summary(), brief)
+    Stream.of(row.summary(), brief, row.copies().amount())
         .filter(text -> text.length() < free)
         .findFirst()
         .ifPresent(text -> line.textTo(end, 0, text, row.isDegraded() ? Ink.WARN : Ink.DIM));
@@ -290,5 +290,10 @@ record RowSections(PictureContent content, NodeColumns columns) {
           here ? "[" + cell.sign() + "]" : cell.sign(),
           here ? Ink.CURSOR : cell.state().ink);
     }
+  }
+
+  private boolean isWritten(ChunkRow row) {
+    return columns.nodes.stream()
+        .anyMatch(node -> row.cell(node).state() == ChunkRow.State.WRITING);
   }
 }

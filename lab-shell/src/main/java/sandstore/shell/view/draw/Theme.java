@@ -29,16 +29,17 @@ public enum Theme {
   BASIC("- -;- -d;- -b;- -b;2 -;5 -;1 -b;- -b;- -d;- -b;- -r;- -rb;- -rb;7 1b;- -r"),
   MONO("- -;- -d;- -b;- -;- -;- -b;- -b;- -b;- -d;- -b;- -r;- -rb;- -rb;- -rb;- -r");
 
+  /** No term is red, because its entries would look like errors. */
   private static final Map<Theme, int[]> TERMS =
       Map.of(
           DARK,
-          new int[] {75, 114, 221, 213, 209, 147},
+          new int[] {75, 114, 221, 213, 44, 147},
           LIGHT,
-          new int[] {25, 28, 130, 127, 160, 55},
+          new int[] {25, 28, 130, 127, 30, 55},
           COLOUR_BLIND,
           new int[] {75, 214, 36, 227, 32, 175},
           NEUTRAL,
-          new int[] {32, 64, 166, 133, 167, 30},
+          new int[] {32, 64, 166, 133, 99, 30},
           BASIC,
           new int[] {5, 2},
           MONO,

@@ -140,7 +140,7 @@ public final class MessageRows {
     Map<NodeId, String> hops = new LinkedHashMap<>();
     chunk.getNodesList().forEach(node -> hops.put(new NodeId(node), ""));
     String label =
-        "chunk "
+        (chunk.getCoded() ? "fragments of #" : "chunk ")
             + chunk.getId().getIndex()
             + (chain ? ": " + String.join("→", chunk.getNodesList()).replace("node", "") : "");
     return new MessageRow(

@@ -50,6 +50,10 @@ final class ChunkMap {
   private TreePMap<String, SurveyedFile> files = TreePMap.empty();
   private TreePMap<String, SurveyedChunk> chunks = TreePMap.empty();
   private long index;
+
+  /** The node that first reported the entry at {@link #index}. One entry can remove many files. */
+  private String reporter = "";
+
   private List<Object> nodes = List.of();
   private List<ChunkRow> rows = List.of();
 
@@ -70,6 +74,7 @@ final class ChunkMap {
       files = view.contents().files();
       chunks = view.contents().chunks();
       index = stamp.getAppliedIndex();
+      reporter = "";
       applied.removeIf(at -> at.order() <= stamp.getAfterOrder());
       applied.forEach(at -> apply(at.event()));
     }
@@ -125,10 +130,12 @@ final class ChunkMap {
             + event.getFileRemoved().getIndex()
             + event.getFileRenamed().getIndex()
             + event.getReplicasReplaced().getIndex();
-    if (entry > 0 && entry <= index) {
+    if (entry > index) {
+      index = entry;
+      reporter = event.getNode();
+    } else if (entry > 0 && (entry < index || !event.getNode().equals(reporter))) {
       return; // each node reports each entry
     }
-    index = Math.max(index, entry);
     switch (event.getKindCase()) {
       case FILE_COMMITTED -> commit(event.getFileCommitted());
       case FILE_REMOVED -> take(event.getFileRemoved().getPath());

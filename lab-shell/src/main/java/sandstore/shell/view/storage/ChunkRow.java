@@ -74,6 +74,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
             .anyMatch(
                 cell ->
                     cell.state == State.CORRUPT
+                        || cell.state == State.WRITING
                         || cell.state == State.OFFLINE
                         || cell.state == State.MISSING);
   }

@@ -130,7 +130,10 @@ public final class ChunkRows {
     byPosition.forEach(
         (position, chunk) -> {
           String key = StoreContents.key(chunk.getId());
-          String remark = owner == ChunkRow.Owner.UPLOAD ? "not committed" : remark(key);
+          String remark =
+              owner == ChunkRow.Owner.UPLOAD
+                  ? "not committed"
+                  : owner == ChunkRow.Owner.NONE ? "" : remark(key);
           var copies =
               placements.computeIfAbsent(
                   List.of(
