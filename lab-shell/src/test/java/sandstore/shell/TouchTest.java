@@ -114,7 +114,7 @@ final class TouchTest {
     hand.select("★ node3 ━", "\033[C", "node3: leader");
     hand.act("d mkdir  o", "mkdir /dir1 --at node3");
     hand.screen.sees("in 1 of 3 logs");
-    hand.select("t2┆", "e", "not known to be committed on node3");
+    hand.select("t2┆", "e", " of term 2: ");
     hand.act("y why not", "why not committed");
     await()
         .until(

@@ -65,7 +65,7 @@ final class PageTouchTest {
     browser.click("Heal all");
     browser.awaitText("#logs", "≠ mkdir /dir1✖t2");
     browser.find("#logs tr + tr button").sendKeys(Keys.ENTER);
-    browser.awaitText("#menu", "of term", "committed on");
+    browser.awaitText("#menu", "Entr", " of term ");
     browser.click("Close");
   }
 

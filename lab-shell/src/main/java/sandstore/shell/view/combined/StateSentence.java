@@ -54,7 +54,7 @@ final class StateSentence {
       clauses.add(
           "too few copies of " + EventSentence.count(view.underReplicated().orElse(0), "chunk"));
     }
-    if (clauses.size() == 1 && view.nodes().size() > 1) {
+    if (clauses.size() == 1 && PartitionSides.of(view).size() == 1 && view.nodes().size() > 1) {
       String faults = FaultSummary.of(view);
       clauses.add(
           faults.isEmpty() ? "all " + view.nodes().size() + " nodes run" : "faults: " + faults);

@@ -82,6 +82,7 @@ final class ActionRunner implements AutoCloseable {
   }
 
   void clearNotice() {
+    latest = "";
     notice = "";
   }
 
