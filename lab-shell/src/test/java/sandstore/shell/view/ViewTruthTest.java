@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.record.Recording;
 import sandstore.lab.view.LogTerms;
 import sandstore.proto.EntriesAppended;
@@ -42,6 +44,7 @@ import sandstore.shell.view.storage.EntryRow;
 import sandstore.shell.view.storage.EntryRows;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.Redundancy;
 
 /** At the quiet points of seeded runs, the views show what the disks and the nodes' logs hold. */
 @Tag("slow")
@@ -93,6 +96,17 @@ final class ViewTruthTest {
     }
   }
 
+  @Test
+  void eventsNameAnOlderFileWithoutAView() {
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
+      lab.runOrThrow("up raft --nodes 1; put --text a /yesterday; down; up");
+      await().until(() -> !lab.view().contents().files().isEmpty());
+      lab.runOrThrow("corrupt node1 /yesterday");
+      assertThat(lab.timeline().orElseThrow().available().map(at -> EventSentence.of(at.event())))
+          .anyMatch(text -> text.endsWith("in a chunk of /yesterday"));
+    }
+  }
+
   private static void awaitAgreement(Lab lab) {
     lab.runOrThrow(
         "wait underReplicated == 0 && nodes.all(n, n.appliedIndex == node(leader).lastIndex) within 60s");
@@ -134,7 +148,9 @@ final class ViewTruthTest {
         if (node.relativize(file).toString().contains("trash")) {
           signs.putIfAbsent(key.whole().toString(), "○");
         } else {
-          signs.put(key.whole().toString(), List.of("●", "1", "2", "P").get(key.fragment()));
+          signs.put(
+              key.whole().toString(),
+              key.fragment() == 0 ? "●" : new Redundancy(2, 1).label(key.fragment()));
         }
       }
     }

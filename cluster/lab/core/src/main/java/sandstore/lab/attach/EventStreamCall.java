@@ -48,6 +48,7 @@ final class EventStreamCall {
     // Subscribe first, to miss no event. onEvent skips those that the snapshot includes.
     subscriptions.add(lab.listen(this::onEvent));
     sendSnapshot(lab.view());
+    lab.cluster().ifPresent(cluster -> cluster.survey().skipPause());
     subscriptions.add(lab.addReplyListener(this::onReply));
     var polling =
         clock.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);

@@ -237,6 +237,7 @@ public final class Cluster implements AutoCloseable {
   private Cluster open(StartupListener progress) throws IOException, InterruptedException {
     try {
       mode.open(controls(), progress);
+      survey.readOnceIfSmall();
       return this;
     } catch (Throwable e) {
       close();

@@ -19,11 +19,11 @@ import sandstore.proto.Role;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Surveys the nodes after each change, from the first view until the cluster stops. Without a view
- * it does nothing. Thread-safe.
+ * Surveys the nodes after each change, from the first view until the cluster stops. Thread-safe.
  */
 public final class ContentsSurvey implements AutoCloseable {
   private static final long POLL_MILLIS = 500;
+  private static final long SMALL_STORE_COPIES = 10_000;
 
   /** A large store is read less often. Between two surveys, the views follow the events. */
   private static final Duration PAUSE_PER_CHUNK = Duration.ofMillis(2);
@@ -36,12 +36,13 @@ public final class ContentsSurvey implements AutoCloseable {
   private final NodeCalls calls;
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Thread thread;
+  private final AtomicBoolean urgent = new AtomicBoolean();
   private volatile boolean closed;
   private volatile boolean outdated = true;
   private volatile long dueNanos = System.nanoTime();
 
   /** The sum of the reported surveys. The view may not have the newest one yet. */
-  private StoreContents reported = StoreContents.NONE;
+  private volatile StoreContents reported = StoreContents.NONE;
 
   public ContentsSurvey(EventFeed feed, LocalEvents events, NodeCalls calls) {
     this.feed = feed;
@@ -52,7 +53,7 @@ public final class ContentsSurvey implements AutoCloseable {
   /** Notes whether an event calls for another survey. It never blocks. */
   public void onEvent(Event event) {
     if (event.hasNodeState()) {
-      dueNanos = System.nanoTime(); // no event lists the chunks of a node that has started
+      skipPause(); // no event lists the chunks of a node that has started
     }
     if (event.hasNodeState()
         || event.hasApplied()
@@ -62,6 +63,11 @@ public final class ContentsSurvey implements AutoCloseable {
         || ChunkEvents.changesPlacement(event)) {
       outdated = true;
     }
+  }
+
+  /** Lets the next survey begin at once, for a reader that lacks the events since the last one. */
+  public void skipPause() {
+    urgent.set(true);
   }
 
   /** Starts the surveys in the background, unless they run already. */
@@ -83,10 +89,31 @@ public final class ContentsSurvey implements AutoCloseable {
     start();
   }
 
+  /**
+   * Makes one survey of a small store in the background, so that events and recordings can name its
+   * older files without a view.
+   */
+  public void readOnceIfSmall() {
+    long copies = feed.view().nodes().values().stream().mapToLong(NodeView::chunks).sum();
+    if (copies > 0 && copies <= SMALL_STORE_COPIES) {
+      new DaemonThreads("first-survey").newThread(this::readOnce).start();
+    }
+  }
+
+  private void readOnce() {
+    try {
+      if (feed.await(view -> closed || metadataSource(view).isPresent(), FOLD_TIMEOUT) && !closed) {
+        surveyIfOutdated();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private void repeat() {
     try {
       while (!closed) {
-        if (System.nanoTime() - dueNanos >= 0) {
+        if (urgent.getAndSet(false) || System.nanoTime() - dueNanos >= 0) {
           surveyIfOutdated();
         }
         Thread.sleep(POLL_MILLIS);
