@@ -32,7 +32,7 @@ function drawChunks(view, actions) {
   return [
     h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies by the leader’s count`]),
-    safety && h('ul', {}, safety.map(line => h('li', {}, line))),
+    h('ul', {}, safety?.map(line => h('li', {}, line))), // always there, so the table below keeps its scroll position
     drawChunkTable(view, from > 0 ? chunkPage.rows : view.chunks, actions, node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))),
     all > page && h('p', {class: 'row'}, `Rows ${from + 1} to ${Math.min(all, from + page)} of ${all}`,
       turns && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]),

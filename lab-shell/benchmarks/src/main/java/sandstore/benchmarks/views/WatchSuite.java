@@ -82,7 +82,7 @@ public final class WatchSuite implements BenchmarkSuite {
     }
     return List.of(
         new MeasuredFigure("view of idle nodes: of one core", busy, "%", 10),
-        new MeasuredFigure("view of idle nodes: frames", rate, "/s", 15),
+        new MeasuredFigure("view of idle nodes: frames", rate, "/s", 5),
         new MeasuredFigure("view of idle nodes: written", bytes, "KiB/s", Double.NaN));
   }
 

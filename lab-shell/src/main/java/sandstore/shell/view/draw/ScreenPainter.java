@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import sandstore.shell.view.draw.Theme.Look;
 
@@ -35,8 +36,9 @@ public final class ScreenPainter {
    *
    * @param cursor null hides it
    * @param whole write every cell, also those that did not change
+   * @return whether a cell has changed
    */
-  public void paint(Canvas canvas, Theme looks, @Nullable TerminalPosition cursor, boolean whole)
+  public boolean paint(Canvas canvas, Theme looks, @Nullable TerminalPosition cursor, boolean whole)
       throws IOException {
     TerminalSize size = screen.getTerminalSize();
     int width = Math.min(size.getColumns(), canvas.width());
@@ -61,11 +63,12 @@ public final class ScreenPainter {
     }
     before = canvas;
     theme = looks;
-    if (!changed && cursor == null && screen.getCursorPosition() == null) {
-      return;
+    if (!changed && Objects.equals(cursor, screen.getCursorPosition())) {
+      return false;
     }
     screen.setCursorPosition(cursor);
     screen.refresh(whole ? RefreshType.COMPLETE : RefreshType.DELTA);
+    return changed;
   }
 
   /** Cells are cached, because making one is slow. */

@@ -139,7 +139,7 @@ public final class HeartbeatAges {
         (int) Math.min(width, Math.round(width * own / (LONGEST * node.electionTimeoutMillis())));
     long age = ageMillis(node).orElse(own);
     // The usual gap between two heartbeats would make the bar flicker.
-    long filled = age < node.electionTimeoutMillis() / 5 ? 0 : length * age / own;
+    long filled = age < node.electionTimeoutMillis() / 3 ? 0 : length * age / own;
     for (int i = 0; i < length; i++) {
       canvas.put(
           x + i,

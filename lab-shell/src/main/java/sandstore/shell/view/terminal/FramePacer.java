@@ -12,11 +12,16 @@ final class FramePacer {
   private static final long SLOWEST_MILLIS = 3_000;
   private static final int SHARE_DIVISOR = 20;
 
+  /** After so many equal frames, the picture is drawn less often. */
+  private static final int STILL_FRAMES = 4;
+
+  private static final long STILL_MILLIS = 150;
+
   /**
    * A few slow frames cause no pause. The first election loads classes, and must not freeze the
    * picture.
    */
-  private static final long ALLOWANCE_MILLIS = 10_000;
+  private static final long ALLOWANCE_MILLIS = 4_000;
 
   /** Another thread echoes a typed key, so a few quick frames follow each key. */
   private static final int QUICK_FRAMES = 4;
@@ -27,6 +32,7 @@ final class FramePacer {
   private long owedMillis;
 
   private int quick = QUICK_FRAMES;
+  private int unchanged;
 
   /** The user waits for an answer, so earlier frames no longer count. */
   void onInput() {
@@ -35,14 +41,18 @@ final class FramePacer {
   }
 
   /** The pause after a frame that has used so much processor time. */
-  long pauseMillis(long processorNanos) {
+  long pauseMillis(long processorNanos, boolean changed) {
+    unchanged = changed || quick > 0 ? 0 : Math.min(STILL_FRAMES, unchanged + 1);
     if (quick > 0) {
       quick--;
       return QUICK_MILLIS;
     }
     owedMillis += SHARE_DIVISOR * processorNanos / 1_000_000;
     long pause =
-        Longs.constrainToRange(owedMillis - ALLOWANCE_MILLIS, FRAME_MILLIS, SLOWEST_MILLIS);
+        Longs.constrainToRange(
+            owedMillis - ALLOWANCE_MILLIS,
+            unchanged == STILL_FRAMES ? STILL_MILLIS : FRAME_MILLIS,
+            SLOWEST_MILLIS);
     owedMillis = Longs.constrainToRange(owedMillis - pause, 0, ALLOWANCE_MILLIS);
     return pause;
   }

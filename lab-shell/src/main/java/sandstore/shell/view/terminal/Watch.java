@@ -118,8 +118,8 @@ public final class Watch {
     while (isOpen()) {
       long begun = threads.getCurrentThreadCpuTime();
       repaint |= screen.doResizeIfNecessary() != null || backed.resumed();
-      draw(screen.getTerminalSize(), painter, drawn);
-      int input = keys.await(pacer.pauseMillis(threads.getCurrentThreadCpuTime() - begun));
+      boolean changed = draw(screen.getTerminalSize(), painter, drawn);
+      int input = keys.await(pacer.pauseMillis(threads.getCurrentThreadCpuTime() - begun, changed));
       for (; input > 0 && isOpen(); input = keys.await(1)) {
         TerminalInput next = keys.next();
         if (is(next, Key.SUSPEND)) {
@@ -147,14 +147,17 @@ public final class Watch {
     return input instanceof TerminalInput.Keystroke stroke && stroke.key().is(key);
   }
 
-  private void draw(TerminalSize size, ScreenPainter painter, ObjLongConsumer<ViewOptions> drawn)
+  /** Returns whether the picture has changed. */
+  private boolean draw(TerminalSize size, ScreenPainter painter, ObjLongConsumer<ViewOptions> drawn)
       throws IOException {
     Moment moment = session.advance();
     Canvas frame = session.draw(new FrameSize(size.getColumns(), size.getRows()), moment);
-    painter.paint(
-        ascii ? frame.inAscii() : frame, session.options().theme(), session.cursor(), repaint);
+    boolean changed =
+        painter.paint(
+            ascii ? frame.inAscii() : frame, session.options().theme(), session.cursor(), repaint);
     repaint = false;
     mouse.set(session.usesMouse());
     drawn.accept(session.options(), moment.order());
+    return changed;
   }
 }

@@ -11,9 +11,17 @@ final class FramePacerTest {
   @Test
   void onlyLastingWorkSlowsTheFrames() {
     FramePacer pacer = new FramePacer();
-    List<Long> pauses = Stream.generate(() -> pacer.pauseMillis(40_000_000)).limit(30).toList();
-    assertThat(pauses.subList(4, 12)).containsOnly(50L);
+    List<Long> pauses =
+        Stream.generate(() -> pacer.pauseMillis(40_000_000, true)).limit(30).toList();
+    assertThat(pauses.subList(4, 9)).containsOnly(50L);
     assertThat(pauses).endsWith(800L);
-    assertThat(pacer.pauseMillis(1_000_000)).isEqualTo(50);
+    assertThat(pacer.pauseMillis(1_000_000, true)).isEqualTo(50);
+  }
+
+  @Test
+  void aStillPictureIsDrawnLessOften() {
+    FramePacer pacer = new FramePacer();
+    assertThat(Stream.generate(() -> pacer.pauseMillis(0, false)).limit(10)).endsWith(150L);
+    assertThat(pacer.pauseMillis(0, true)).isEqualTo(50);
   }
 }
