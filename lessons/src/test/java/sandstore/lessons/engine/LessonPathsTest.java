@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 
@@ -32,6 +35,15 @@ class LessonPathsTest {
       Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
 
   @TempDir static Path scratch;
+
+  /** Several clusters in a cold JVM stall each other long enough to start elections. */
+  @BeforeAll
+  static void loadTheClassesOfANode(@TempDir Path folder) {
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
+      lab.runOrThrow(
+          "up raft; wait leader != '' within 30s; put --text a /a; cat /a; chunks /a; status");
+    }
+  }
 
   @TestFactory
   Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {

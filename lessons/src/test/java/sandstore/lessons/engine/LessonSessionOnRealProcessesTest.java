@@ -15,6 +15,7 @@ import sandstore.TestNodes;
 import sandstore.lab.IdleShutdown;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.reply.CommandResult;
@@ -123,6 +124,24 @@ class LessonSessionOnRealProcessesTest {
       assertThat(lab.lifecycle().storedId())
           .as("the cluster that the lesson started itself")
           .isEmpty();
+    }
+  }
+
+  @Test
+  void aScreenThatNamesItsLeaderWaitsForTheElection() throws IOException {
+    Files.writeString(
+        home.resolve("restart.md"),
+        LESSON
+            .replace("topology: basic", "topology: raft")
+            .replace("down\nreset\nup basic\n```", "wait leader != '' within 30s\n```\n\n## Two")
+            .replace("seen('FileCommitted', event.path == '/x')", "start.leader != ''"));
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      lab.runOrThrow("lesson start restart.md; hold PreVote; kill leader; heal; next");
+      await()
+          .until(
+              () ->
+                  lab.sidePanel().pieces().stream()
+                      .anyMatch(piece -> piece.kind() == SidePanel.Kind.TICKED));
     }
   }
 }
