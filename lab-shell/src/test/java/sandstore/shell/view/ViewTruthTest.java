@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +27,9 @@ import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.record.Recording;
-import sandstore.lab.view.LogTerms;
-import sandstore.proto.EntriesAppended;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.LogItem;
 import sandstore.proto.LogRequest;
 import sandstore.proto.LogResponse;
@@ -210,24 +210,35 @@ final class ViewTruthTest {
                             log.getAppliedIndex())));
     assertThat(draw(moment, "metrics").lines())
         .anyMatch(line -> line.matches(".*" + node + " +0 +0 +0 .*"));
-    compareEvents(moment, node, log);
+    if (moment.view().hasNode(node, NodeView::leads)) {
+      compareEvents(moment, log);
+    }
   }
 
   /**
-   * The views of events and messages draw events, so these must name only entries that the log has.
+   * The views of events and messages show the past, so each entry that they name must be in the
+   * log.
    */
-  private static void compareEvents(Moment moment, NodeId node, LogResponse log) {
-    for (LabEvent at :
-        moment.newest(
-            1_000,
-            100_000,
-            one -> one.event().hasEntriesAppended() && one.event().getNode().equals(node.name()))) {
-      EntriesAppended added = at.event().getEntriesAppended();
-      assertThat(log.getItemsList())
-          .anyMatch(
-              item ->
-                  item.getIndex() == added.getLast()
-                      && item.getTerm() == LogTerms.termAt(added.getTermsList(), added.getLast()));
-    }
+  private static void compareEvents(Moment moment, LogResponse log) {
+    List<String> entries =
+        log.getItemsList().stream().map(item -> item.getIndex() + "/" + item.getTerm()).toList();
+    assertThat(
+            shown(moment, "events", "wrote entry (\\d+) of term (\\d+) ")
+                .map(found -> found.group(1) + "/" + found.group(2)))
+        .isNotEmpty()
+        .isSubsetOf(entries);
+    assertThat(
+            shown(moment, "messages", "AppendEntries t\\d+ (\\d+)")
+                .map(found -> Long.parseLong(found.group(1))))
+        .isNotEmpty()
+        .allMatch(index -> index <= log.getLastIndex());
+  }
+
+  /** The frame is tall enough for all events since the last entry. */
+  private static Stream<MatchResult> shown(Moment moment, String view, String pattern) {
+    Canvas frame =
+        Frame.draw(
+            new FrameSize(200, 900), moment, ViewOptions.of(view, Theme.DARK), 0, SidePanel.NONE);
+    return Pattern.compile(pattern).matcher(String.join("\n", frame.lines())).results();
   }
 }
