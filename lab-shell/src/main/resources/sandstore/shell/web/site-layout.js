@@ -13,10 +13,11 @@ function siteLayout(sites, box) {
   const height = Math.min(3, Math.max(1, ...nodes.map(ids => ids.length))) * cellHeight + 2 * label;
   /** @type {Map<string, {x: number, y: number}>} */
   const places = new Map();
-  let right = -gap;
+  const distance = sites.length === 2 ? box.width : gap; // two frames leave room for their messages
+  let right = -distance;
   const frames = sites.map(({title, processes}, i) => {
     const columns = Math.max(1, Math.ceil(nodes[i].length / 3));
-    const [x, width] = [right + gap, columns * cellWidth];
+    const [x, width] = [right + distance, columns * cellWidth];
     const top = (height - Math.ceil(nodes[i].length / columns) * cellHeight) / 2;
     right = x + width;
     nodes[i].forEach((id, n) => places.set(id, {x: x + (n % columns + 0.5) * cellWidth, y: top + (Math.floor(n / columns) + 0.5) * cellHeight}));
