@@ -100,16 +100,17 @@ final class ReplicaIntegrityTest {
         .until(
             () -> {
               lab.ok("gc now --older 1ms");
-              return lab.result("gc").fields().get("marked").equals(1L);
+              return condition(lab, orphan) == ChunkState.Condition.TRASHED;
             });
 
-    await().atMost(BOUND).until(() -> condition(lab, orphan) == ChunkState.Condition.TRASHED);
+    // A collection may mark a chunk again, so only the order counts.
     await("the node's events came to the lab")
         .atMost(BOUND)
         .untilAsserted(
             () ->
                 assertThat(garbageEvents(lab))
-                    .containsExactly(Event.KindCase.GARBAGE_MARKED, Event.KindCase.CHUNK_TRASHED));
+                    .startsWith(Event.KindCase.GARBAGE_MARKED)
+                    .contains(Event.KindCase.CHUNK_TRASHED));
   }
 
   private static List<Event.KindCase> garbageEvents(TestLab lab) {

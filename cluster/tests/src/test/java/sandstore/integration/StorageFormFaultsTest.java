@@ -2,6 +2,7 @@
 package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -86,13 +87,14 @@ final class StorageFormFaultsTest {
                   }
                 });
     try (listening) {
-      assertThat(lab.run("policy /d --code 2+1 --convert").message())
-          .contains("1 file is not converted", "no room");
-      lab.ok("wait node('node1').chunks == 8 within 30s");
+      assertThat(failToConvert()).contains("1 file is not converted", "no room");
+      collectLateFragments("node('node1').chunks == 8");
     }
     assertThat(fragments).hasValueBetween(1, 8);
     lab.ok("heal all; policy /d --convert");
     assertThat(manifest("/d/f").getChunks(0).getData()).isEqualTo(2);
+    lab.ok("rm -r /d; mkdir /d");
+    collectLateFragments("nodes.all(n, n.chunks == 0)");
   }
 
   @Test
@@ -100,9 +102,32 @@ final class StorageFormFaultsTest {
     lab.ok("put small /d/lost --copies 1; put small /d/sound");
     ChunkRef last = manifest("/d/lost").getChunks(7);
     lab.ok("corrupt " + last.getReplicas(0) + " " + ChunkKey.of(last.getId()));
-    assertThat(lab.run("policy /d --code 2+1 --convert").message())
-        .contains("1 file is not converted");
+    assertThat(failToConvert()).contains("1 file is not converted");
     assertThat(manifest("/d/sound").getChunks(0).getData()).isEqualTo(2);
+    lab.ok("rm -r /d; mkdir /d");
+    collectLateFragments("nodes.all(n, n.chunks == 0)");
+  }
+
+  /** Returns the error, after the conversion has had its own fragments marked as garbage. */
+  private static String failToConvert() throws Exception {
+    AtomicInteger marks = new AtomicInteger();
+    AutoCloseable listening =
+        lab.lab().listen((e, view) -> marks.addAndGet(e.event().hasGarbageMarked() ? 1 : 0));
+    try (listening) {
+      String error = lab.run("policy /d --code 2+1 --convert").message();
+      await().atMost(TIMEOUT).until(() -> marks.get() > 0);
+      return error;
+    }
+  }
+
+  /**
+   * A cancelled write can still end after that mark. Its fragment waits for the next collection.
+   */
+  private static void collectLateFragments(String condition) {
+    await()
+        .atMost(TIMEOUT)
+        .pollInSameThread()
+        .untilAsserted(() -> lab.ok("gc now --older 1ms; expect " + condition));
   }
 
   private static Manifest manifest(String path) throws InterruptedException {
