@@ -198,6 +198,11 @@
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-rules</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
         <artifactId>sandstore-shell</artifactId>
         <version>${project.version}</version>
       </dependency>

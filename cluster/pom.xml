@@ -22,6 +22,7 @@
     <module>store/client</module>
     <module>store/gateway</module>
     <module>store/powerloss</module>
+    <module>store/rules</module>
     <module>store/node</module>
     <module>lab/text</module>
     <module>lab/checker</module>

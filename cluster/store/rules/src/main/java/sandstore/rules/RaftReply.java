@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.rules;
+
+/**
+ * The reply to a request.
+ *
+ * @param sender the node that replies
+ * @param term that node's term after it has handled the request
+ */
+public record RaftReply(RaftRequest request, String sender, long term, boolean accepted) {}
