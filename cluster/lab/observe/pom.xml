@@ -24,6 +24,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-text</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-rules</artifactId>
+    </dependency>
 
     <!-- conditions of `wait` and `expect` -->
     <dependency>

@@ -34,6 +34,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-powerloss</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-rules</artifactId>
+    </dependency>
 
     <!-- consensus, and what it needs inside -->
     <dependency>

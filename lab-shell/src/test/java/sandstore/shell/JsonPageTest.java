@@ -38,7 +38,7 @@ class JsonPageTest {
   /** A result, or a call of a class that builds the results of several commands. */
   private static final Pattern KIND =
       Pattern.compile(
-          "(?:context\\.result\\(|Reply\\.Result\\(|uploaded\\(|line\\(err,"
+          "(?:context\\.result\\(|Reply\\.Result\\(|uploaded\\(|delivery\\.reply\\(|line\\(err,"
               + "|(?:FaultReply|NodeTargets\\.each|targets\\.run|Names\\.reply|report)"
               + "\\(\\s*context,)\\s*\"([\\w-]+)\"");
 

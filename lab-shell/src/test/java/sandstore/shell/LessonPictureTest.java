@@ -34,11 +34,19 @@ final class LessonPictureTest {
       screen.types("\t\r");
       screen.sees("/hello #0");
       screen.types("\033OQ");
-      screen.sees("first-hour 1/6 node1 t1 >");
+      screen.sees("first-hour 1/6 >");
       assertThat(new LabViews(lab, folder).viewFor("lesson start sums.md", Size.of(80, 24)))
           .isEmpty();
       screen.types("watch\r");
       screen.sees("F2 plain prompt");
+      screen.types("next\r");
+      screen.sees("more lines: press Enter");
+      screen.sees(": next");
+      screen.types("\r");
+      screen.sees("The store cuts a file");
+      assertThat(lab.position())
+          .as("Enter turned the page, and ran nothing")
+          .isEqualTo("first-hour 1/6");
       assertThat(new LabViews(lab, folder).viewFor("lesson start sums.md", Size.of(80, 24)))
           .isPresent();
       screen.types("lesson quit\r");

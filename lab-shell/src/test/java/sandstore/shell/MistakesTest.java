@@ -225,7 +225,7 @@ class MistakesTest {
             "refused: there is no node9",
             "  nodes are node1, also leader, follower, followers, any, all",
             "refused: there is no file " + folder.resolve("nope"),
-            "  sample 20MiB makes a file to play with",
+            "  this must be a file on your computer; sample 20MiB makes one, and --text stores a text",
             "refused: " + folder.resolve("dir") + " is a folder, not a file",
             "  put -r dir stores a folder",
             "refused: there is no node8",

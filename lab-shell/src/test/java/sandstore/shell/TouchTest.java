@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -152,5 +153,20 @@ final class TouchTest {
                             .map(at -> EventSentence.of(at.event())))
                     .anyMatch(text -> text.startsWith("node1's copy of chunk 0 of /file1")));
     hand.screen.sees("3 copies, repaired");
+  }
+
+  @Test
+  void aHeldReplyShowsItsReason() throws IOException {
+    try (Lab lab = new LocalLab(TestNodes.settings(folder));
+        PromptDriver screen = new PromptDriver(lab, folder, new LabViews(lab, folder))) {
+      lab.runOrThrow(
+          "up raft --pace manual; kill node1; hold reply RequestVote; elect node2; wait held.size() == 1 within 30s; step");
+      screen.types("watch\r");
+      screen.sees("N next");
+      Hand hand = new Hand(screen, true);
+      hand.select("‖ reply", "m", "node3 votes for node2: it has given no other vote in term 2");
+      hand.act("N next", "step → node2 wins term 2");
+      screen.types("q");
+    }
   }
 }

@@ -85,4 +85,17 @@ class ReleasedLessonsTest {
         .containsPattern("ben +1 +5 of 5 +3 of 4 +0")
         .doesNotContain("Remarks");
   }
+
+  @Test
+  void eachEditionWithoutRecapsIsStillGraded() throws IOException {
+    assertThat(Files.readAllLines(RELEASED.resolve("editions-a138d7e6.txt")))
+        .hasSize(43)
+        .allMatch(
+            line ->
+                LessonCatalog.graded().stream()
+                    .anyMatch(
+                        lesson ->
+                            line.startsWith(lesson.id() + " ")
+                                && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
+  }
 }

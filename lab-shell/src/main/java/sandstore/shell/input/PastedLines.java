@@ -5,13 +5,12 @@ import java.util.regex.Pattern;
 
 /** Cleans pasted text. */
 public final class PastedLines {
-  /**
-   * {@code lab > }, {@code raft node1 t1 > }, {@code elections 2/4 ? node1 t1 > }, or {@code > }.
-   */
+  /** {@code lab > }, {@code raft node1 t1 > }, {@code elections 2/4 ? > }, or {@code > }. */
   private static final Pattern PROMPT =
       Pattern.compile(
           "^[ \\t]*((lab|(basic|replicated|raft) (no leader|node\\d)[^>\\n]*"
-              + "|[a-z0-9-]+ \\d+/\\d+ (\\?|(\\? )?(no leader|node\\d)[^>\\n]*)) )?> ",
+              + "|(?!expect |wait )[a-z0-9-]+ (\\d+/\\d+|final|goal|done)"
+              + "( \\?)?( (no leader|node\\d|unsafe|!)[^>\\n]*)?) )?> ",
           Pattern.MULTILINE);
 
   private PastedLines() {}

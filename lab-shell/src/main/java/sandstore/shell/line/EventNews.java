@@ -2,11 +2,13 @@ package sandstore.shell.line;
 
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
+import sandstore.lab.SidePanel;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.Event;
 
 /** Prints important events above the prompt. {@link EventNotifier} chooses and words them. */
 final class EventNews implements AutoCloseable {
@@ -40,7 +42,7 @@ final class EventNews implements AutoCloseable {
       notifier = new EventNotifier(ClusterView.EMPTY); // another cluster
     }
     // While up or down runs, the command itself reports what happens.
-    (lab.view().topology().isEmpty()
+    (lab.view().topology().isEmpty() || distractsFromLesson(event.event())
             ? notifier.takeQuietly(event.event(), after, nowMillis())
             : notifier.take(event.event(), after, nowMillis()))
         .ifPresent(this::print);
@@ -94,5 +96,25 @@ final class EventNews implements AutoCloseable {
   @Override
   public void close() throws Exception {
     subscription.close();
+  }
+
+  /**
+   * A lesson hides what failure detectors and timers report, and all events while it prepares a
+   * task.
+   */
+  private boolean distractsFromLesson(Event event) {
+    String position = EventImportance.of(event) == EventImportance.NOTE ? lab.position() : "";
+    return position.endsWith(SidePanel.PREPARING)
+        || (!position.isEmpty()
+            && switch (event.getKindCase()) {
+              case PEER_SUSPECTED,
+                  PEER_DEAD,
+                  PEER_ALIVE,
+                  NODE_JUDGED,
+                  NODE_STALLED,
+                  SESSION_EXPIRED ->
+                  true;
+              default -> false;
+            });
   }
 }

@@ -10,6 +10,8 @@ import sandstore.lab.view.SafetySetting;
 
 /** The prompt, with the state of the cluster. Pure. */
 final class PromptText {
+  private static final int MAX_LESSON_COLUMNS = 29;
+
   private PromptText() {}
 
   /**
@@ -17,12 +19,14 @@ final class PromptText {
    * that something is wrong that must never be: two leaders in one term, a node with damaged data,
    * a broken invariant.
    *
-   * @param where the place in a lesson, shown instead of the topology; empty outside of a lesson
+   * @param where the place in a lesson, shown instead of the state; empty outside of a lesson
    */
   static String of(String where, ClusterView view) {
+    if (!where.isEmpty()) {
+      return inLesson(where, view);
+    }
     boolean none = view.topology().isEmpty();
-    String name =
-        where.isEmpty() ? Style.STRONG.of(none ? "lab" : view.topology()) : Style.GOOD.of(where);
+    String name = Style.STRONG.of(none ? "lab" : view.topology());
     if (none) {
       return name + " > ";
     }
@@ -61,5 +65,21 @@ final class PromptText {
         || terms < view.leaders().size()
         || view.nodes().values().stream()
             .anyMatch(n -> n.process() == NodeView.Process.QUARANTINED || n.corruptChunks() > 0);
+  }
+
+  /**
+   * Leaves room for the learner's line. The status line and the picture show the nodes and the
+   * faults.
+   */
+  private static String inLesson(String where, ClusterView view) {
+    String warnings =
+        (SafetySetting.off(view).isEmpty() ? "" : " unsafe") + (alarm(view) ? " !" : "");
+    int excess = (where + warnings + " > ").length() - MAX_LESSON_COLUMNS;
+    int endOfName = where.indexOf(' ');
+    String position =
+        excess > 0 && endOfName > excess + 2
+            ? where.substring(0, endOfName - excess - 2) + ".." + where.substring(endOfName)
+            : where;
+    return Style.GOOD.of(position) + (warnings.isEmpty() ? "" : Style.BAD.of(warnings)) + " > ";
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.Decisions;
 import sandstore.proto.Event;
 import sandstore.shell.view.draw.ClickTarget;
 
@@ -50,6 +51,7 @@ public final class TimeSteps {
           OPERATION_UNKNOWN,
           NOTE_ADDED ->
           true;
+      case RULE_APPLIED -> Decisions.isTurningPoint(event);
       default -> isMark(event);
     };
   }

@@ -24,7 +24,7 @@ final class LessonSection {
   }
 
   static List<ClassPoll> polls(Lab lab) {
-    return lab.extension().active().map(SessionExtension::polls).orElse(List.of());
+    return lab.extension().front().map(SessionExtension::polls).orElse(List.of());
   }
 
   /** Returns whether anything has changed. */

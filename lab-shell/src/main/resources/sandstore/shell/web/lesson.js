@@ -3,6 +3,9 @@
 
 const CHECKS = {ticked: ['✔ done:', 'good'], open: ['☐ open:', 'dim'], broken: ['✘ must not happen:', 'bad'], typed: ['›', 'dim']};
 
+/** The title that Quiz.java gives its panel. */
+const QUIZ_TITLE = 'Play a node';
+
 /** Draws the tree that MarkdownTree.java makes. */
 const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
 
@@ -19,7 +22,7 @@ function drawLesson(lesson, actions) {
 
 /**
  * The buttons of the acting key: the lessons to choose from, or what the present step allows.
- * @param {{position?: string, asks: boolean, suggestion: string, pieces: [string, any[]][]} | undefined} lesson
+ * @param {{position?: string, title: string, asks: boolean, suggestion: string, pieces: [string, any[]][]} | undefined} lesson
  * @param {Actions} actions
  */
 function drawLessonButtons(lesson, actions) {
@@ -27,19 +30,20 @@ function drawLessonButtons(lesson, actions) {
   const choose = [
     h('button', {onclick: () => actions.choose('lesson')}, 'Lessons'),
     h('button', {onclick: () => actions.choose('puzzle')}, 'Puzzles'),
+    h('button', {onclick: () => actions.run('drill')}, 'Drill'),
   ];
   if (!lesson?.position) return choose;
   if (lesson.position.endsWith(' done')) return [...choose, button('lesson quit')];
   if (lesson.position.endsWith(' goal')) {
-    return [...lesson.suggestion === 'next' ? ['next'] : ['hint', 'solution'], 'puzzle reset', 'puzzle quit'].map(line => button(line));
+    return [...lesson.suggestion === 'next' ? ['next'] : ['hint', 'solution', 'undo', 'retry'], 'puzzle reset', 'puzzle quit'].map(line => button(line));
   }
   const kinds = lesson.pieces.map(([kind]) => kind);
   const question = lesson.asks ? lesson.pieces[kinds.lastIndexOf('question')]?.[1] ?? [] : [];
   const letters = question.filter(block => block[1]?.[0] === 'strong' && /^[a-e]$/.test(block[1][1])).map(block => block[1][1]);
   const inTask = !lesson.asks && lesson.suggestion !== 'next' && (kinds.includes('open') || kinds.includes('broken'));
-  const lines = [
+  const lines = lesson.title === QUIZ_TITLE ? ['drill quit'] : [
     lesson.suggestion, inTask && 'hint', inTask && lesson.position.endsWith(' final') && 'solution',
-    inTask || lesson.asks ? 'skip' : 'next', 'lesson reset', 'lesson quit',
+    inTask && 'undo', inTask && 'retry', inTask || lesson.asks ? 'skip' : 'next', 'lesson reset', 'lesson quit',
   ];
   return [letters.map(letter => button(`answer ${letter}`)), [...new Set(lines.filter(Boolean))].map(line => button(line))];
 }

@@ -48,7 +48,7 @@ function drawCall(call, at, actions) {
   const tip = way > 1 ? along(answer, end, Math.min(0.85, way - 1)) : along(start, middle, way);
   // The arrow of a held request is too short for a word at its tip, and to show its receiver.
   const held = call.fate === 'held';
-  const label = `${seconds(call.t, 3)}: ${call.from} to ${call.to}, ${call.text}: ${call.fate}`;
+  const label = `${seconds(call.t, 3)}: ${call.from} to ${call.to}, ${call.text}: ${call.fate}${call.reason ? `. ${call.reason}` : ''}`;
   return h('g', {class: /lost|failed/.test(call.fate) ? 'bad' : MESSAGE_TONES[call.letter], role: 'img', 'aria-label': label, onclick: () => showCall(call, actions)},
     h('text', {class: 'dim', x: CLOCK_WIDTH / 2, y: start.y + 4}, seconds(call.t, 2)),
     arrow(start, along(start, middle, Math.min(1, way))),

@@ -71,11 +71,11 @@ function areApart({cluster, nodes}, ...ends) {
 const showHeld = (message, actions) => showDetails(message, actions, ['deliver', 'drop', 'dup'].map(verb => `${verb} ${message.split(':')[0]}`));
 
 /**
- * @param {{from: string, to: string, text: string, fate: string, held?: string}} call
+ * @param {{from: string, to: string, text: string, fate: string, held?: string, reason?: string}} call
  * @param {Actions | undefined} actions
  */
-function showCall({from, to, text, fate, held}, actions) {
-  const details = `${text} from ${from} to ${to}: ${fate}`;
+function showCall({from, to, text, fate, held, reason}, actions) {
+  const details = `${text} from ${from} to ${to}: ${fate}${reason ? `. ${reason}` : ''}`;
   if (held) showHeld(`${held}: ${details}`, actions);
   else showDetails(details, actions, []);
 }

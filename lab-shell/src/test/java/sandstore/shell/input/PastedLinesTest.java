@@ -17,6 +17,7 @@ class PastedLinesTest {
   void promptsThatWereCopiedWithTheLinesAreLeftOut() {
     assertThat(PastedLines.clean("lab > up raft\n\nraft node1 t1 (1 bad link) > ls\n> status"))
         .isEqualTo("up raft\n\nls\nstatus");
+    assertThat(PastedLines.clean("first-hour 1/6 > next")).isEqualTo("next");
     assertThat(PastedLines.clean("first-hour 1/6 node2 t3 > next")).isEqualTo("next");
     assertThat(PastedLines.clean("put --text '\n> a' /x")).isEqualTo("put --text '\n> a' /x");
     assertThat(PastedLines.clean("expect 3/2 > 1")).isEqualTo("expect 3/2 > 1");

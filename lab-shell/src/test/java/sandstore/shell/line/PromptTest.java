@@ -212,6 +212,8 @@ class PromptTest {
         .contains("First steps, in ten minutes")
         .doesNotContain("next: lesson start");
     person.types(" ");
+    person.sees("Real incidents");
+    person.types(" ");
     person.sees("next: lesson start first-hour");
     person.types("help up\r");
     person.sees("more lines: press space or Enter");

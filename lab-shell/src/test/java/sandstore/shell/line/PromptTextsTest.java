@@ -42,7 +42,9 @@ class PromptTextsTest {
   @Test
   void thePromptSaysWhereInALessonOneIs() {
     assertThat(Style.strip(PromptText.of("elections 2/4 ?", Views.five())))
-        .isEqualTo("elections 2/4 ? node2 t3 (1 bad link) > ");
+        .isEqualTo("elections 2/4 ? > ");
+    assertThat(Style.strip(PromptText.of("a-lesson-with-a-very-long-name 2/4 ?", Views.five())))
+        .isEqualTo("a-lesson-with-a-ve.. 2/4 ? > ");
     assertThat(Style.strip(PromptText.of("", Views.none()))).isEqualTo("lab > ");
   }
 

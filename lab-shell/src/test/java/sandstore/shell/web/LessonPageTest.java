@@ -47,10 +47,29 @@ final class LessonPageTest {
 
       press(browser, "Puzzles");
       press(browser, "Find the damage");
-      browser.awaitText("#lesson", "known now: 0", "never: a file was read");
+      browser.awaitText("#lesson", "known now: 0", "must not happen, and has not: a file was read");
       type(browser, "scrub now");
       pressOffer(browser, web);
       browser.awaitText("#lesson", "done: Find the damage");
+    }
+  }
+
+  @Test
+  void theDrillWorksInThePageAloneAndForAClass() {
+    try (Browser browser = new Browser();
+        WebLab web = new WebLab(folder)) {
+      browser.open(web.acting);
+      press(browser, "Drill");
+      browser.awaitText("#lesson", "Play a node", "What do you do?");
+      press(browser, "answer a");
+      browser.awaitText("#lesson", "drill 2", "Your score for");
+      press(browser, "drill quit");
+      type(browser, "drill --present");
+      browser.awaitText("#polls", "What do you do?");
+      browser.find("#polls button").click();
+      await().until(() -> LessonSection.polls(web.lab).get(0).answers() == 1);
+      type(browser, "answer");
+      browser.awaitText("#lesson", "of 1 said so");
     }
   }
 

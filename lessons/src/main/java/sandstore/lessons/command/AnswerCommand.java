@@ -1,12 +1,15 @@
 package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.drill.Quiz;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -14,7 +17,8 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "answer",
     headerHeading = "Lessons",
-    description = "In a lesson: answers the question. You can also type only the letter.",
+    description =
+        "Answers the question of a lesson or drill. The letter or the words alone also work.",
     footer = {
       "You cannot change an answer. When you present a lesson to a class (lesson start",
       "--present), type each letter with its number of votes. Without arguments, the command then",
@@ -25,11 +29,19 @@ import sandstore.lessons.engine.LessonSession;
       "  a 12 b 7"
     })
 public final class AnswerCommand implements LabCommand {
-  @Parameters(paramLabel = "LETTER", arity = "0..*", description = "a, b, c ..")
+  @Parameters(
+      paramLabel = "LETTER",
+      arity = "0..*",
+      description = "a, b, c .., or the words of a choice")
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext context) throws InterruptedException {
-    LessonSession.in(context.lab()).answer(context, words);
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    Optional<Quiz> quiz = Quiz.in(context.lab());
+    if (quiz.isPresent()) {
+      quiz.get().answer(context, words);
+    } else {
+      LessonSession.in(context.lab()).answer(context, words);
+    }
   }
 }

@@ -166,6 +166,14 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
               context.lab().settings(), options.wrongPaths(), transcripts, options.detourSeed())
           .play(lessons, times, options.atOnce(), print.andThen(results::add));
       summary(lessons.size(), results, (System.nanoTime() - startNanos) / 1_000_000_000);
+      if (options.detourSeed().isPresent()) {
+        int slips = results.stream().mapToInt(LessonTrial.Result::slips).sum();
+        context.note(
+            results.stream().mapToInt(LessonTrial.Result::newClusters).sum()
+                + " of "
+                + EventSentence.count(slips, "wrong move")
+                + " needed a new cluster");
+      }
     } finally {
       if (file != null) {
         TeacherActions.report(results, started, file); // also after Ctrl-C

@@ -16,7 +16,7 @@ import sandstore.lessons.engine.LessonSession;
     name = "hint",
     headerHeading = "Lessons",
     description = "Shows the next hint for a lesson's task, or for an incident.",
-    footer = {"  hint"})
+    footer = {"  hint", "", "Related words: stuck, clue, tip."})
 public final class Hint implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {

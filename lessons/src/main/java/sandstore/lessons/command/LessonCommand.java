@@ -48,7 +48,7 @@ import sandstore.lessons.script.LessonException;
       "  quit      ends the lesson",
       "  export    writes your results as Markdown, to a file if you name one",
       "  submit    packs your answers and the cluster's events for your teacher",
-      "During a lesson, type next, back, hint, task or skip, or a letter to answer a question.",
+      "During a lesson, type next, back, hint, task, undo, retry or skip, or answer a question.",
       "",
       "For authors:",
       "  new ID    writes a small lesson as a template",
@@ -77,7 +77,9 @@ import sandstore.lessons.script.LessonException;
       "  lesson test elections --times 3 --transcript runs",
       "  lesson test elections --detours --times 5",
       "  lesson handout class.md; lesson pack class.zip",
-      "  lesson list --lessons class.zip"
+      "  lesson list --lessons class.zip",
+      "",
+      "Related words: tutorial, learn, course, teach, guide, tour, study, progress."
     })
 public final class LessonCommand implements LabCommand {
   private static final List<String> ACTIONS =

@@ -49,7 +49,9 @@ import sandstore.lessons.script.Puzzle;
       "  puzzle start no-leader --seed 7",
       "  puzzle new my-puzzle; puzzle test my-puzzle.md --times 3",
       "  puzzle pack class.zip --puzzles mine",
-      "  puzzle grade downloads --puzzles mine --report grades.csv"
+      "  puzzle grade downloads --puzzles mine --report grades.csv",
+      "",
+      "Related words: challenge, game."
     })
 public final class PuzzleCommand implements LabCommand {
   private static final List<String> IN_THE_PAGE =

@@ -11,7 +11,7 @@ import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
 /** A class that watches a lesson: its votes, and the solution lines that it has seen. */
-final class Audience {
+public final class Audience {
   private final boolean present;
   private final Map<String, ClassPoll> polls = new ConcurrentHashMap<>();
   private final Map<String, RaisedHands> votes = new ConcurrentHashMap<>();
@@ -20,11 +20,11 @@ final class Audience {
   /**
    * @param present false if one learner takes the lesson alone
    */
-  Audience(boolean present) {
+  public Audience(boolean present) {
     this.present = present;
   }
 
-  boolean isPresent() {
+  public boolean isPresent() {
     return present;
   }
 
@@ -35,7 +35,16 @@ final class Audience {
    * @return the letter that got most votes
    * @throws UsageException if the words are no answer to this question; nothing is changed then
    */
-  String readAnswer(ScreenPart.Question question, List<String> words) {
+  public String readAnswer(ScreenPart.Question question, List<String> typed) {
+    List<String> words =
+        TypedAnswer.letter(String.join(" ", typed), question.choices())
+            .map(List::of)
+            .orElseGet(() -> RaisedHands.words(typed));
+    if (!words.isEmpty() && words.get(0).length() > 1) {
+      throw new UsageException(
+          "these words do not name exactly one choice",
+          "answer " + String.join(", ", question.choices().keySet()));
+    }
     if (words.size() > 1 && !present) {
       throw new UsageException(
           "type one letter", "the votes of a class are counted after lesson start --present");
@@ -67,7 +76,7 @@ final class Audience {
    * The answers from browsers. A poll without answers begins again when the question gets its
    * values.
    */
-  ClassPoll poll(ScreenPart.Question question) {
+  public ClassPoll poll(ScreenPart.Question question) {
     return polls.compute(
         question.id(),
         (id, old) ->
@@ -80,7 +89,7 @@ final class Audience {
   }
 
   /** The poll of a question, if it is closed and has votes. */
-  Optional<ClassPoll> closedPoll(ScreenPart.Question question) {
+  public Optional<ClassPoll> closedPoll(ScreenPart.Question question) {
     return Optional.ofNullable(polls.get(question.id()))
         .filter(poll -> !poll.result().orElse(Map.of()).isEmpty());
   }
@@ -116,9 +125,14 @@ final class Audience {
   }
 
   /** Forgets all votes and shown lines, because the screen starts again. */
-  void reset() {
+  public void reset() {
     votes.clear();
     polls.clear();
+    linesShown.clear();
+  }
+
+  /** The task starts again, and so does its solution. */
+  void forgetShownLines() {
     linesShown.clear();
   }
 }

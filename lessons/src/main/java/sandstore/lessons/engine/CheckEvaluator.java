@@ -126,6 +126,13 @@ public final class CheckEvaluator {
     // Questions first: the learner reads the prediction's result before "done".
     questions.values().forEach(q -> results.addAll(q.judge(after, jobs)));
     tasks.values().forEach(t -> results.addAll(t.judge(after, jobs, order)));
+    if (!results.isEmpty() && tasks.values().stream().anyMatch(TaskWatch::isOffPlan)) {
+      results.replaceAll(
+          result ->
+              result instanceof CheckEvent.Graded graded && hasSeveralOutcomes(graded.question())
+                  ? graded.afterSlip()
+                  : result);
+    }
     evaluated = order;
     return publish(results);
   }
@@ -210,5 +217,12 @@ public final class CheckEvaluator {
       throw new IllegalArgumentException("this screen has no " + id);
     }
     return watch;
+  }
+
+  private static boolean hasSeveralOutcomes(ScreenPart.Question question) {
+    return question.right().values().stream()
+            .filter(choice -> !choice.condition().strip().equals("false"))
+            .count()
+        > 1;
   }
 }

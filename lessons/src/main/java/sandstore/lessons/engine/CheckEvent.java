@@ -28,7 +28,17 @@ public sealed interface CheckEvent {
    * The right answer to a question is known.
    *
    * @param answer of the learner; empty if it was skipped
+   * @param offPlan a slip may have changed the outcome
    */
-  record Graded(ScreenPart.Question question, Optional<String> answer, String right)
-      implements CheckEvent {}
+  record Graded(
+      ScreenPart.Question question,
+      Optional<String> answer,
+      String right,
+      PredictionEvidence evidence,
+      boolean offPlan)
+      implements CheckEvent {
+    Graded afterSlip() {
+      return new Graded(question, answer, right, evidence, true);
+    }
+  }
 }

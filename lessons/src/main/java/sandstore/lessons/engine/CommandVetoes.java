@@ -12,7 +12,7 @@ final class CommandVetoes {
   static final String RESET = "lesson reset starts this screen again";
 
   private static final Set<String> WITHOUT_CLUSTER =
-      Set.of("lesson", "puzzle", "help", "back", "doctor");
+      Set.of("lesson", "puzzle", "retry", "drill", "help", "back", "doctor");
 
   private CommandVetoes() {}
 
@@ -37,7 +37,7 @@ final class CommandVetoes {
     return command.name().equals("down")
         ? Optional.of(
             new UsageException(
-                "the puzzle needs this cluster", "puzzle reset starts again; puzzle quit ends it"))
+                "the puzzle needs this cluster", "retry starts again; puzzle quit ends it"))
         : Optional.empty();
   }
 }

@@ -60,7 +60,7 @@ public final class Course {
     }
     if (!next.isEmpty()) {
       lines.add("");
-      lines.add(Style.DIM.of("to work alone: puzzle list, exercise list"));
+      lines.add(Style.DIM.of("to work alone: drill, puzzle list, exercise list"));
       Recommendation.of(all, progress)
           .map(Recommendation::missed)
           .filter(concept -> !concept.isEmpty())

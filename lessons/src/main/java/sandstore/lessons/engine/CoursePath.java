@@ -14,42 +14,44 @@ public record CoursePath(String title, List<Lesson> lessons) {
   private static final ImmutableMap<String, List<String>> OWN =
       ImmutableMap.of(
           "First steps",
-              List.of(
-                  "first-hour",
-                  "elections",
-                  "quorum-arithmetic",
-                  "uncommitted-tails",
-                  "chunks",
-                  "durable",
-                  "two-copies",
-                  "cap",
-                  "stale-reads",
-                  "read-your-writes"),
+          List.of(
+              "first-hour",
+              "elections",
+              "quorum-arithmetic",
+              "uncommitted-tails",
+              "chunks",
+              "durable",
+              "two-copies",
+              "cap",
+              "stale-reads",
+              "read-your-writes"),
           "Operating a store",
-              List.of(
-                  "membership",
-                  "placement",
-                  "bit-rot",
-                  "repair-storms",
-                  "retry-storms",
-                  "partial-partitions",
-                  "amnesia",
-                  "forced-recovery",
-                  "erasure-coding",
-                  "datacentres"),
+          List.of(
+              "membership",
+              "placement",
+              "bit-rot",
+              "repair-storms",
+              "retry-storms",
+              "partial-partitions",
+              "amnesia",
+              "forced-recovery",
+              "erasure-coding",
+              "datacentres"),
           "Building a store",
-              List.of(
-                  "election-restriction",
-                  "majority-copy",
-                  "exactly-once",
-                  "detective",
-                  "leases",
-                  "fencing",
-                  "snapshots",
-                  "two-planes",
-                  "tour"));
+          List.of(
+              "election-restriction",
+              "majority-copy",
+              "exactly-once",
+              "detective",
+              "leases",
+              "fencing",
+              "snapshots",
+              "two-planes",
+              "tour"),
+          "Real incidents",
+          List.of("case-cloudflare", "case-ebs", "case-fsync"));
 
-  /** The three paths, and then all other lessons. Another course is one path without a title. */
+  /** The course's paths, and then all other lessons. Another course is one path without a title. */
   public static List<CoursePath> of(List<Lesson> all) {
     Map<String, Lesson> left = new LinkedHashMap<>(Maps.uniqueIndex(all, Lesson::id));
     if (!OWN.values().stream().allMatch(left.keySet()::containsAll)) {

@@ -22,8 +22,8 @@ import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays a lesson as a learner who makes one mistake in each task, and then types only what the
- * hints name. The hints must reach the goal, or ask for {@code lesson reset} before they name any
- * step. After a reset they must reach the goal.
+ * hints name. The hints must reach the goal, or ask for {@code retry} before they name any step.
+ * After a retry they must reach the goal.
  */
 final class DetourRun {
   /** The learner presses Ctrl-C if a wrong move takes longer. */
@@ -46,6 +46,8 @@ final class DetourRun {
   private final List<String> typed = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
   private boolean afterMistake;
+  private int slips;
+  private int newClusters;
 
   DetourRun(Lab lab, Lesson lesson, long seed) {
     this.lab = lab;
@@ -69,7 +71,7 @@ final class DetourRun {
         if (!afterMistake) {
           break;
         }
-        reset();
+        retry();
       }
     }
     if (!problems.isEmpty()) {
@@ -84,7 +86,7 @@ final class DetourRun {
         throw new TrialException(task.id() + " did not become true by itself");
       }
       if (!solve(session, task)) {
-        reset();
+        retry();
         return;
       }
     }
@@ -93,36 +95,50 @@ final class DetourRun {
             wanted instanceof ScreenPart.Question question
                 ? "answer " + question.choices().firstKey()
                 : "next",
-            this::noteFailedLine);
+            this::onReply);
     if (result.status() != 0) {
-      if (!afterMistake || !result.hint().contains(Obstacle.RESET)) {
+      if (!afterMistake || !result.hint().contains(Obstacle.RETRY)) {
         throw new TrialException(result.message());
       }
-      reset();
+      retry();
     }
   }
 
-  private void noteFailedLine(Reply reply) {
+  /** The number of wrong moves so far. */
+  int slips() {
+    return slips;
+  }
+
+  /** How many of them needed a new cluster. */
+  int newClusters() {
+    return newClusters;
+  }
+
+  private void onReply(Reply reply) {
+    if (reply instanceof Reply.Result result
+        && Boolean.TRUE.equals(result.fields().get("newCluster"))) {
+      newClusters++;
+    }
     if (reply instanceof Reply.Result result && result.kind().equals("typed")) {
       typed.add(
           "(the lesson) " + result.fields().get("line") + ": " + result.fields().get("message"));
     }
   }
 
-  private void reset() throws TrialException {
+  private void retry() throws TrialException {
     afterMistake = false;
     typed.clear();
-    require(Obstacle.RESET);
+    require(Obstacle.RETRY);
   }
 
   private void require(String line) throws TrialException {
-    CommandResult result = lab.run(line, this::noteFailedLine);
+    CommandResult result = lab.run(line, this::onReply);
     if (result.status() != 0) {
       throw new TrialException(line + ": " + Style.strip(result.message()));
     }
   }
 
-  /** Returns false if the lesson has asked for a reset in time. */
+  /** Returns false if the lesson has asked for a retry in time. */
   private boolean solve(LessonSession session, ScreenPart.Task task)
       throws TrialException, InterruptedException {
     if (task.guidance().steps().isEmpty()) {
@@ -140,21 +156,22 @@ final class DetourRun {
       if (session.evaluator().done(task.id())) {
         return true;
       }
-      if (line.equals(Obstacle.RESET) && afterMistake && hinted.isEmpty()) {
+      if (line.equals(Obstacle.RETRY) && afterMistake && hinted.isEmpty()) {
         return false;
       }
       if (line.isEmpty()
-          || line.equals(Obstacle.RESET)
+          || line.equals(Obstacle.RETRY)
           || Collections.frequency(hinted, line) == MAX_REPEATS) {
         throw new TrialException(
             task.id()
-                + (line.equals(Obstacle.RESET) ? " asks for a reset too late" : " stays open"));
+                + (line.equals(Obstacle.RETRY) ? " asks for a retry too late" : " stays open"));
       }
       if (step == mistakeAt) {
         String move = WrongMoves.draw(task, line, lab.view(), random);
         typed.add("(wrong) " + move);
         var unused = type(move, PATIENCE);
         afterMistake = true;
+        slips++;
         hinted.clear();
         last = "";
       } else {

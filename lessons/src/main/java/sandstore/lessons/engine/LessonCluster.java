@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.script.Lesson;
 
@@ -37,24 +38,42 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
    */
   void start(CommandContext context, LessonFolder folder, int screen)
       throws InterruptedException, IOException {
+    startEmpty(context);
+    LessonPlace first = LessonPlace.clusterStart(lesson, screen);
+    if (lesson.isPuzzle()) {
+      Checkpoints.take(lab, first);
+      prepare(context, folder);
+    } else if (first.screen() < screen && lab.cluster().isPresent()) {
+      catchUp(context, folder, screen);
+    }
+  }
+
+  /** Starts a new cluster. It shows only progress and warnings. */
+  void startEmpty(CommandContext context) throws InterruptedException, IOException {
     refuseOthersClusters();
     clear();
     Optional<String> up = lesson.setup().up();
     if (up.isEmpty()) {
       return;
     }
-    context.propagateFailure(context.run(up.get()));
-    lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
+    context.propagateFailure(
+        context.run(
+            up.get(),
+            reply -> {
+              if (context.json() || !(reply instanceof Reply.Result)) {
+                context.reply(reply);
+              }
+            }));
+    claim();
     if (leader.isPresent()) {
-      context.propagateFailure(context.run("wait leader != '' within 30s", reply -> {}));
-      context.propagateFailure(context.run("transfer " + leader.get()));
+      context.propagateFailure(
+          context.run("wait leader != '' within 30s; transfer " + leader.get(), reply -> {}));
     }
-    if (screen > 0) {
-      catchUp(context, folder, screen);
-    }
-    if (lesson.isPuzzle()) {
-      prepare(context, folder);
-    }
+  }
+
+  /** Records that a lesson has started the home's cluster, so that it may remove it. */
+  void claim() {
+    lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
   }
 
   private void prepare(CommandContext context, LessonFolder folder) throws InterruptedException {
@@ -69,17 +88,16 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
 
   private void catchUp(CommandContext context, LessonFolder folder, int screen)
       throws InterruptedException {
-    String screens = screen == 1 ? "screen" : screen + " screens";
-    context.note(
-        "playing the first " + screens + " again, to reach your place; events may appear ..");
+    context.progress("restoring your place", 0, 1, "steps", "");
     try {
-      new SolutionRun(lab, lesson, folder).screens(screen);
-      // A screen may start a new cluster.
-      lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
+      new SolutionRun(lab, lesson, folder)
+          .upToScreen(LessonPlace.clusterStart(lesson, screen), screen);
     } catch (TrialException e) {
       throw new UsageException(
           "could not reach your place: " + e.getMessage(),
           "try again, or lesson start " + lesson.id() + " --again");
+    } finally {
+      claim(); // a screen may start a new cluster
     }
   }
 

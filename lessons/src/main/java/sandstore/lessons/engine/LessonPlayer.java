@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -26,13 +27,12 @@ record LessonPlayer(
     ScreenChecks checks,
     LessonFolder folder,
     GivenHints hints) {
-  private static final String WAIT = "wait ";
-  private static final String UP = "up ";
 
   /** Begins a screen, and plays it up to the first question or task. */
   void begin(CommandContext context, int screen) throws InterruptedException {
     position.begin(screen);
     values.begin(screen);
+    Checkpoints.take(lab, position.place());
     checks.begin(screen);
     texts.print(context, texts.heading(position.lesson(), screen));
     playToNextInput(context);
@@ -54,6 +54,10 @@ record LessonPlayer(
     if (current instanceof ScreenPart.Typing typing) {
       type(context, typing);
       return false;
+    }
+    if (current instanceof ScreenPart.Task task && task.byLearner()) {
+      Checkpoints.take(lab, position.place());
+      values.keepTask(position.screen(), task.id());
     }
     ScreenPart read = values.show(position.screen(), position.part(), checks::value);
     texts.print(context, texts.part(read, watchable()));
@@ -149,11 +153,12 @@ record LessonPlayer(
       checks.evaluator().catchUp(lab.view().order());
       Optional<Obstacle> left = obstacles.get();
       if (left.filter(Obstacle::isDeadEnd).isPresent()) {
+        Checkpoints.leavePlan(lab);
         texts.print(
             context,
             texts.aside(
                 "not as planned",
-                "This run has left the plan of the lesson, so the next texts may not fit. If so, type `lesson reset`."));
+                "This run has left the plan of the lesson, so the next texts may not fit. If so, type `retry` at the next task."));
         return;
       }
       if (left.isEmpty() || !typed.add(left.get().remedy())) {
@@ -170,25 +175,30 @@ record LessonPlayer(
     return lab.spec("watch").isPresent();
   }
 
-  /** Whether the line only waits. Such lines are not shown. */
-  static boolean onlyWaits(TypedLine line) {
-    return line.text().startsWith(WAIT);
-  }
-
   /** Types one line, and reports it if it fails. */
   CommandResult type(CommandContext context, TypedLine line) throws InterruptedException {
-    boolean onlyWaits = onlyWaits(line);
-    if (!onlyWaits) {
+    boolean hidden = !line.isShown();
+    if (!hidden) {
       texts.print(context, texts.typed(line));
     }
-    CommandResult outcome = folder.run(line.text(), onlyWaits ? reply -> {} : context::reply);
+    position.setPreparing(line.quiet());
+    CommandResult outcome =
+        folder.run(
+            line.text(),
+            reply -> {
+              if (!hidden || (line.quiet() && reply instanceof Reply.Progress)) {
+                context.reply(reply);
+              }
+            });
+    position.setPreparing(false);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    if (line.text().startsWith(UP)) {
+    if (line.startsCluster()) {
       lab.lifecycle().storedId().ifPresent(progress::ownsCluster); // so that quit removes it
     }
-    if (outcome.status() != 0) {
+    if (outcome.status() != 0
+        && !(line.quiet() && line.fails() && SolutionRun.failedAsExpected(outcome))) {
       texts.reportFailure(context, line, outcome);
     }
     return outcome;
@@ -202,10 +212,14 @@ record LessonPlayer(
       if (outcome.status() != 0 && !(line.fails() && SolutionRun.failedAsExpected(outcome))) {
         throw new UsageException(
             "the lesson cannot go on from here",
-            "next tries that line again; lesson reset begins this screen on a new cluster");
+            "next tries that line again; retry first restores the state that the lesson expects");
+      }
+      if (line.startsCluster()) {
+        Checkpoints.take(
+            lab, new LessonPlace(position.screen(), position.part(), position.line() + 1));
       }
     }
-    if (typing.lines().stream().anyMatch(t -> !onlyWaits(t))) {
+    if (typing.lines().stream().anyMatch(TypedLine::isShown)) {
       texts.print(context, List.of("")); // between the replies and the next text
     }
   }
@@ -229,5 +243,17 @@ record LessonPlayer(
     checks.finish();
     progress.finished(lesson.id(), hints.hints(), LocalDate.now(Clock.systemDefaultZone()));
     texts.print(context, texts.end(lesson, progress));
+  }
+
+  /** Continues at a part whose state was restored. A learner's task is not shown again. */
+  void resume(CommandContext context) throws InterruptedException {
+    Optional<ScreenPart.Task> task =
+        position.current(ScreenPart.Task.class).filter(ScreenPart.Task::byLearner);
+    if (task.isPresent()) {
+      Checkpoints.take(lab, position.place());
+      checks.report(context, checks.evaluator().reach(task.get(), lab.view()));
+    } else {
+      playToNextInput(context);
+    }
   }
 }

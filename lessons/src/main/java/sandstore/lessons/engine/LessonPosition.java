@@ -1,6 +1,7 @@
 package sandstore.lessons.engine;
 
 import java.util.Optional;
+import sandstore.lab.SidePanel;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 
@@ -24,6 +25,7 @@ final class LessonPosition {
   private volatile boolean over;
 
   private volatile boolean stopped;
+  private volatile boolean preparing;
 
   LessonPosition(Lesson lesson, int screen) {
     this.lesson = lesson;
@@ -37,6 +39,7 @@ final class LessonPosition {
     copy.back = back;
     copy.over = over;
     copy.stopped = stopped;
+    copy.preparing = preparing;
     return copy;
   }
 
@@ -135,6 +138,21 @@ final class LessonPosition {
   /** {@code elections 2/4}, with {@code ?} if a question is open. */
   String words(boolean asked) {
     String mark = over ? "done" : lesson.number(screen);
-    return lesson.id() + " " + mark + (asked ? " ?" : "");
+    return lesson.id() + " " + mark + (preparing ? SidePanel.PREPARING : asked ? " ?" : "");
+  }
+
+  /** Marks the time in which the lesson brings its cluster to this position. */
+  void setPreparing(boolean now) {
+    preparing = now;
+  }
+
+  /** Moves to the beginning of a part of the present screen. */
+  synchronized void beginPart(int which) {
+    begin(screen);
+    part = which;
+  }
+
+  LessonPlace place() {
+    return new LessonPlace(screen, part, line);
   }
 }

@@ -1,9 +1,7 @@
 package sandstore.lessons.engine;
 
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +13,7 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.SidePanel;
+import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
@@ -35,6 +34,7 @@ public final class LessonSession implements SessionExtension {
   private final LessonFolder folder;
   private final LessonPosition position;
   private final GivenHints hints = new GivenHints();
+  private final LessonInput input;
   private final Audience audience;
   private final ScreenChecks checks;
   private final LessonPlayer player;
@@ -49,8 +49,8 @@ public final class LessonSession implements SessionExtension {
     this.folder = LessonFolder.create(lab, lesson);
     this.position = new LessonPosition(lesson, screen);
     this.values = new RunValues(lesson, progress);
-    this.checks =
-        new ScreenChecks(lab, lesson, progress, texts, values, !audience.isPresent(), hints);
+    this.checks = new ScreenChecks(folder, progress, texts, values, !audience.isPresent(), hints);
+    this.input = new LessonInput(position, checks, values, audience, new ForgottenOption());
     this.player = new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints);
   }
 
@@ -102,6 +102,12 @@ public final class LessonSession implements SessionExtension {
       throws InterruptedException, IOException {
     Lab lab = context.lab();
     Optional<LessonSession> before = present(lab);
+    boolean resumes = !fromTheBeginning && !presented && leader.isEmpty() && !lesson.isPuzzle();
+    if (resumes && before.filter(running -> running.isPlaying(lesson)).isPresent()) {
+      lab.extension().setQuiz(null);
+      before.get().task(context);
+      return;
+    }
     if (before.isPresent()) {
       before.get().quit(context);
     }
@@ -113,16 +119,19 @@ public final class LessonSession implements SessionExtension {
     context.result("lesson", Map.of("lesson", lesson.id()), LessonText.title(lesson));
     List<String> missing = Course.missing(lesson, progress);
     if (!missing.isEmpty()) {
-      context.note(
-          "this "
-              + lesson.kind()
-              + " builds on "
-              + String.join(", ", missing)
-              + "; you can go on without it");
+      context.note("this " + lesson.kind() + " builds on " + String.join(", ", missing));
     }
     lab.extension().install(session);
     try {
-      session.begin(context, session.position.screen());
+      int task =
+          resumes && !lesson.ways().isEmpty()
+              ? session.values.reachedTask(session.position.screen())
+              : -1;
+      if (task >= 0) {
+        session.resumeAt(context, task);
+      } else {
+        session.begin(context, session.position.screen());
+      }
     } catch (Throwable e) {
       lab.extension().uninstall();
       cluster.clear();
@@ -130,12 +139,52 @@ public final class LessonSession implements SessionExtension {
     }
   }
 
+  private boolean isPlaying(Lesson wanted) {
+    return lesson.source().equals(wanted.source())
+        && !audience.isPresent()
+        && !isOver()
+        && checks.at(position).isPresent();
+  }
+
+  /** Returns to a task that the learner has reached before, and shows only that task. */
+  private void resumeAt(CommandContext context, int part) throws InterruptedException, IOException {
+    cluster.clear();
+    position.beginPart(part);
+    new TaskRestore(player, cluster).run(context);
+    player.resume(context);
+    texts.print(context, texts.heading(lesson, position.screen()));
+    context.note("you are back at your task; lesson reset shows this screen from its start");
+    task(context);
+  }
+
+  /** Restores the start of the present task. It keeps the answers, and shows no text again. */
+  public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
+    refuseIfAsked("answer first, or skip");
+    if (position.over() || position.atTheEndOfTheScreen()) {
+      throw new UsageException(
+          "there is no task to try again", lesson.kind() + " reset starts again");
+    }
+    position.beginPart(position.part());
+    audience.forgetShownLines();
+    boolean newCluster = new TaskRestore(player, cluster).run(context);
+    context.result(
+        "retry",
+        Map.of("newCluster", newCluster),
+        "you are back at the start of this task"
+            + (newCluster ? ", on a new cluster" : "")
+            + "; task shows it again");
+    player.resume(context);
+  }
+
   private void begin(CommandContext context, int screen) throws InterruptedException, IOException {
     checks.stop();
     position.begin(screen);
-    texts.print(context, texts.started(lesson.setup()));
-    boolean unaided = lesson.screens().get(screen).unaided();
-    cluster.start(context, folder, unaided ? 0 : screen);
+    position.setPreparing(true);
+    try {
+      cluster.start(context, folder, screen);
+    } finally {
+      position.setPreparing(false);
+    }
     if (!lesson.isPuzzle()) {
       progress.at(lesson.id(), screen);
     }
@@ -178,10 +227,7 @@ public final class LessonSession implements SessionExtension {
     } else if (task.get().byLearner()) {
       throw new UsageException(
           "this task is not done yet; these checks are open: " + missing(task.get()),
-          inTheWay(task.get())
-              + "task shows it again; hint helps; "
-              + lesson.kind()
-              + " reset starts the screen again");
+          inTheWay(task.get()) + "task shows it again; hint helps; " + "retry starts it again");
     } else {
       player.playToNextInput(context); // checks again
     }
@@ -208,7 +254,7 @@ public final class LessonSession implements SessionExtension {
   }
 
   private void refuseIfAsked(String why) {
-    Optional<ScreenPart.Question> question = openQuestion();
+    Optional<ScreenPart.Question> question = input.openQuestion();
     if (question.isPresent()) {
       throw new UsageException(why, "answer " + letters(question.get()));
     }
@@ -281,7 +327,7 @@ public final class LessonSession implements SessionExtension {
     context.result("standing", Map.of("text", LessonText.plain(text)), text);
     if (statuses.stream().anyMatch(CheckStatus::broken)) {
       throw new ExpectationFailedException(
-          "something happened that must not happen: lesson reset starts the screen again");
+          "something happened that must not happen: retry starts the task again");
     }
     if (!checks.evaluator().done(task.id())) {
       throw new ExpectationFailedException("not yet: " + missing(task));
@@ -329,6 +375,7 @@ public final class LessonSession implements SessionExtension {
       checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
     }
     if (position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t)).isPresent()) {
+      Checkpoints.leavePlan(lab);
       texts.print(
           context,
           List.of(
@@ -363,11 +410,12 @@ public final class LessonSession implements SessionExtension {
    */
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
-    ScreenPart.Question question = here(openQuestion(), "there is no question here");
-    String choice = audience.readAnswer(shown(question), RaisedHands.words(typed));
+    ScreenPart.Question question = here(input.openQuestion(), "there is no question here");
+    String choice = audience.readAnswer(input.shown(question), typed);
+    values.keepAnswer(position.screen(), question.id(), choice);
     List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
     if (question.when().isPresent()) {
-      texts.print(context, texts.noted(shown(question), choice));
+      texts.print(context, texts.noted(input.shown(question), choice));
     }
     checks.report(context, results);
     if (!results.isEmpty()) {
@@ -396,26 +444,17 @@ public final class LessonSession implements SessionExtension {
     String resume =
         lesson.isPuzzle() || position.over() || (progress.done(id) && !progress.hasBegun(id))
             ? ""
-            : ", your place is kept: lesson start " + id + " goes on there";
+            : ", your place is kept: lesson start " + id + " continues there";
     String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
     texts.print(context, List.of("left " + id + removed + resume));
   }
 
   // ---- methods of SessionExtension, and for tests
 
-  /** The question that is open, if there is one. */
-  private Optional<ScreenPart.Question> openQuestion() {
-    return openQuestion(position.copy());
-  }
-
-  private Optional<ScreenPart.Question> openQuestion(LessonPosition at) {
-    return at.current(ScreenPart.Question.class)
-        .filter(q -> checks.at(at).filter(e -> e.isOpen(q.id())).isPresent());
-  }
-
   /** The question or task that is open; empty at the end of a screen. */
   Optional<ScreenPart> wanted() {
-    return openQuestion()
+    return input
+        .openQuestion()
         .map(ScreenPart.class::cast)
         .or(() -> position.current(ScreenPart.Task.class));
   }
@@ -436,19 +475,13 @@ public final class LessonSession implements SessionExtension {
     return checks.evaluator();
   }
 
-  /** The question with the values that it was shown with. */
-  private ScreenPart.Question shown(ScreenPart.Question question) {
-    int part = position.now().parts().indexOf(question);
-    return (ScreenPart.Question) values.shown(position.screen(), part);
-  }
-
   @Override
   public String position() {
     return words(position.copy());
   }
 
   private String words(LessonPosition at) {
-    return at.words(openQuestion(at).isPresent());
+    return at.words(input.openQuestion(at).isPresent());
   }
 
   @Override
@@ -459,21 +492,7 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public List<ClassPoll> polls() {
-    if (!audience.isPresent()) {
-      return List.of();
-    }
-    LessonPosition at = position.copy();
-    int screen = at.screen();
-    Optional<String> open = openQuestion(at).map(ScreenPart.Question::id);
-    List<ClassPoll> polls = new ArrayList<>();
-    for (var question : Iterables.filter(values.shown(screen), ScreenPart.Question.class)) {
-      if (open.equals(Optional.of(question.id()))) {
-        polls.add(audience.poll(question));
-      } else {
-        audience.closedPoll(question).ifPresent(polls::add);
-      }
-    }
-    return polls;
+    return input.polls();
   }
 
   @Override
@@ -483,29 +502,38 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public Optional<String> rewrite(String typed) {
-    if (typed.strip().equals("quit")) {
-      return Optional.of("lesson quit");
-    }
-    if (typed.strip().matches("[nh]") && openQuestion().isEmpty()) {
-      return Optional.of(typed.strip().equals("n") ? "next" : "hint");
-    }
-    List<String> words = RaisedHands.words(List.of(typed.strip().split("\\s+")));
-    boolean letter = words.get(0).matches("[a-z]") && (words.size() == 1 || audience.isPresent());
-    // Without an open question, answer says so.
-    return letter && (openQuestion().isPresent() || words.get(0).matches("[a-d]"))
-        ? Optional.of("answer " + String.join(" ", words))
-        : Optional.empty();
+    return input.rewrite(typed);
+  }
+
+  @Override
+  public Optional<String> answerIn(String line) {
+    return input.answerIn(line);
+  }
+
+  @Override
+  public Optional<UsageException> vetoLine(CommandSpec command, Statement statement) {
+    return input.vetoLine(command, statement);
   }
 
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
+    if (position.over() && command.name().equals("down")) {
+      lab.extension().uninstall();
+    } // the next cluster is the learner's own
+    if (position.over() && command.name().equals("up") && lab.cluster().isPresent()) {
+      return Optional.of(
+          new UsageException(
+              "the cluster of the finished " + lesson.kind() + " is still up",
+              lesson.kind() + " quit removes it"));
+    }
     if (lesson.isPuzzle() && !position.over() && !position.stopped()) {
       return CommandVetoes.inPuzzle(command);
     }
 
     return position.stopped()
         ? CommandVetoes.afterIdleShutdown(command)
-        : openQuestion()
+        : input
+            .openQuestion()
             .flatMap(question -> CommandVetoes.beforeAnswer(command, letters(question)));
   }
 

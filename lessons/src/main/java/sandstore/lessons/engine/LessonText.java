@@ -25,7 +25,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
 
   static final String DONE = "  done";
   static final String NO_NODE_RUNS =
-      "no node is running. lesson reset starts this screen again, on a new cluster";
+      "no node is running. undo takes back your last fault, and retry restores the task";
 
   /** Prints lines as the reply to a command. */
   void print(CommandContext context, List<String> text) {
@@ -95,11 +95,13 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
     List<String> text = new ArrayList<>();
     score(lesson, progress).ifPresent(text::add);
     text.add("concepts: " + String.join(", ", lesson.concepts()));
-    text.add("papers to read, with section numbers:  " + String.join(", ", lesson.sources()));
+    text.add("to read more (numbers are sections):  " + String.join(", ", lesson.sources()));
     Course.next(LessonCatalog.lessons(), progress)
-        .ifPresent(l -> text.add("next lesson: `lesson start " + l.id() + "` (" + l.title() + ")"));
+        .ifPresentOrElse(
+            l -> text.add("next lesson: `lesson start " + l.id() + "` (" + l.title() + ")"),
+            () -> text.add("next: `puzzle list`, `drill` or `exercise list`"));
     if (lesson.setup().up().isPresent()) {
-      text.add("you can go on using the cluster until `lesson quit`");
+      text.add("you can keep using the cluster until `lesson quit`");
     }
     return text;
   }
@@ -208,9 +210,8 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
       return List.of(Style.GOOD.of("  ✓ " + words(ticked.check())));
     }
     if (event instanceof CheckEvent.Broken broken) {
-      String why = ": that must not happen (event e%s); %s reset starts this screen again";
-      return List.of(
-          Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order(), kind));
+      String why = ": that must not happen (event e%s); retry starts this task again";
+      return List.of(Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order()));
     }
     if (event instanceof CheckEvent.Stuck stuck) {
       return stuck(stuck.mistake());
@@ -232,10 +233,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
   }
 
   List<String> obstacle(Obstacle obstacle) {
-    return barred(
-        Style.WARN,
-        "not as planned",
-        page(obstacle.advice().replace(Obstacle.RESET, kind + " reset"), 2));
+    return barred(Style.WARN, "not as planned", page(obstacle.advice(), 2));
   }
 
   /** Tells the learner about a dead end. */
@@ -245,7 +243,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
 
   /** The same in Markdown. */
   static String deadEnd(String mistake) {
-    return "In this run, " + words(mistake) + ". Type `lesson reset` to start this screen again.";
+    return "In this run, " + words(mistake) + ". Type `retry` to start this task again.";
   }
 
   /** The result of a prediction, in Markdown. */
@@ -279,7 +277,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
   /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
   static String label(CheckStatus status) {
     boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
-    return (avoided ? "never: " : "") + words(status.check().name());
+    return (avoided ? "must not happen, and has not: " : "") + words(status.check().name());
   }
 
   List<String> noted(ScreenPart.Question question, String choice) {
@@ -339,7 +337,9 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
       return aside("hint", step);
     }
     String last =
-        n + 1 == of ? "; " + (unaided ? "solution shows one way" : CommandVetoes.RESET) : "";
+        n + 1 == of
+            ? "; " + (unaided ? "solution shows one way" : "retry starts the task again")
+            : "";
     return barred(Style.DIM, "hint " + (n + 1) + " of " + of + last, page(step, 2));
   }
 
@@ -356,9 +356,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
     List<String> lines = new ArrayList<>(heading(lesson, screen));
     for (ScreenPart part : parts) {
       if (part instanceof ScreenPart.Typing typing) {
-        typing.lines().stream()
-            .filter(t -> !LessonPlayer.onlyWaits(t))
-            .forEach(t -> lines.addAll(typed(t)));
+        typing.lines().stream().filter(TypedLine::isShown).forEach(t -> lines.addAll(typed(t)));
         lines.add("");
       } else if (part instanceof ScreenPart.Prose || part instanceof ScreenPart.Look) {
         lines.addAll(part(part, false));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,8 +33,15 @@ public final class LessonTrial {
    *
    * @param path {@code solutions}, or {@code wrong TASK:LINE}
    * @param problem how it differed from what the lesson says; empty if it did not
+   * @param slips the wrong moves of a detour
+   * @param newClusters how many of them needed a new cluster
    */
-  public record Result(String lesson, String path, double seconds, String problem) {
+  public record Result(
+      String lesson, String path, double seconds, String problem, int slips, int newClusters) {
+    public Result(String lesson, String path, double seconds, String problem) {
+      this(lesson, path, seconds, problem, 0, 0);
+    }
+
     public boolean passed() {
       return problem.isEmpty();
     }
@@ -124,10 +132,27 @@ public final class LessonTrial {
 
   /** The lesson with one wrong move in each task; see {@link DetourRun}. */
   public Walk detours(Lesson lesson, long seed) {
-    return walk(
-        lesson,
-        "detours, seed " + seed,
-        (home, lab, onIdle) -> new DetourRun(lab, lesson, seed).play(home));
+    String name = "detours, seed " + seed;
+    return new Walk(
+        name,
+        () -> {
+          CompletableFuture<DetourRun> run = new CompletableFuture<>();
+          Result result =
+              playWhenNodesAreFree(
+                  lesson,
+                  name,
+                  (home, lab, onIdle) -> {
+                    run.complete(new DetourRun(lab, lesson, seed));
+                    run.join().play(home);
+                  });
+          return new Result(
+              result.lesson(),
+              result.path(),
+              result.seconds(),
+              result.problem(),
+              run.join().slips(),
+              run.join().newClusters());
+        });
   }
 
   private void requireSameAnswers(Lesson lesson, Map<String, String> now) throws TrialException {

@@ -69,7 +69,7 @@ final class MissingFiles {
                         "This step needs " + read.group(1) + ", but it was moved.",
                         "mv " + file.getValue() + " " + file.getKey())
                     : new Obstacle(
-                        "This step needs " + read.group(1) + ", but it is gone.", Obstacle.RESET));
+                        "This step needs " + read.group(1) + ", but it is gone.", Obstacle.RETRY));
   }
 
   private static boolean isWithin(String path, String folder) {

@@ -70,7 +70,7 @@ final class ObstacleWatch {
             .or(() -> otherStopped(view))
             .or(() -> restarted(view))
             .map(
-                obstacle -> isFragile() ? new Obstacle(obstacle.text(), Obstacle.RESET) : obstacle);
+                obstacle -> isFragile() ? new Obstacle(obstacle.text(), Obstacle.RETRY) : obstacle);
     deadEnd = found.filter(Obstacle::isDeadEnd);
     return found;
   }
@@ -89,10 +89,10 @@ final class ObstacleWatch {
     return (holdsGone || linksGone) && !plan.uses("heal")
         ? Optional.of(
             new Obstacle(
-                "This step needs the "
-                    + (holdsGone ? "held messages" : "bad links")
-                    + ", but they were healed.",
-                Obstacle.RESET))
+                holdsGone
+                    ? "This step needs the held messages, but they were released."
+                    : "The network was healed too early for this step.",
+                Obstacle.RETRY))
         : Optional.empty();
   }
 
@@ -105,7 +105,9 @@ final class ObstacleWatch {
                 new Obstacle(
                     "This step needs the link between %s and %s, but it %s."
                         .formatted(
-                            rule.getFrom(), rule.getTo(), rule.getCut() ? "is cut" : "has a fault"),
+                            rule.getFrom(),
+                            rule.getTo(),
+                            rule.getCut() ? "was cut" : "got a fault"),
                     "heal"));
   }
 
@@ -120,7 +122,7 @@ final class ObstacleWatch {
       paused.forEach(plannedDead::remove);
       return Optional.of(
           new Obstacle(
-              "This step needs no paused node; " + are(paused) + " paused.",
+              "This step needs no paused node; " + were(paused) + " paused.",
               line("resume", paused)));
     }
     List<NodeId> others = view.nodeIds(n -> isStopped(n) && !plannedDead.contains(n.id()));
@@ -137,8 +139,8 @@ final class ObstacleWatch {
             "This step needs "
                 + needs
                 + ", but "
-                + are(plan.anyStopped() > 0 ? view.nodeIds(ObstacleWatch::isStopped) : others)
-                + " dead.",
+                + were(plan.anyStopped() > 0 ? view.nodeIds(ObstacleWatch::isStopped) : others)
+                + " stopped.",
             line("start", others.subList(plan.anyStopped(), others.size()))));
   }
 
@@ -171,8 +173,8 @@ final class ObstacleWatch {
                     "transfer " + id));
   }
 
-  private static String are(List<NodeId> nodes) {
-    return NodeText.joined(nodes) + (nodes.size() == 1 ? " is" : " are");
+  private static String were(List<NodeId> nodes) {
+    return NodeText.joined(nodes) + (nodes.size() == 1 ? " was" : " were");
   }
 
   private static String line(String command, List<NodeId> nodes) {

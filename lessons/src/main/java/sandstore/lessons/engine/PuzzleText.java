@@ -52,17 +52,18 @@ public final class PuzzleText {
                     + (lines.get(i).fails() ? " (it gets no OK)" : ""))
         .collect(
             Collectors.joining(
-                "\n", "If you have changed the cluster, type `puzzle reset` first.\n\n", ""));
+                "\n", "If you have changed the cluster, type `retry` first.\n\n", ""));
   }
 
   static List<String> summary(Lesson puzzle, LearnerProgress progress) {
     List<String> text =
         new ArrayList<>(List.of("concepts: " + String.join(", ", puzzle.concepts())));
     next(LessonCatalog.puzzles().all(), progress)
-        .ifPresent(
+        .ifPresentOrElse(
             next ->
-                text.add("next puzzle: `puzzle start " + next.id() + "` (" + next.title() + ")"));
-    text.add("you can go on using the cluster until `puzzle quit`");
+                text.add("next puzzle: `puzzle start " + next.id() + "` (" + next.title() + ")"),
+            () -> text.add("next: `drill` or `exercise list`"));
+    text.add("you can keep using the cluster until `puzzle quit`");
     return text;
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionResult;
@@ -24,6 +25,7 @@ final class QuestionWatch {
   private final Optional<ConditionWatch> when;
   private final Map<String, ConditionWatch> right = new TreeMap<>();
   private long reachedAt = Long.MAX_VALUE;
+  private ClusterView asked = ClusterView.EMPTY;
   private boolean open = true;
   private Optional<String> answer = Optional.empty();
   private Optional<String> graded = Optional.empty();
@@ -59,6 +61,7 @@ final class QuestionWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
+    asked = now;
     when.ifPresent(w -> w.setStart(now));
     right.values().forEach(w -> w.setStart(now));
   }
@@ -98,7 +101,17 @@ final class QuestionWatch {
       return List.of();
     }
     graded = Optional.of(rightChoices.get(0));
-    return List.of(new CheckEvent.Graded(question, answer, rightChoices.get(0)));
+    List<Event> deciding =
+        Stream.concat(when.stream(), right.values().stream())
+            .flatMap(watch -> watch.matchedEvents().stream())
+            .toList();
+    return List.of(
+        new CheckEvent.Graded(
+            question,
+            answer,
+            rightChoices.get(0),
+            new PredictionEvidence(asked, view, deciding),
+            false));
   }
 
   private boolean canBeGraded(ClusterView view, JobStates jobs) {

@@ -158,12 +158,12 @@ final class RecordedRun {
   }
 
   private void type(TypedLine line) throws TrialException, InterruptedException {
-    boolean onlyWaits = LessonPlayer.onlyWaits(line);
-    if (!onlyWaits) {
+    boolean hidden = !line.isShown();
+    if (!hidden) {
       shown.add("");
       shown.add((lab.position().isEmpty() ? "lab" : lab.position()) + "> " + line.text());
     }
-    CommandResult outcome = lab.run(line.text(), onlyWaits ? reply -> {} : this::show);
+    CommandResult outcome = lab.run(line.text(), hidden ? reply -> {} : this::show);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }

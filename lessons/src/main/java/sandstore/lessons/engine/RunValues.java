@@ -1,5 +1,6 @@
 package sandstore.lessons.engine;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,8 +101,7 @@ final class RunValues {
     String known = values.getOrDefault(key, "");
     if (brace.closed() && now != KEPT && !values.containsKey(key)) {
       known = now.apply(brace.expression()).map(RunValues::oneLine).orElse("");
-      values.put(key, known);
-      progress.keepValue(lesson.id(), key, known);
+      keep(key, known);
     }
     return Optional.of(known).filter(value -> !value.isEmpty());
   }
@@ -109,5 +109,33 @@ final class RunValues {
   private static String oneLine(String value) {
     String line = value.replaceAll("\\s+", " ").strip();
     return line.length() > LONGEST ? line.substring(0, LONGEST) : line;
+  }
+
+  /** Keeps the learner's answer, for a later attempt at the screen's task. */
+  void keepAnswer(int screen, String question, String letter) {
+    keep(place(screen) + "answer/" + question, letter);
+  }
+
+  /** Empty if the learner has skipped the question. */
+  Optional<String> answer(int screen, String question) {
+    return Optional.ofNullable(values.get(place(screen) + "answer/" + question));
+  }
+
+  /** Keeps the id of the task that the learner has reached, so that the lesson can resume there. */
+  void keepTask(int screen, String task) {
+    keep(place(screen) + "task", task);
+  }
+
+  /** The index of that task among the screen's parts; -1 if the learner has reached none. */
+  int reachedTask(int screen) {
+    String id = values.get(place(screen) + "task");
+    return Iterables.indexOf(
+        lesson.screens().get(screen).parts(),
+        part -> part instanceof ScreenPart.Task task && task.id().equals(id));
+  }
+
+  private void keep(String key, String value) {
+    values.put(key, value);
+    progress.keepValue(lesson.id(), key, value);
   }
 }

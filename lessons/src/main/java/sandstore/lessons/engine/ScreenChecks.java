@@ -2,9 +2,11 @@ package sandstore.lessons.engine;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,11 @@ import sandstore.lessons.work.StoredPasses;
 final class ScreenChecks {
   private final Lab lab;
   private final Lesson lesson;
+  private final LessonFolder folder;
+
+  /** For each graded question, what the lab saw, as Markdown. */
+  private final Map<String, String> evidence = new ConcurrentHashMap<>();
+
   private final LearnerProgress progress;
   private final LessonText texts;
   private final RunValues values;
@@ -46,6 +53,7 @@ final class ScreenChecks {
   private volatile @Nullable CheckListener listener;
   private volatile @Nullable PassRecorder recorder;
   private volatile int screen;
+  private volatile boolean muted;
   private volatile ClusterView viewAtEnd = ClusterView.EMPTY;
 
   /** Only the listener's thread uses it. */
@@ -55,16 +63,16 @@ final class ScreenChecks {
    * @param savesWork false in a lesson that is presented to a class
    */
   ScreenChecks(
-      Lab lab,
-      Lesson lesson,
+      LessonFolder folder,
       LearnerProgress progress,
       LessonText texts,
       RunValues values,
       boolean savesWork,
       GivenHints hints) {
     this.hints = hints;
-    this.lab = lab;
-    this.lesson = lesson;
+    this.folder = folder;
+    this.lab = folder.lab();
+    this.lesson = folder.lesson();
     this.progress = progress;
     this.texts = texts;
     this.values = values;
@@ -80,6 +88,23 @@ final class ScreenChecks {
   void begin(int number) {
     stop();
     graded.clear();
+    muted = false;
+    listen(number);
+  }
+
+  /** Starts the checks again. They print nothing until {@link #unmute}, and repeat no verdict. */
+  void beginAgain(int number) {
+    stop();
+    muted = true;
+    listen(number);
+  }
+
+  void unmute() throws InterruptedException {
+    evaluator().catchUp(lab.view().order());
+    muted = false;
+  }
+
+  private void listen(int number) {
     screen = number;
     try {
       Lesson.Screen begun = lesson.screens().get(number);
@@ -144,7 +169,7 @@ final class ScreenChecks {
   }
 
   CheckEvaluator evaluator() {
-    String hint = "lesson reset starts it again";
+    String hint = "retry starts it again";
     return present()
         .orElseThrow(() -> new UsageException("the lesson's screen has not begun", hint));
   }
@@ -174,9 +199,39 @@ final class ScreenChecks {
 
   /** Prints results as the reply to a command. */
   void report(CommandContext context, List<CheckEvent> results) {
-    List<CheckEvent> read = results.stream().map(event -> read(screen, event)).toList();
-    read.forEach(event -> keep(screen, event));
-    read.forEach(event -> texts.print(context, texts.result(event)));
+    results.forEach(result -> texts.print(context, accept(screen, result)));
+  }
+
+  /** Keeps a result, and returns its text. A verdict that the learner has read before has none. */
+  private List<String> accept(int number, CheckEvent result) {
+    CheckEvent event = read(number, result);
+    List<String> text = new ArrayList<>();
+    if (event instanceof CheckEvent.Graded verdict) {
+      if (graded.stream()
+          .anyMatch(
+              old ->
+                  old.question().id().equals(verdict.question().id())
+                      && old.right().equals(verdict.right()))) {
+        return text;
+      }
+      if (verdict.offPlan()) {
+        return texts.aside(
+            "your prediction",
+            "This run differed from the question, so it does not test your prediction; `retry` tests it again. In the planned run: "
+                + verdict.question().because());
+      }
+      String seen = verdict.evidence().markdown(verdict.question(), folder);
+      evidence.put(verdict.question().id(), seen);
+      text.addAll(seen.isEmpty() ? List.of() : texts.aside("what the lab saw", seen));
+    }
+    keep(number, event);
+    text.addAll(texts.result(event));
+    return text;
+  }
+
+  /** What the lab saw for a graded question, as Markdown. */
+  String evidence(ScreenPart.Question question) {
+    return evidence.getOrDefault(question.id(), "");
   }
 
   /**
@@ -184,10 +239,11 @@ final class ScreenChecks {
    * when the next screen has begun.
    */
   private void onResults(int number, List<CheckEvent> results, ClusterView view) {
-    for (CheckEvent result : results) {
-      CheckEvent event = read(number, result);
-      keep(number, event);
-      List<String> text = texts.result(event);
+    if (muted) {
+      return;
+    }
+    for (CheckEvent event : results) {
+      List<String> text = accept(number, event);
       lab.broadcast(new Reply.Result("lesson", Map.of("text", LessonText.plain(text)), text));
       if (event instanceof CheckEvent.Done done && !done.task().byLearner()) {
         printed.release();
@@ -225,12 +281,16 @@ final class ScreenChecks {
   private CheckEvent read(int number, CheckEvent event) {
     return event instanceof CheckEvent.Graded g
         ? new CheckEvent.Graded(
-            values.grade(number, g.question(), this::value), g.answer(), g.right())
+            values.grade(number, g.question(), this::value),
+            g.answer(),
+            g.right(),
+            g.evidence(),
+            g.offPlan())
         : event;
   }
 
   private void keep(int number, CheckEvent event) {
-    if (event instanceof CheckEvent.Done && lesson.isPuzzle()) {
+    if (event instanceof CheckEvent.Done done && done.task().guidance().unaided()) {
       progress.finished(lesson.id(), hints.hints(), LocalDate.now(ZoneId.systemDefault()));
     }
     if (event instanceof CheckEvent.Graded g) {

@@ -10,6 +10,7 @@ import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * Writes the side panel: the present screen up to the learner's place, with the state of its
@@ -96,7 +97,7 @@ final class SidePanelWriter {
       add(Kind.LOOK, look.text());
     } else if (part instanceof ScreenPart.Typing typing) {
       typing.lines().stream()
-          .filter(t -> !LessonPlayer.onlyWaits(t))
+          .filter(TypedLine::isShown)
           .forEach(t -> add(Kind.TYPED, "the lesson typed `" + t.text() + "`"));
     } else if (part instanceof ScreenPart.Question question) {
       add(Kind.PROSE, question.text() + "\n\n" + question.because());
@@ -118,7 +119,12 @@ final class SidePanelWriter {
     List<Piece> target = question.when().isPresent() ? verdicts : pieces;
     player.checks().graded().stream()
         .filter(g -> g.question().id().equals(question.id()))
-        .map(g -> player.texts().verdict(g) + "\n\n" + g.question().because())
+        .map(
+            g ->
+                (player.checks().evidence(question) + "\n\n").stripLeading()
+                    + player.texts().verdict(g)
+                    + "\n\n"
+                    + g.question().because())
         .forEach(verdict -> target.add(new Piece(Kind.GRADED, verdict)));
   }
 
@@ -144,12 +150,13 @@ final class SidePanelWriter {
             .toList();
     player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
     suggests = suggestedLine(task, statuses);
-    if (!suggests.isEmpty() && !task.guidance().steps().isEmpty()) {
+    boolean wasHinted = given.stream().anyMatch(hint -> hint.contains(help.nextLine()));
+    if ((wasHinted || !suggests.isEmpty()) && !task.guidance().steps().isEmpty()) {
       suggests = help.nextLine();
     }
     obstacle = help.obstacle();
     if (obstacle.isPresent()) {
-      suggests = obstacle.get().remedy().replace(Obstacle.RESET, lesson.kind() + " reset");
+      suggests = obstacle.get().remedy();
       view = ""; // a remedy need not be watched
     }
   }
@@ -188,7 +195,7 @@ final class SidePanelWriter {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
     } else if (obstacle.isPresent()) {
-      add(Kind.QUESTION, obstacle.get().advice().replace(Obstacle.RESET, lesson.kind() + " reset"));
+      add(Kind.QUESTION, obstacle.get().advice());
     } else if (task.filter(t -> t.guidance().unaided()).isPresent()) {
       add(Kind.ONWARD, "`hint` helps; `solution` shows one way");
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
@@ -32,6 +33,7 @@ final class SolutionRun {
   private final Lab lab;
   private final Lesson lesson;
   private final LessonFolder folder;
+
   private final Map<String, String> answers = new LinkedHashMap<>();
 
   /**
@@ -90,6 +92,58 @@ final class SolutionRun {
         for (var question : screen.parts(ScreenPart.Question.class).toList()) {
           answers.put(question.id(), awaitGrade(lesson, question.id(), listener.evaluator()));
         }
+      }
+    }
+  }
+
+  /**
+   * Plays from a place to the start of a screen, and takes checkpoints on its way. Returns the
+   * place on that screen at which to continue.
+   */
+  LessonPlace upToScreen(LessonPlace from, int screen) throws TrialException, InterruptedException {
+    LessonPlace place = from;
+    Checkpoints.take(lab, place);
+    if (place.equals(LessonPlace.PUZZLE_SETUP)) {
+      prepare(line -> {});
+      place = new LessonPlace(0, 0, 0);
+    }
+    for (; place.screen() < screen; place = new LessonPlace(place.screen() + 1, 0, 0)) {
+      Lesson.Screen played = lesson.screens().get(place.screen());
+      try (CheckListener listener = listen(played)) {
+        partsBetween(
+            place, played.parts().size(), listener.evaluator(), question -> Optional.empty());
+      }
+    }
+    return place;
+  }
+
+  /**
+   * Plays one screen from a place up to, but without, a part. The function gives the answer to each
+   * question, also to the earlier ones.
+   */
+  void partsBetween(
+      LessonPlace from,
+      int end,
+      CheckEvaluator evaluator,
+      Function<ScreenPart.Question, Optional<String>> answerTo)
+      throws TrialException, InterruptedException {
+    Checkpoints.take(lab, from);
+    for (int index = 0; index < end; index++) {
+      ScreenPart part = lesson.screens().get(from.screen()).parts().get(index);
+      if (part instanceof ScreenPart.Question question) {
+        evaluator.reach(question, lab.view());
+        evaluator.answer(question.id(), answerTo.apply(question));
+      } else if (index >= from.part() && part instanceof ScreenPart.Typing typing) {
+        for (int line = index == from.part() ? from.line() : 0;
+            line < typing.lines().size();
+            line++) {
+          type(typing.lines().subList(line, line + 1));
+          if (typing.lines().get(line).startsCluster()) {
+            Checkpoints.take(lab, new LessonPlace(from.screen(), index, line + 1));
+          }
+        }
+      } else if (index >= from.part()) {
+        parts(List.of(part), evaluator);
       }
     }
   }

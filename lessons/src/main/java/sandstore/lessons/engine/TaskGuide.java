@@ -148,4 +148,8 @@ final class TaskGuide {
     boolean all = left.equals(view.nodeIds(n -> plan.stops(n.id())));
     return all ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeId.names(left));
   }
+
+  boolean hasObstacle() {
+    return obstacle.isPresent();
+  }
 }

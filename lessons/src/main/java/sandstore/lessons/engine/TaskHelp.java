@@ -43,7 +43,7 @@ final class TaskHelp {
                 && !task.guidance().steps().isEmpty()
                 && position.lesson().setup().up().isPresent()
             ? new TaskGuide.Advice(
-                Optional.of(new Obstacle("The lesson's cluster is down.", Obstacle.RESET)), "", "")
+                Optional.of(new Obstacle("The lesson's cluster is down.", Obstacle.RETRY)), "", "")
             : evaluator.advice(task.id(), position.lesson().choosesLeader(position.screen()));
   }
 
@@ -129,11 +129,11 @@ final class TaskHelp {
         + LessonText.words(advice.check())
         + "*"
         + needs().map(text -> ", which needs " + text).orElse("")
-        + ". If it does not come, `why` says what is wrong, and `lesson reset` starts again.";
+        + ". If it does not come, `why` says what is wrong, and `retry` starts again.";
   }
 
   /**
-   * The lines from here to the goal, as a Markdown list. After a dead end, they begin with a reset.
+   * The lines from here to the goal, as a Markdown list. After a dead end, they begin with a retry.
    */
   String solution() {
     boolean again = advice.obstacle().filter(Obstacle::isDeadEnd).isPresent();

@@ -149,9 +149,20 @@ final class TaskWatch {
             m ->
                 new TaskGuide.Advice(
                     Optional.of(
-                        new Obstacle("In this run, " + LessonText.words(m) + ".", Obstacle.RESET)),
+                        new Obstacle("In this run, " + LessonText.words(m) + ".", Obstacle.RETRY)),
                     "",
                     ""))
         .orElseGet(() -> guide.advice(view, statuses(), chosenLeader));
+  }
+
+  /**
+   * Whether the learner has broken a rule of a task with steps, or has made a fault outside its
+   * plan.
+   */
+  boolean isOffPlan() {
+    return !task.guidance().steps().isEmpty()
+        && (stuck.isPresent()
+            || lines.stream().anyMatch(line -> line.broken)
+            || guide.hasObstacle());
   }
 }

@@ -42,4 +42,9 @@ public final class AckExercise extends Exercise {
             """
             .formatted(backup, dead));
   }
+
+  @Override
+  String recap() {
+    return "A write is safe only when every in-sync backup has it, because any of them may become the next primary.";
+  }
 }

@@ -38,6 +38,9 @@ public abstract class Exercise extends CatalogEntry {
 
   abstract String hint();
 
+  /** What the learner has found out, in one or two sentences. */
+  abstract String recap();
+
   abstract List<Scenario> scenarios();
 
   /** The id of the lesson that explains the rule. */

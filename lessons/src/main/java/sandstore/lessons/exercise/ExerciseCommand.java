@@ -195,7 +195,9 @@ public final class ExerciseCommand implements LabCommand {
             "exercise",
             Map.of("name", exercise.name(), "passed", true),
             Style.GOOD.of("passed")
-                + ": under these faults the store served, and all answers are linearizable");
+                + ": under these faults the store served, and all answers are linearizable",
+            "Recap: " + exercise.recap(),
+            "next: " + Style.NODE.of(nextStep(context)));
         return;
       }
       if (!watch) {
@@ -225,5 +227,14 @@ public final class ExerciseCommand implements LabCommand {
       seen = savedAt(file);
       Thread.sleep(POLL_MILLIS);
     } while (seen == tested || seen == 0 || seen != savedAt(file));
+  }
+
+  /** The first exercise whose file is not in the working folder, or else the puzzles. */
+  private static String nextStep(CommandContext context) {
+    return Exercise.CATALOG.all().stream()
+        .filter(other -> !Files.exists(file(context, other)))
+        .findFirst()
+        .map(other -> "exercise start " + other.name())
+        .orElse("puzzle list");
   }
 }

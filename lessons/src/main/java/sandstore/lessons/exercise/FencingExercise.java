@@ -45,4 +45,9 @@ public final class FencingExercise extends Exercise {
             cat /flag
             """));
   }
+
+  @Override
+  String recap() {
+    return "A message can be delayed for any time. So its receiver compares terms, and refuses the message of an earlier primary.";
+  }
 }

@@ -45,4 +45,9 @@ public final class ReadExercise extends Exercise {
             ls / --at node3 --stale
             """));
   }
+
+  @Override
+  String recap() {
+    return "A node that believes that it leads may have been replaced. It may answer a read only after a majority has confirmed its role.";
+  }
 }

@@ -45,4 +45,9 @@ public final class RetryExercise extends Exercise {
             cat /moved
             """));
   }
+
+  @Override
+  String recap() {
+    return "A duplicate can arrive after the store has discarded its saved reply. The store must still recognize it, and must not apply it again.";
+  }
 }

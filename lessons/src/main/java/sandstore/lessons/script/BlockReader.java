@@ -1,10 +1,12 @@
 package sandstore.lessons.script;
 
+import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +56,7 @@ final class BlockReader {
   private final boolean isPuzzle;
   private final List<LintError> mistakes;
   private final Set<String> ids = new HashSet<>();
+  private List<String> evidence = List.of();
 
   BlockReader(String file, int format, boolean isPuzzle, List<LintError> mistakes) {
     this.isPuzzle = isPuzzle;
@@ -153,11 +156,14 @@ final class BlockReader {
 
   private static List<TypedLine> typed(List<String> lines, int line) {
     List<TypedLine> typed = new ArrayList<>();
+    boolean quiet = false;
     for (int i = 0; i < lines.size(); i++) {
       String text = lines.get(i).strip();
+      quiet = text.matches("(?i)# *quiet") || (quiet && !text.matches("(?i)# *show"));
       if (!text.isEmpty() && !text.startsWith("#")) {
         boolean fails = text.startsWith("!");
-        typed.add(new TypedLine(fails ? text.substring(1).strip() : text, fails, line + 1 + i));
+        typed.add(
+            new TypedLine(fails ? text.substring(1).strip() : text, fails, line + 1 + i, quiet));
       }
     }
     return List.copyOf(typed);
@@ -277,7 +283,15 @@ final class BlockReader {
       wrong(line, kind + " has no checks; those are for try and expect");
     }
     return new ScreenPart.Question(
-        id, body.text(), body.choices, when.stream().findFirst(), right, body.because, about, line);
+        id,
+        body.text(),
+        body.choices,
+        when.stream().findFirst(),
+        right,
+        body.because,
+        about,
+        takeEvidence(),
+        line);
   }
 
   /** Reports hints and solutions that name a task or a check that does not exist. */
@@ -319,5 +333,24 @@ final class BlockReader {
 
   private void wrong(int line, String message) {
     mistakes.add(new LintError(file, line, 1, message));
+  }
+
+  /** Sets the evidence of the next question. */
+  void evidence(String kinds, int line) {
+    evidence =
+        Splitter.on(',')
+            .trimResults()
+            .omitEmptyStrings()
+            .splitToList(kinds.toLowerCase(Locale.ROOT));
+    if (!evidence.stream()
+        .allMatch(kind -> kind.matches("votes|reasons|logs|nodes|check( [a-z0-9. -]+)?"))) {
+      wrong(line, "evidence takes votes, reasons, logs, nodes and check, with commas between them");
+    }
+  }
+
+  private List<String> takeEvidence() {
+    List<String> taken = evidence;
+    evidence = List.of();
+    return taken;
   }
 }

@@ -16,6 +16,9 @@ public final class LearnersText {
   /** Names a part of the picture. It is a comment, so older labs and Markdown viewers ignore it. */
   static final Pattern FOCUS = Pattern.compile("(?i) *<!-- *highlight *: *(\\w+) *-->\\s*");
 
+  /** Says what the verdict on the next question shows. It is a comment, too. */
+  static final Pattern EVIDENCE = Pattern.compile("(?i) *<!-- *evidence *:(.*)-->\\s*");
+
   private LearnersText() {}
 
   /** The text of a lesson without solutions and wrong paths. */
@@ -46,9 +49,11 @@ public final class LearnersText {
 
   /** SHA-256 of the learners' text, in hexadecimal. */
   static String edition(String text) {
-    // A highlight changes no question, so earlier work still counts.
+    // Highlights and evidence change no question, so earlier work still counts.
     String graded =
-        text.lines().filter(FOCUS.asMatchPredicate().negate()).collect(Collectors.joining("\n"));
+        text.lines()
+            .filter(FOCUS.asMatchPredicate().or(EVIDENCE.asMatchPredicate()).negate())
+            .collect(Collectors.joining("\n"));
     return Hashing.sha256().hashString(of(graded), UTF_8).toString();
   }
 }

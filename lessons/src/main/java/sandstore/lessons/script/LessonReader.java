@@ -265,6 +265,10 @@ public final class LessonReader {
     } else if (node instanceof HtmlBlock html) {
       forAuthors |= html.getLiteral().contains("<details");
       readFocus(html.getLiteral(), line);
+      Matcher evidence = LearnersText.EVIDENCE.matcher(html.getLiteral());
+      if (evidence.matches()) {
+        blocks.evidence(evidence.group(1), line);
+      }
     } else if (node instanceof FencedCodeBlock fence && BlockReader.plays(fence)) {
       endProse();
       List<String> body = fence.getLiteral().lines().toList();

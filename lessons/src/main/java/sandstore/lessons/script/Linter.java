@@ -26,6 +26,8 @@ public final class Linter {
           "lesson",
           "puzzle",
           "exercise",
+          "retry",
+          "drill",
           "next",
           "back",
           "hint",

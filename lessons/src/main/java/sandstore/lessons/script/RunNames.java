@@ -62,8 +62,10 @@ final class RunNames {
       return typing.lines().stream().map(TypedLine::text);
     }
     if (part instanceof ScreenPart.Task task) {
-      return Stream.concat(task.checks().stream(), task.offers().stream())
-          .map(NamedCondition::condition);
+      return Stream.concat(
+          Stream.concat(task.checks().stream(), task.offers().stream())
+              .map(NamedCondition::condition),
+          task.guidance().steps().stream().map(step -> step.line().text()));
     }
     if (part instanceof ScreenPart.Question question) {
       return Stream.concat(question.when().stream(), question.right().values().stream())

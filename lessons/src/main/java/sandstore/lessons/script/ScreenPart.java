@@ -35,6 +35,7 @@ public sealed interface ScreenPart {
    * @param choices by letter
    * @param right by letter: when this choice is the right one
    * @param about the concept that it tests, as words joined by {@code -}; empty for none
+   * @param evidence what its verdict shows beside the deciding events, such as {@code logs}
    */
   record Question(
       String id,
@@ -44,6 +45,7 @@ public sealed interface ScreenPart {
       SortedMap<String, NamedCondition> right,
       String because,
       String about,
+      List<String> evidence,
       int line)
       implements ScreenPart {
     /** A choice with its letter: {@code b) Two}. */
@@ -52,7 +54,7 @@ public sealed interface ScreenPart {
     }
 
     Question with(String newText, SortedMap<String, String> newChoices, String newBecause) {
-      return new Question(id, newText, newChoices, when, right, newBecause, about, line);
+      return new Question(id, newText, newChoices, when, right, newBecause, about, evidence, line);
     }
   }
 

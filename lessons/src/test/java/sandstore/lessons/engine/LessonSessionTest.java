@@ -177,7 +177,7 @@ class LessonSessionTest {
               while (playing.get()) {
                 var panel = lab.sidePanel();
                 assertThat(panel.position() + ": " + panel.title())
-                    .matches(": |sums 1/2( \\?)?: One|sums (2/2( \\?)?|done): Two");
+                    .matches(": |sums 1/2( \\?| \\.\\.)?: One|sums (2/2( \\?| \\.\\.)?|done): Two");
               }
             },
             task -> new Thread(task, "reader").start());
@@ -242,10 +242,10 @@ class LessonSessionTest {
     Files.writeString(home.resolve("sums.md"), stuck.replace("format: 1", "format: 2"));
     String advice = "In this run, nothing runs.";
 
-    assertThat(types("lesson start sums.md; a; next; a")).contains(advice, "lesson reset");
+    assertThat(types("lesson start sums.md; a; next; a")).contains(advice, "retry");
     assertThat(types("hint")).contains(advice).doesNotContain("Think.");
     assertThat(types("task")).contains(advice);
-    assertThat(lab.sidePanel().suggestion()).isEqualTo("lesson reset");
+    assertThat(lab.sidePanel().suggestion()).isEqualTo("retry");
   }
 
   @Test
@@ -451,7 +451,8 @@ class LessonSessionTest {
     Files.writeString(
         home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
 
-    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ never: lost");
+    assertThat(types("lesson start sums.md; a; next; a; task"))
+        .contains("✓ must not happen, and has not: lost");
   }
 
   @Test

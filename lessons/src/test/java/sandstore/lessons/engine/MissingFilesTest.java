@@ -40,7 +40,7 @@ final class MissingFilesTest {
         Event.newBuilder()
             .setFileRemoved(FileRemoved.newBuilder().setIndex(5).setPath("/d"))
             .build());
-    assertThat(remedy("corrupt node2 /d/a")).contains("lesson reset");
+    assertThat(remedy("corrupt node2 /d/a")).contains("retry");
     assertThat(remedy("cat /door")).isEmpty();
     assertThat(files.obstacle("cat /d/a", List.of("rm -r /d", "cat /d/a"))).isEmpty();
   }

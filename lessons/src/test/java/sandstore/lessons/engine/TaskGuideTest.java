@@ -38,7 +38,7 @@ class TaskGuideTest {
     assertThat(story.said)
         .singleElement()
         .asString()
-        .contains("needs only node4, node5 dead", "node2 is dead");
+        .contains("needs only node4, node5 dead", "node2 was stopped");
     assertThat(story.advises("t")).isEqualTo("start node2 node3");
   }
 
@@ -54,8 +54,8 @@ class TaskGuideTest {
   @Test
   void aHealedFaultOfThePlanStaysADeadEnd() throws Exception {
     Story story = task(3, "", CUT + READ).cuts(1, 3).heals(1, 3).cuts(1, 3);
-    assertThat(story.said).last().asString().contains("they were healed");
-    assertThat(story.advises("t")).isEqualTo("lesson reset");
+    assertThat(story.said).last().asString().contains("healed too early");
+    assertThat(story.advises("t")).isEqualTo("retry");
     assertThat(story.reads("/a", true).said).endsWith("done t");
   }
 

@@ -1,8 +1,7 @@
 package sandstore.lab;
 
+import com.google.common.base.Suppliers;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
@@ -11,9 +10,6 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import sandstore.lab.reply.Style;
-import sandstore.lab.syntax.SpellingSuggestion;
-import sandstore.lab.syntax.UsageException;
 
 /**
  * All commands by name. {@link ServiceLoader} finds them: a command is a class with
@@ -23,27 +19,12 @@ public final class CommandCatalog {
   @Rights
   private static final class Undeclared {}
 
-  /** Words from other tools and from papers, and the command to suggest for each. */
-  private static final Map<String, String> SYNONYMS =
-      Map.ofEntries(
-          Map.entry("campaign", "elect"),
-          Map.entry("candidate", "elect"),
-          Map.entry("cls", "clear"),
-          Map.entry("connect", "heal"),
-          Map.entry("copy", "cp"),
-          Map.entry("crash", "kill"),
-          Map.entry("del", "rm"),
-          Map.entry("delete", "rm"),
-          Map.entry("dir", "ls"),
-          Map.entry("disconnect", "cut"),
-          Map.entry("download", "get"),
-          Map.entry("reconnect", "heal"),
-          Map.entry("rename", "mv"),
-          Map.entry("undelete", "restore"),
-          Map.entry("upload", "put"));
-
   private final SortedMap<String, Supplier<? extends LabCommand>> byName = new TreeMap<>();
   private final SortedMap<String, Supplier<? extends LabCommand>> byAlias = new TreeMap<>();
+
+  private final SortedMap<String, Class<?>> types = new TreeMap<>();
+  private final Supplier<CommandSearch> search =
+      Suppliers.memoize(() -> new CommandSearch(types.values()));
 
   private CommandCatalog() {}
 
@@ -64,6 +45,7 @@ public final class CommandCatalog {
     if (command == null) {
       throw new IllegalStateException(type + " has no @Command");
     }
+    types.put(command.name(), type);
     Object other = byName.put(command.name(), supplier);
     for (String alias : command.aliases()) {
       other = other == null ? byAlias.put(alias, supplier) : other;
@@ -107,21 +89,15 @@ public final class CommandCatalog {
     return find(name).map(CommandLine::getCommandSpec);
   }
 
-  /**
-   * The error for an unknown name. Its hint suggests up to three of the known names, best first.
-   */
-  public static UsageException noSuchCommand(String typed, List<String> names) {
-
-    String synonym = SYNONYMS.get(typed.toLowerCase(Locale.ROOT));
-    List<String> near = synonym != null ? List.of(synonym) : SpellingSuggestion.to(typed, names);
-    String hint = near.isEmpty() ? "help all lists the commands" : UsageMessage.didYouMean(near);
-    return new UsageException("there is no command " + Style.sanitize(typed), hint);
-  }
-
   private static CommandLine parser(LabCommand command) {
     return new CommandLine(command)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExpandAtFiles(false)
         .setUnmatchedOptionsArePositionalParams(command.allowsDashArguments());
+  }
+
+  /** Finds commands and terms by the words of their help. */
+  public CommandSearch search() {
+    return search.get();
   }
 }

@@ -91,6 +91,11 @@ public final class CommandContext {
             left);
   }
 
+  /** Whether a lesson or puzzle is being played. Replies then leave out times and memory. */
+  public boolean isInLesson() {
+    return lab.extension().active().isPresent();
+  }
+
   public Jobs jobs() {
     return lab.jobs();
   }

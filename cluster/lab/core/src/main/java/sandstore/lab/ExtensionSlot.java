@@ -2,10 +2,36 @@ package sandstore.lab;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.syntax.UsageException;
 
-/** Holds the active {@link SessionExtension} of a lab, at most one. Thread-safe. */
+/**
+ * Holds the active {@link SessionExtension} of a lab, at most one, and a quiz in front of it.
+ * Thread-safe.
+ */
 public final class ExtensionSlot {
   private volatile @Nullable SessionExtension active;
+
+  private volatile @Nullable SessionExtension quiz;
+
+  /**
+   * The extension that shows its position and gets the answers: the quiz, or else the active one.
+   */
+  public Optional<SessionExtension> front() {
+    return Optional.ofNullable(quiz).or(this::active);
+  }
+
+  /** Puts a quiz in front of the active extension; null removes it. */
+  public void setQuiz(@Nullable SessionExtension next) {
+    quiz = next;
+  }
+
+  /** Asks the quiz, and then the active extension. */
+  Optional<UsageException> veto(CommandSpec command) {
+    return Optional.ofNullable(quiz)
+        .flatMap(open -> open.veto(command))
+        .or(() -> active().flatMap(extension -> extension.veto(command)));
+  }
 
   public Optional<SessionExtension> active() {
     return Optional.ofNullable(active);
@@ -20,6 +46,7 @@ public final class ExtensionSlot {
     if (active != null) {
       throw new IllegalStateException("another extension is active");
     }
+    quiz = null;
     active = extension;
   }
 

@@ -16,6 +16,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
+import sandstore.lab.view.ClusterView;
 
 /**
  * Runs lines: finds each command, lets picocli parse its arguments, runs it, and turns its
@@ -34,9 +35,12 @@ final class LineRunner {
 
   /** Errors in the line are in the result, and are never thrown. */
   CommandResult run(String line, CommandSource source) {
+    // The words of an answer can have an apostrophe, or begin with the name of a command.
+    Optional<String> answer =
+        lab.extension().front().flatMap(extension -> extension.answerIn(line));
     List<Statement> statements;
     try {
-      statements = CommandLineParser.parse(line);
+      statements = CommandLineParser.parse(answer.orElse(line));
     } catch (UsageException e) {
       return CommandOutcomes.refused(e);
     }
@@ -62,7 +66,7 @@ final class LineRunner {
 
   private CommandResult startJob(Statement statement, CommandSource source) {
     if (catalog.find(statement.name()).isEmpty()) {
-      return unknownCommand(statement.name());
+      return unknownCommand(statement);
     }
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
       return CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
@@ -90,8 +94,17 @@ final class LineRunner {
           "help Looking lists what it can run; lab attach without --read-only allows all");
     }
     if (found.isEmpty()) {
-      Optional<String> line = lab.extension().active().flatMap(e -> e.rewrite(statement.source()));
-      return line.isPresent() ? run(line.get(), source) : unknownCommand(statement.name());
+      Optional<String> line = lab.extension().front().flatMap(e -> e.rewrite(statement.source()));
+      if (line.isPresent()) {
+        return run(line.get(), source);
+      }
+      CommandResult unknown = unknownCommand(statement);
+      return lab.position().endsWith("?")
+          ? new CommandResult(
+              unknown.status(),
+              unknown.message(),
+              "to answer the question, type its letter; " + unknown.hint())
+          : unknown;
     }
     return execute(found.get(), statement, source);
   }
@@ -107,19 +120,35 @@ final class LineRunner {
         RemoteLimits.check(parser, source.access());
       }
       Optional<UsageException> veto =
-          lab.extension().active().flatMap(e -> e.veto(parser.getCommandSpec()));
+          lab.extension()
+              .veto(parser.getCommandSpec())
+              .or(
+                  () ->
+                      lab.extension()
+                          .active()
+                          .filter(e -> source.access() != CommandSource.Access.CONFINED)
+                          .flatMap(e -> e.vetoLine(parser.getCommandSpec(), statement)));
       if (veto.isPresent()) {
         throw veto.get();
       }
       LabCommand command = parser.getCommand();
+      ClusterView before = lab.view();
       command.run(new CommandContext(lab, this::run, typed, source.withJson(json), changes));
+      if (CommandCatalog.rights(parser.getCommandSpec()).effect() == Rights.Effect.FAULT) {
+        lab.cluster()
+            .ifPresent(
+                cluster ->
+                    FaultHistory.of(cluster)
+                        .add(parser.getCommandName(), statement.source(), before, source));
+      }
       return CommandResult.OK;
     } catch (ParameterException e) {
-      return changes.addTo(outcomes.misuse(parser, clarify(statement, e)));
+      return changes.addTo(
+          withOtherMeanings(statement, outcomes.misuse(parser, clarify(statement, e))));
     } catch (InterruptedException e) {
       return changes.addTo(outcomes.interrupted());
     } catch (IOException | RuntimeException | Error e) {
-      return changes.addTo(outcomes.of(e));
+      return changes.addTo(withOtherMeanings(statement, outcomes.of(e)));
     }
   }
 
@@ -137,7 +166,7 @@ final class LineRunner {
   private Optional<CommandResult> findError(Statement statement) {
     Optional<CommandLine> found = catalog.find(statement.name());
     if (found.isEmpty()) {
-      return Optional.of(unknownCommand(statement.name()));
+      return Optional.of(unknownCommand(statement));
     }
     try {
       parseArguments(found.get(), statement);
@@ -185,7 +214,22 @@ final class LineRunner {
     return statement.with(List.of(new Word("help", "help"), statement.words().get(0)));
   }
 
-  private CommandResult unknownCommand(String name) {
-    return CommandOutcomes.refused(CommandCatalog.noSuchCommand(name, catalog.names()));
+  private CommandResult unknownCommand(Statement statement) {
+    return CommandOutcomes.refused(
+        catalog.search().noSuchCommand(statement.name(), statement.source()));
+  }
+
+  private CommandResult withOtherMeanings(Statement statement, CommandResult result) {
+    if (result.status() != 2 || statement.arguments().size() != 1) {
+      return result;
+    }
+    List<String> others =
+        catalog.search().otherMeanings(statement.name(), statement.arguments().get(0).text());
+    if (others.isEmpty()) {
+      return result;
+    }
+    String before = result.hint().isEmpty() ? "" : result.hint() + "; or ";
+    return new CommandResult(
+        result.status(), result.message(), before + UsageMessage.didYouMean(others));
   }
 }

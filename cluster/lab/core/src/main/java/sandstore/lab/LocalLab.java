@@ -128,12 +128,12 @@ public final class LocalLab implements Lab {
 
   @Override
   public String position() {
-    return extension.active().map(SessionExtension::position).orElse("");
+    return extension.front().map(SessionExtension::position).orElse("");
   }
 
   @Override
   public SidePanel sidePanel() {
-    return extension.active().map(SessionExtension::sidePanel).orElse(SidePanel.NONE);
+    return extension.front().map(SessionExtension::sidePanel).orElse(SidePanel.NONE);
   }
 
   @Override

@@ -19,6 +19,11 @@ public @interface Rights {
   /** What the command changes. Read-only terminals and lessons decide by it. */
   Effect effect() default Effect.OTHER;
 
+  /**
+   * Whether the command can destroy stored data. The lab never suggests it for a similar spelling.
+   */
+  boolean destructive() default false;
+
   /** Which keys may run a command over the network. */
   enum Remote {
     /** None. For commands that print or make keys, or start programs. */

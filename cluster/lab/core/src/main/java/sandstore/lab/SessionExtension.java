@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -36,6 +37,19 @@ public interface SessionExtension extends AutoCloseable {
    * Why the command must not run now; empty if it may. The lab calls it just before each command.
    */
   Optional<UsageException> veto(CommandSpec command);
+
+  /** Like {@link #veto}, with the arguments, for a command that the user has typed. */
+  default Optional<UsageException> vetoLine(CommandSpec command, Statement statement) {
+    return Optional.empty();
+  }
+
+  /**
+   * If the line is the whole text of a choice of an open question, returns the command that gives
+   * this answer.
+   */
+  default Optional<String> answerIn(String line) {
+    return Optional.empty();
+  }
 
   /**
    * Called just before the lab stops an idle cluster.

@@ -43,6 +43,9 @@ public record SidePanel(
     }
   }
 
+  /** The end of a position while a lesson prepares its cluster. */
+  public static final String PREPARING = " ..";
+
   /** No extension is active. */
   public static final SidePanel NONE = new SidePanel("", "", "", "", List.of());
 

@@ -2,11 +2,17 @@
 package sandstore.shell.view.combined;
 
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.Event;
+import sandstore.proto.RpcHeld;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.Selection;
@@ -157,6 +163,52 @@ record ActionPane(PictureContent content) {
           .map(row -> row.describe(chunk))
           .orElse("No node has this chunk of " + chunk.file() + " now.");
     }
+    return reason(selection).orElseGet(() -> describeMessage(selection));
+  }
+
+  /**
+   * Why a held reply says what it says, or why a request that has left the picture got its answer.
+   */
+  private Optional<String> reason(@Nullable Selection selection) {
+    if (selection instanceof Selection.OfHeld chosen) {
+      return content
+          .view()
+          .heldMessages()
+          .held(chosen.id())
+          .map(Held::message)
+          .filter(RpcHeld::getReply)
+          .flatMap(reply -> reason(reply.getFrom(), reply.getId()))
+          .map(reason -> "Held: " + reason);
+    }
+    if (selection instanceof Selection.OfMessage message
+        && content.messages().stream().noneMatch(row -> row.id().equals(selection))) {
+      return content
+          .moment()
+          .timeline()
+          .event(message.order())
+          .map(LabEvent::event)
+          .filter(Event::hasRpcSent)
+          .flatMap(sent -> reason(sent.getNode(), sent.getRpcSent().getId()));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> reason(String caller, long id) {
+    return content
+        .moment()
+        .newest(
+            1,
+            REACH,
+            at ->
+                id != 0
+                    && at.event().getRuleApplied().getId() == id
+                    && at.event().getRuleApplied().getPeer().equals(caller))
+        .stream()
+        .findFirst()
+        .map(at -> EventSentence.of(at.event()));
+  }
+
+  private String describeMessage(@Nullable Selection selection) {
     return content.messages().stream()
         .filter(row -> row.id().equals(selection))
         .findFirst()

@@ -41,7 +41,9 @@ import sandstore.shell.view.screen.Frame;
       "",
       "  watch",
       "  watch log",
-      "  watch --once overview --size 100x30 --ascii"
+      "  watch --once overview --size 100x30 --ascii",
+      "",
+      "Related words: monitor, dashboard, visualize, live, map, draw."
     })
 public final class WatchCommand implements LabCommand {
   private static final int USUAL_ROWS = 40;

@@ -4,6 +4,7 @@ package sandstore.shell.view.network;
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
@@ -22,6 +24,7 @@ import sandstore.proto.LinkRule;
 import sandstore.proto.RepairDone;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
+import sandstore.rules.LogPosition;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
@@ -55,7 +58,10 @@ public final class MessageRows {
               Ink.WARN,
               held.from(),
               Map.of(held.to(), "held"),
-              held.id() + " is held: " + HeldMessageSentences.message(message)));
+              held.id()
+                  + " is held: "
+                  + HeldMessageSentences.message(message)
+                  + compared(message)));
     }
     return rows;
   }
@@ -71,6 +77,7 @@ public final class MessageRows {
     for (RpcCall call : RpcCall.in(Iterables.filter(events, at -> RpcCall.notable(at.event())))) {
       if (call.sent != null
           && (call.asksForVote()
+              || !call.reason.isEmpty()
               || !LongStream.rangeClosed(1, call.asked.getEntries())
                   .allMatch(i -> isBookkeeping.test(call.asked.getPreviousIndex() + i))
               || call.kind.matches("InstallSnapshot|TimeoutNow"))) {
@@ -110,13 +117,23 @@ public final class MessageRows {
             + first.question()
             + ". "
             + Joiner.on(", ").withKeyValueSeparator(": ").join(answers);
+    // The pane has little room, so refusals come first.
+    String reasons =
+        calls.stream()
+            .sorted(
+                Comparator.comparing(
+                    call -> call.answered.getGranted() || call.answered.getSuccess()))
+            .map(call -> call.reason)
+            .filter(reason -> !reason.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(". "));
     return new MessageRow(
         new Selection.OfMessage(order),
         label(first.kind, first.asked),
         first.ink(),
         new NodeId(first.from),
         answers,
-        sentence);
+        reasons.isEmpty() ? sentence : reasons + ". " + sentence);
   }
 
   private static String label(String kind, RpcDetail detail) {
@@ -191,5 +208,20 @@ public final class MessageRows {
         : rule.getLoss() > 0
             ? "loses " + Math.round(100 * rule.getLoss()) + " %"
             : rule.getDelayMillis() > 0 ? "+" + rule.getDelayMillis() + " ms" : "faulty";
+  }
+
+  /** The position that the receiver will compare with its own log. */
+  private static String compared(RpcHeld message) {
+    RpcDetail detail = message.getDetail();
+    return switch (message.getReply() ? "" : message.getKind()) {
+      case "RequestVote", "PreVote" ->
+          ". The candidate's log ends at "
+              + new LogPosition(detail.getLastIndex(), detail.getPreviousTerm());
+      case "AppendEntries" ->
+          detail.getEntries() == 0
+              ? ""
+              : ", after " + new LogPosition(detail.getPreviousIndex(), detail.getPreviousTerm());
+      default -> "";
+    };
   }
 }

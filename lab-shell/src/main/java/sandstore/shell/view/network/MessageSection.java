@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
@@ -55,7 +57,11 @@ public final class MessageSection implements PageSection {
           // A restarted node numbers its calls from the beginning.
           if (known == null || (event.event().hasRpcSent() && known.call().sent != null)) {
             RpcCall call = new RpcCall(from, to, kind);
-            if (!listed || id == 0 || from.equals(to) || kind.equals("MemberHeartbeat")) {
+            if (!listed
+                || event.event().hasRuleApplied()
+                || id == 0
+                || from.equals(to)
+                || kind.equals("MemberHeartbeat")) {
               return call;
             }
             known = list(state, key, call, event);
@@ -81,15 +87,39 @@ public final class MessageSection implements PageSection {
             ? link + heartbeatCounts.merge(link, 1L, Long::sum) % HEARTBEATS_OF_A_LINK
             : Long.toString(first.order());
     Map<Key, Listed> calls = calls(call.kind);
-    Listed old =
-        calls.remove(
-            calls.size() < KEPT || calls.containsKey(key) ? key : calls.keySet().iterator().next());
+    Listed old = calls.remove(calls.containsKey(key) ? key : replaced(calls, call).orElse(key));
     if (old != null) {
       state.set("messages", old.item(), null);
     }
     Listed listed = new Listed(call, first, item);
     calls.put(key, listed);
     return listed;
+  }
+
+  /**
+   * The call that makes room for a new one. Nodes repeat a report until a leader accepts it, and
+   * those repeats must not push the election out of the list. A held message stays.
+   */
+  private static Optional<Key> replaced(Map<Key, Listed> calls, RpcCall next) {
+    Predicate<RpcCall> failedReport =
+        call ->
+            call.kind.equals("Report")
+                && call.from.equals(next.from)
+                && call.fate == RpcCall.Fate.FAILED;
+    Optional<Key> repeated =
+        next.kind.equals("Report") ? oldest(calls, failedReport) : Optional.empty();
+    if (repeated.isPresent() || calls.size() < KEPT) {
+      return repeated;
+    }
+    return oldest(calls, call -> !waits(call.requestWait) && !waits(call.replyWait))
+        .or(() -> calls.keySet().stream().findFirst());
+  }
+
+  private static Optional<Key> oldest(Map<Key, Listed> calls, Predicate<RpcCall> wanted) {
+    return calls.entrySet().stream()
+        .filter(entry -> wanted.test(entry.getValue().call()))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   private static void write(PageState state, Listed one) {
@@ -108,6 +138,9 @@ public final class MessageSection implements PageSection {
       return;
     }
     fields.put("text", call.question());
+    if (!call.reason.isEmpty()) {
+      fields.put("reason", call.reason);
+    }
     Stream.of(call.requestWait, call.replyWait)
         .filter(Objects::nonNull)
         .filter(MessageSection::waits)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.proto.Event;
 import sandstore.proto.RpcDetail;
@@ -34,6 +35,9 @@ final class RpcCall {
   RpcDetail asked = RpcDetail.getDefaultInstance();
   RpcDetail answered = RpcDetail.getDefaultInstance();
 
+  /** Why the receiver answered as it did; empty if it has not reported that. */
+  String reason = "";
+
   /** The time for which its request or reply is held. */
   static final class Wait {
     final String id;
@@ -61,6 +65,8 @@ final class RpcCall {
       case RPC_DROPPED -> !isHeartbeat(e.getRpcDropped().getKind());
       case RPC_FAILED -> !isHeartbeat(e.getRpcFailed().getKind());
       case RPC_HELD, RPC_RELEASED -> true;
+      case RULE_APPLIED ->
+          e.getRuleApplied().getId() != 0 && !isHeartbeat(e.getRuleApplied().getKind());
       default -> false;
     };
   }
@@ -179,6 +185,12 @@ final class RpcCall {
         call.sent = at;
         call.asked = rpc.getDetail();
         call.delayMillis = rpc.getDelayMillis();
+      }
+      case RULE_APPLIED -> {
+        var rpc = e.getRuleApplied();
+        if (notable(e)) {
+          calls.find(rpc.getId(), rpc.getPeer(), by, rpc.getKind()).reason = EventSentence.of(e);
+        }
       }
       case RPC_RECEIVED -> {
         var rpc = e.getRpcReceived();

@@ -30,6 +30,7 @@ public final class LessonTranscript {
 
   private int end;
   private int columns;
+  private boolean waitsForReader;
 
   /** Begins without text, for a terminal of this width. */
   public LessonTranscript(int columns) {
@@ -55,6 +56,11 @@ public final class LessonTranscript {
     anchor = Ints.constrainToRange(top + down, 0, lines.size());
   }
 
+  /** Whether the last drawing asked for Enter. */
+  public synchronized boolean waitsForReader() {
+    return waitsForReader;
+  }
+
   /** Scrolls one page down (1) or up (-1). One line stays in sight. */
   public synchronized void turnPage(int direction) {
     scroll(direction * Math.max(1, end - top - 1));
@@ -73,7 +79,8 @@ public final class LessonTranscript {
     for (int i = top; i < end; i++) {
       StyledText.draw(canvas, 0, 1 + i - top, lines.get(i), Ink.PLAIN);
     }
-    if (end < lines.size()) {
+    waitsForReader = end < lines.size();
+    if (waitsForReader) {
       canvas.text(
           0,
           room,

@@ -68,11 +68,21 @@ final class ActionRunner implements AutoCloseable {
   private void show(String line, List<String> reply) {
     output.accept(reply);
     if (!reply.isEmpty() && line.equals(latest)) {
+      // The notice has little room, and the decision on a delivered message names that message.
+      boolean reasonFollows =
+          line.matches("(step|deliver)\\b.*") && reply.size() > 1 && reply.get(1).startsWith(" ");
       notice =
           "› "
               + line
               + " → "
-              + Style.strip(String.join("; ", reply.stream().limit(2).map(String::strip).toList()));
+              + Style.strip(
+                  String.join(
+                      "; ",
+                      reply.stream()
+                          .skip(reasonFollows ? 1 : 0)
+                          .limit(2)
+                          .map(String::strip)
+                          .toList()));
     }
   }
 

@@ -45,6 +45,9 @@ final class ViewSession {
   /** Views that failed. */
   private final Set<String> failed = new HashSet<>();
 
+  /** Whether the command line has got a key since its last Enter. */
+  private boolean lineBegun;
+
   private ViewOptions options;
   private Canvas frame = new Canvas(1, 1);
 
@@ -201,11 +204,18 @@ final class ViewSession {
       press(key);
     } else if (key.is(KeyPress.Key.ESCAPE)) {
       bar.abandon();
+      lineBegun = false;
       options = options.with(Mode.LOOKING);
     } else if (transcript != null
         && (key.is(KeyPress.Key.PAGE_UP) || key.is(KeyPress.Key.PAGE_DOWN))) {
       transcript.turnPage(key.is(KeyPress.Key.PAGE_UP) ? -1 : 1);
+    } else if (key.is(KeyPress.Key.ENTER)
+        && !lineBegun
+        && transcript != null
+        && transcript.waitsForReader()) {
+      transcript.turnPage(1); // the command line would run its suggestion, and skip the text
     } else {
+      lineBegun = !key.is(KeyPress.Key.ENTER);
       (key.is(KeyPress.Key.PASTE) ? KeyReader.PASTE_BEGIN + text + KeyReader.PASTE_END : text)
           .codePoints()
           .forEach(bar::type);

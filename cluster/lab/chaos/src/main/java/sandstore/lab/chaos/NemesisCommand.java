@@ -49,7 +49,9 @@ import sandstore.wire.settings.TopologyKind;
       "  nemesis start partitions kills pauses --seed 7 --for 30s --save bad.json",
       "  nemesis replay bad.json",
       "  nemesis status",
-      "  nemesis stop"
+      "  nemesis stop",
+      "",
+      "Related words: chaos, monkey, random."
     })
 public final class NemesisCommand implements LabCommand {
   enum Verb {

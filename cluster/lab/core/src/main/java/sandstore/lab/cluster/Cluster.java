@@ -395,6 +395,11 @@ public final class Cluster implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the caller continues with the current view
     }
+    settleOwnEvents();
+  }
+
+  /** Waits until the view has all events that the lab itself has reported. It asks no node. */
+  public void settleOwnEvents() {
     feed.settle(SETTLE_TIMEOUT);
   }
 

@@ -1,6 +1,8 @@
 package sandstore.lab.condition;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 
@@ -13,6 +15,8 @@ public abstract class ExpressionWatch {
 
   /** For each call: the position of its latest event, from 1; 0 if there was none. */
   private final long[] seen;
+
+  private final Map<Integer, Event> latest = new HashMap<>();
 
   private long events;
   private final long afterTerm;
@@ -36,11 +40,17 @@ public abstract class ExpressionWatch {
     for (int i = 0; i < seen.length; i++) {
       if (seenCalls.get(i).matches(event)) {
         seen[i] = events;
+        latest.put(i, event);
       }
     }
   }
 
   Condition.Past past() {
     return new Condition.Past(start, afterTerm, n -> seen[(int) n]);
+  }
+
+  /** The latest event that each {@code seen} or {@code last} of the expression has matched. */
+  public List<Event> matchedEvents() {
+    return List.copyOf(latest.values());
   }
 }

@@ -78,6 +78,10 @@ public final class RetainedEvents {
       case RPC_ANSWERED -> electionRpc(event.getRpcAnswered().getKind());
       case RPC_DROPPED -> electionRpc(event.getRpcDropped().getKind());
       case RPC_FAILED -> electionRpc(event.getRpcFailed().getKind());
+      case RULE_APPLIED ->
+          event.getRuleApplied().getStepsDown()
+              ? "steps down"
+              : electionRpc(event.getRuleApplied().getKind());
       case REQUEST_SERVED -> trouble(event.getRequestServed());
       case ROLE_CHANGED -> isCause(event) ? "leads" : "";
       case INVARIANT_JUDGED -> event.getInvariantJudged().getBroken() ? "broken" : "";

@@ -63,6 +63,7 @@ public final class EventSentence {
                   ? "the lab reaches {node} again"
                   : "the lab cannot reach {node}: {cause}");
       case NODE_EXITED -> fillTemplate("{node} ended: {cause}");
+      case NODE_WIPED -> fillTemplate("the lab deleted all data of {node}");
       case NODE_PAUSED -> fillTemplate("{node} was paused");
       case NODE_RESUMED -> fillTemplate("{node} was resumed");
 
@@ -109,6 +110,7 @@ public final class EventSentence {
           (event.getRpcDropped().getReply() ? "the reply to " : "")
               + fillTemplate("{kind} {from} -> {to} was dropped: {rule}" + LIKE_IT);
       case RPC_FAILED -> fillTemplate("{self}'s {kind} to {to} failed: {reason}" + LIKE_IT);
+      case RULE_APPLIED -> RaftSentences.decision(event);
       case RPC_HELD -> HeldMessageSentences.held(event);
       case RPC_RELEASED -> HeldMessageSentences.released(event);
 

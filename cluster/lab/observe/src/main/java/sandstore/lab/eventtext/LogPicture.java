@@ -54,7 +54,7 @@ public final class LogPicture {
       lines.add(line.append(remarks.get(row)).toString().stripTrailing());
     }
     if (first > 0) {
-      lines.add(".. older entries, for which the screen is too narrow");
+      lines.add(".. older entries, which do not fit into this picture");
     }
     if (lines.stream().anyMatch(l -> l.contains("(t"))) {
       lines.add("(t..) not known to be committed there");
@@ -93,6 +93,9 @@ public final class LogPicture {
   }
 
   private static String remark(NodeView n) {
+    if (n.wiped()) {
+      return "wiped";
+    }
     String who =
         n.alive() && n.role() != Role.ROLE_UNKNOWN
             ? n.role().name().toLowerCase(Locale.ROOT)

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
+import sandstore.proto.RuleApplied;
 
 /** Sentences about votes, roles and the log that need more than a template. */
 final class RaftSentences {
@@ -61,5 +62,14 @@ final class RaftSentences {
 
   static String entries(long first, long last) {
     return (first == last ? "entry " : "entries ") + EventSentence.range(first, last);
+  }
+
+  static String decision(Event e) {
+    RuleApplied decision = e.getRuleApplied();
+    return decision.getRule().isEmpty()
+        ? "%s gives no reason for the %s from %s: its state moved meanwhile"
+            .formatted(
+                e.getNode(), decision.getReply() ? "reply" : decision.getKind(), decision.getPeer())
+        : decision.getSentence();
   }
 }

@@ -2,6 +2,7 @@ package sandstore.lab.eventtext;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import sandstore.lab.view.ClusterView;
@@ -11,10 +12,17 @@ import sandstore.wire.NodeId;
 
 /** Lists the observed elections with their votes, and the current vote of each node. */
 public final class VotesPicture {
+  private static final int EXPLAINED = 2;
+
   private VotesPicture() {}
 
   /** Returns the elections, oldest first, then one line for each node. */
   public static List<String> draw(ClusterView view) {
+    return draw(view, Map.of());
+  }
+
+  /** The same with the voters' reasons, by term. Only the latest elections show them. */
+  public static List<String> draw(ClusterView view, Map<Long, List<String>> reasons) {
     List<String> lines = new ArrayList<>();
     if (view.elections().size() == Election.MAX_KEPT) {
       lines.add(
@@ -24,12 +32,19 @@ public final class VotesPicture {
     for (Election e : view.elections()) {
       lines.add("term " + e.term() + ": " + outcome(e));
       e.tally().forEach((node, voters) -> lines.add("  " + node + " has " + votes(voters, e)));
+      if (view.elections().size() - view.elections().indexOf(e) <= EXPLAINED) {
+        reasons.getOrDefault(e.term(), List.of()).forEach(reason -> lines.add("  " + reason));
+      }
     }
     if (lines.isEmpty()) {
       lines.add(
           view.voters().isEmpty() ? "this topology has no elections" : "no election was seen yet");
     }
     for (NodeView n : view.nodes().values()) {
+      if (n.wiped()) {
+        lines.add(n.id() + "  was wiped, and has lost its term and its vote");
+        continue;
+      }
       String vote = n.votedFor().map(c -> ", voted for " + c).orElse(", has not voted in it");
       lines.add(
           n.id()

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -95,7 +96,10 @@ public final class ChunkQuestion implements Question {
     Set<Integer> fragments = new HashSet<>();
     latest.forEach(
         (node, event) -> {
-          String lost = lost(event.event());
+          Optional<LabEvent> wipe =
+              story.firstAfter(event, e -> e.getNodeWiped().getNode().equals(node.name()));
+          wipe.ifPresent(story::cite);
+          String lost = wipe.isPresent() ? "'s copy was wiped" : lost(event.event());
           String trouble = lost.isEmpty() ? story.whyUnreachable(node, NodeId.CLIENT) : "";
           if (lost.isEmpty() && trouble.isEmpty()) {
             int fragment = id(event.event()).getFragment();

@@ -70,7 +70,13 @@ final class ClusterProblems {
   }
 
   private void processes() {
-    nodes(n -> n.process() == NodeView.Process.EXITED, "dead", "start");
+    nodes(n -> n.process() == NodeView.Process.EXITED && !n.wiped(), "dead", "start");
+    Predicate<NodeView> waits =
+        n ->
+            MissingQuorum.needsAdmission(n, view)
+                && (view.leader().isEmpty() || MissingQuorum.of(view).isPresent());
+    nodes(waits, "wiped, and only a working majority can admit them again", "");
+    nodes(waits.negate().and(NodeView::wiped), "wiped", "start");
     nodes(n -> n.process() == NodeView.Process.PAUSED, "paused", "resume");
     nodes(n -> n.process() == NodeView.Process.QUARANTINED, "in quarantine", "logs");
     nodes(n -> n.process() == NodeView.Process.UNREACHABLE, "unreachable for the lab", "logs");
@@ -94,7 +100,11 @@ final class ClusterProblems {
           .forEach(
               n ->
                   add(
-                      n.id() + " reaches no majority; pre-vote keeps it in term " + n.term(),
+                      n.id()
+                          + " reaches no majority"
+                          + (TermQuestion.usesPreVote(n, view)
+                              ? "; pre-vote keeps it in term " + n.term()
+                              : ""),
                       "why term " + n.id()));
     }
     for (NodeRule rule : view.nodeFaults()) {

@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
@@ -141,7 +142,12 @@ final class EventStory {
   String whyUnreachable(NodeId node, NodeId from) {
     NodeView known = view.nodes().get(node);
     if (known == null) {
-      return "is not known";
+      return citeNewest(e -> e.getNodeLeft().getNode().equals(node.name())).isPresent()
+          ? "has left the cluster"
+          : "is not known";
+    }
+    if (known.wiped()) {
+      return citing(e -> e.getNodeWiped().getNode().equals(node.name()), "was wiped");
     }
     return switch (known.process()) {
       case EXITED -> citing(e -> e.getNodeExited().getNode().equals(node.name()), "has ended");
@@ -169,5 +175,18 @@ final class EventStory {
   private String citing(Predicate<Event> cause, String clause) {
     citeNewest(cause);
     return clause;
+  }
+
+  /** The view just before an event; empty of nodes if the lab has dropped it. */
+  ClusterView viewBefore(LabEvent event) {
+    return timeline.viewAt(event.order() - 1);
+  }
+
+  /** Cites the latest refusals of pre-votes for the candidates that pass the test. */
+  void citeRefusedPreVotes(Predicate<String> candidate) {
+    Decisions.refusedPreVotes(oldestFirst(e -> e.hasElectionStarted() || e.hasRuleApplied()))
+        .stream()
+        .filter(at -> candidate.test(at.event().getRuleApplied().getPeer()))
+        .forEach(this::cite);
   }
 }

@@ -104,6 +104,11 @@ final class LeadershipPeriod {
     Optional<LabEvent> end =
         story.firstAfter(began, stepsDown.or(e -> e.getNodeExited().getNode().equals(node.name())));
     end.ifPresent(story::cite);
+    if (end.filter(e -> e.event().hasLeaderStepped()).isPresent()) {
+      story
+          .firstAfter(began, by(node, e -> e.getRuleApplied().getStepsDown()))
+          .ifPresent(story::cite);
+    }
     String ended =
         end.map(e -> e.event().hasNodeExited() ? "it has ended since" : "it stepped down later")
             .orElse(

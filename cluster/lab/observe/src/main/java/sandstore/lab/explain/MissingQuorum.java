@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Failure;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
@@ -19,6 +20,9 @@ import sandstore.wire.settings.TopologyKind;
  * @param remedy a line that removes the cause; empty if the nodes only need time
  */
 public record MissingQuorum(String problem, String remedy) {
+  private static final String RECOVER = "recover";
+  private static final String START_AGAIN = "down; reset; up";
+
   /** Empty if some running voter reaches a majority, or if the topology has no voters. */
   public static Optional<MissingQuorum> of(ClusterView view) {
     List<NodeId> voters = view.voters();
@@ -52,7 +56,28 @@ public record MissingQuorum(String problem, String remedy) {
       command("start", NodeView.Process.EXITED, view).ifPresent(remedies::add);
       command("resume", NodeView.Process.PAUSED, view).ifPresent(remedies::add);
     }
+    if (isLostForGood(view)) {
+      problem += ", and too few voters still have their data";
+      boolean hasSurvivor = !view.nodeIds(n -> !n.wiped()).isEmpty();
+      remedies.add(hasSurvivor ? RECOVER : START_AGAIN);
+    }
     return Optional.of(new MissingQuorum(problem, String.join("; ", remedies)));
+  }
+
+  /** A wiped node cannot help to form a majority, because a majority must admit it first. */
+  static boolean needsAdmission(NodeView node, ClusterView view) {
+    return node.wiped()
+        && view.runs(TopologyKind.RAFT)
+        && !SafetySetting.off(view).contains(SafetySetting.IDENTITY);
+  }
+
+  /** Whether the voters that can still start are no majority. */
+  static boolean isLostForGood(ClusterView view) {
+    return !view.voters().isEmpty()
+        && view.voters().stream()
+                .filter(voter -> !view.hasNode(voter, n -> needsAdmission(n, view)))
+                .count()
+            < view.majority();
   }
 
   /**
@@ -65,7 +90,10 @@ public record MissingQuorum(String problem, String remedy) {
   }
 
   private static Optional<String> command(String verb, NodeView.Process state, ClusterView view) {
-    List<NodeId> nodes = view.nodeIds(n -> n.process() == state && view.voters().contains(n.id()));
+    List<NodeId> nodes =
+        view.nodeIds(
+            n ->
+                n.process() == state && !needsAdmission(n, view) && view.voters().contains(n.id()));
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(verb + " " + Joiner.on(',').join(nodes));
@@ -73,6 +101,12 @@ public record MissingQuorum(String problem, String remedy) {
 
   /** What the user can do. */
   public String advice() {
+    if (remedy.endsWith(RECOVER)) {
+      return "to see what can be saved: " + remedy;
+    }
+    if (remedy.endsWith(START_AGAIN)) {
+      return "to begin with an empty store: " + remedy;
+    }
     return remedy.isEmpty()
         ? "status shows why the others do not serve"
         : "to get a majority back: " + remedy;

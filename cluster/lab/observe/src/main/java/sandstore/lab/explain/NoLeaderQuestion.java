@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
+import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.rules.RequestKind;
 import sandstore.wire.settings.TopologyKind;
 
 /** Explains why no node leads, and what would help. */
@@ -38,6 +40,14 @@ public final class NoLeaderQuestion implements Question {
       return story.answer(
           "%s leads in term %s; why leader explains it".formatted(leader.id(), leader.term()));
     }
+    story.citeRefusedPreVotes(candidate -> true);
+    story
+        .all(
+            e ->
+                Decisions.answers(e, RequestKind.VOTE)
+                    && !e.getRuleApplied().getAccepted()
+                    && e.getRuleApplied().getTerm() == view.term())
+        .forEach(story::cite);
     List<String> problems = new ArrayList<>(ClusterProblems.of(story));
     long left =
         view.nodeIds(
@@ -46,7 +56,7 @@ public final class NoLeaderQuestion implements Question {
                         && n.process() != NodeView.Process.EXITED
                         && n.process() != NodeView.Process.QUARANTINED)
             .size();
-    if (quorum.isPresent() && left < view.majority()) {
+    if (quorum.isPresent() && left < view.majority() && !MissingQuorum.isLostForGood(view)) {
       problems.add("if these nodes are lost for good, recover says what can be saved");
     }
     String stale =

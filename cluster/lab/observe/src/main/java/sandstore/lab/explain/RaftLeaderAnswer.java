@@ -2,16 +2,20 @@ package sandstore.lab.explain;
 
 import static sandstore.lab.explain.EventStory.by;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
+import sandstore.rules.RequestKind;
 import sandstore.wire.NodeId;
 
 /** Explains why a node started a Raft election, and which nodes voted for it. */
@@ -30,7 +34,9 @@ final class RaftLeaderAnswer {
                     ? "the lab has dropped the start of its election"
                     : "the lab did not see its election start");
     String how = "in term " + term + ": " + start + "; " + result(story, node, term, won);
-    return LeadershipPeriod.answer(story, node, won, how);
+    return LeadershipPeriod.answer(story, node, won, how)
+        .withDetails(
+            started.map(at -> UnelectableNodes.in(story.viewBefore(at), node)).orElse(List.of()));
   }
 
   private static String result(EventStory story, NodeId winner, long term, LabEvent won) {
@@ -83,12 +89,27 @@ final class RaftLeaderAnswer {
     for (LabEvent vote : story.all(e -> isVoteIn(e, term) && isVoteFor(e, candidate))) {
       votes.put(vote.event().getNode(), vote);
     }
-    votes.values().forEach(story::cite);
+    Map<String, LabEvent> cited = new HashMap<>(votes);
+    reasons(story, candidate, term).forEach(reason -> cited.put(reason.event().getNode(), reason));
+    cited.values().forEach(story::cite);
     int tallied =
         election(story, term)
             .map(e -> e.tally().getOrDefault(candidate, List.of()).size())
             .orElse(0);
     return Math.max(votes.size(), tallied);
+  }
+
+  /** The first decision of each voter on the candidate's request. Older recordings have none. */
+  private static List<LabEvent> reasons(EventStory story, NodeId candidate, long term) {
+    Map<String, LabEvent> first = new TreeMap<>();
+    story
+        .all(
+            e ->
+                Decisions.answers(e, RequestKind.VOTE)
+                    && e.getRuleApplied().getTerm() == term
+                    && e.getRuleApplied().getPeer().equals(candidate.name()))
+        .forEach(at -> first.putIfAbsent(at.event().getNode(), at));
+    return List.copyOf(first.values());
   }
 
   private static boolean isVoteIn(Event e, long term) {
@@ -105,9 +126,11 @@ final class RaftLeaderAnswer {
     if (started.event().getElectionStarted().getForced()) {
       return "it was asked to";
     }
-    // A leadership transfer counts only if no other node became leader after it.
+    // A leadership transfer counts only for the next election of this node, and if no node has won
+    // since.
     var transfer = by(node, e -> e.getRpcReceived().getKind().equals("TimeoutNow"));
-    var either = transfer.or(e -> LeadershipPeriod.begins(e) && !e.getNode().equals(node.name()));
+    var either =
+        transfer.or(e -> LeadershipPeriod.begins(e) || by(node, Event::hasElectionStarted).test(e));
     Optional<LabEvent> latest = story.newestBefore(started, either);
     if (latest.isPresent() && transfer.test(latest.get().event())) {
       story.cite(latest.get());
@@ -116,6 +139,17 @@ final class RaftLeaderAnswer {
     long term = started.event().getElectionStarted().getTerm();
     var preVote = by(node, e -> e.hasPreVoteStarted() && e.getPreVoteStarted().getTerm() == term);
     story.newestBefore(started, preVote).ifPresent(story::cite);
+    Optional<LabEvent> ownEnd =
+        story
+            .newestBefore(started, e -> e.hasLeaderStepped() || LeadershipPeriod.begins(e))
+            .filter(at -> by(node, Event::hasLeaderStepped).test(at.event()));
+    // The old leader of a transfer can report its step-down after the new one has won.
+    Optional<LabEvent> lastWin = story.newestBefore(started, LeadershipPeriod::begins);
+    if (ownEnd.isPresent()
+        && lastWin.filter(at -> at.event().getNode().equals(node.name())).isPresent()) {
+      story.cite(ownEnd.get());
+      return "it had stepped down, and no other node had won since";
+    }
     return LeadershipPeriod.predecessor(story, node, started);
   }
 
@@ -126,6 +160,7 @@ final class RaftLeaderAnswer {
       return LeadershipPeriod.dropped(story, node);
     }
     String now = LeadershipPeriod.now(story);
+    story.citeRefusedPreVotes(node.name()::equals);
     if (tried.isEmpty()) {
       return story.answer("the lab did not see " + node + " start an election; " + now);
     }
@@ -133,7 +168,9 @@ final class RaftLeaderAnswer {
     String votes = EventSentence.count(citeVotes(story, node, term), "vote");
     story.all(e -> isVoteIn(e, term) && !isVoteFor(e, node)).forEach(story::cite);
     var reply = by(node, e -> e.getRpcAnswered().getKind().equals("RequestVote"));
-    story.all(reply.and(e -> !e.getRpcAnswered().getDetail().getGranted())).forEach(story::cite);
+    if (reasons(story, node, term).isEmpty()) {
+      story.all(reply.and(e -> !e.getRpcAnswered().getDetail().getGranted())).forEach(story::cite);
+    }
     story
         .held("RequestVote")
         .filter(h -> h.message().getFrom().equals(node.name()))

@@ -9,6 +9,7 @@ import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.wire.NodeId;
@@ -41,9 +42,13 @@ public final class TermQuestion implements Question {
                 .orElseGet(() -> LeaderQuestion.node(words, story))
             : LeaderQuestion.node(words, story);
     NodeView node = view.node(id).orElseThrow();
+    if (node.wiped()) {
+      return story.answer(id + " has no term: it " + story.whyUnreachable(id, id));
+    }
     Optional<LabEvent> began = story.citeNewest(EventStory.by(id, Event::hasTermAdvanced));
+    story.citeRefusedPreVotes(id.name()::equals);
     String state = id + " is in term " + node.term();
-    if (!isInMinority(node, view) || node.leads()) {
+    if (!isInMinority(node, view) || node.leads() || !usesPreVote(node, view)) {
       story.citeNewest(
           e -> e.hasElectionStarted() && e.getElectionStarted().getTerm() == node.term());
       boolean dropped = began.isEmpty() && story.hasDropped(KindCase.TERM_ADVANCED);
@@ -82,5 +87,11 @@ public final class TermQuestion implements Question {
         && node.alive()
         && view.voters().contains(node.id())
         && MissingQuorum.reachedBy(node.id(), view) < view.majority();
+  }
+
+  /** Whether the node's timer starts pre-votes. At the manual pace no timer expires. */
+  static boolean usesPreVote(NodeView node, ClusterView view) {
+    return node.electionTimeoutMillis() > 0
+        && !SafetySetting.off(view).contains(SafetySetting.PREVOTE);
   }
 }

@@ -91,7 +91,13 @@ public final class EventFold {
           view.repair = RepairEventCases.after(view.repair, node.id, e);
 
       // The view holds the state of nodes, not their messages. A pre-vote changes no state.
-      case RPC_SENT, RPC_RECEIVED, RPC_ANSWERED, RPC_DROPPED, RPC_FAILED, PRE_VOTE_STARTED -> {}
+      case RPC_SENT,
+          RPC_RECEIVED,
+          RPC_ANSWERED,
+          RPC_DROPPED,
+          RPC_FAILED,
+          RULE_APPLIED,
+          PRE_VOTE_STARTED -> {}
       // A chunk counts from ChunkStored until ChunkTrashed.
       case CHUNK_STARTED, CHUNK_VERIFIED, GARBAGE_MARKED, CHUNK_DELETED -> {}
       // The counts of under-replicated chunks and of damaged copies already include these.
@@ -101,7 +107,13 @@ public final class EventFold {
       // Later events report the effects.
       case NODE_STALLED, DISK_FAILED, SNAPSHOT_DAMAGED, POWER_LOST, BYTES_FLIPPED -> {}
       // Only the lab and its client report these.
-      case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT, NODE_REACHABILITY -> {}
+      case NODE_SPAWNED,
+          NODE_EXITED,
+          NODE_WIPED,
+          NODE_PAUSED,
+          NODE_RESUMED,
+          NODE_LEFT,
+          NODE_REACHABILITY -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED, CHUNK_SENT, CONTENTS_SURVEYED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
       case REQUEST_SERVED,

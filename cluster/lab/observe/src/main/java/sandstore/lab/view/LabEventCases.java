@@ -19,6 +19,7 @@ final class LabEventCases {
       case NODE_SPAWNED -> nodeSpawned(view, event);
       case NODE_EXITED -> nodeExited(view, event);
       case NODE_LEFT -> view.remove(new NodeId(event.getNodeLeft().getNode()));
+      case NODE_WIPED -> view.node(new NodeId(event.getNodeWiped().getNode())).wipe();
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());

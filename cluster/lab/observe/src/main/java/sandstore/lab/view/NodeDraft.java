@@ -19,6 +19,7 @@ final class NodeDraft {
   String zone = "";
   NodeView.Process process = NodeView.Process.STARTING;
   String exitCause = "";
+  boolean wiped;
   long pid;
   int port;
   long incarnation;
@@ -59,6 +60,7 @@ final class NodeDraft {
     zone = from.zone();
     process = from.process();
     exitCause = from.exitCause();
+    wiped = from.wiped();
     pid = from.pid();
     port = from.port();
     incarnation = from.incarnation();
@@ -97,6 +99,7 @@ final class NodeDraft {
         zone,
         process,
         exitCause,
+        wiped,
         pid,
         port,
         incarnation,
@@ -163,6 +166,7 @@ final class NodeDraft {
     lastNanos = 0;
     process = NodeView.Process.STARTING;
     exitCause = "";
+    wiped = false;
     quarantined = List.of();
     faultVersion = 0;
     clearVolatileState();
@@ -254,5 +258,26 @@ final class NodeDraft {
 
   static List<NodeId> names(List<String> names) {
     return names.stream().map(NodeId::new).sorted().toList();
+  }
+
+  /** Forgets all that was on the node's disk. */
+  void wipe() {
+    wiped = true;
+    process = NodeView.Process.EXITED;
+    exitCause = "its data was wiped";
+    term = 0;
+    votedFor = Optional.empty();
+    firstIndex = 1;
+    lastIndex = 0;
+    terms = List.of();
+    commitIndex = 0;
+    appliedIndex = 0;
+    hashIndex = 0;
+    stateHash = 0;
+    snapshotIndex = 0;
+    files = 0;
+    chunks = 0;
+    chunkBytes = 0;
+    corruptChunks = 0;
   }
 }

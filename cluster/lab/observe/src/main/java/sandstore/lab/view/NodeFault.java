@@ -62,6 +62,9 @@ public final class NodeFault {
     if (rule.getDiskFails()) {
       words.add("its disk fails");
     }
+    if (rule.getFsyncError() != 0) {
+      words.add("one fsync of a chunk fails");
+    }
     if (rule.getDiskFull()) {
       words.add("its disk is full, " + (rule.getDiskLeft() >> 10) + " KiB left");
     }

@@ -17,6 +17,7 @@ import sandstore.wire.NodeId;
  *
  * @param zone its failure domain; empty if it reported none
  * @param exitCause why the process ended, is unreachable, or waits; empty while it serves
+ * @param wiped whether the lab has deleted its data since it last ran
  * @param pid its current or last process; 0 before the first
  * @param incarnation the number of its starts
  * @param sequence the last folded event of this incarnation
@@ -42,6 +43,7 @@ public record NodeView(
     String zone,
     Process process,
     String exitCause,
+    boolean wiped,
     long pid,
     int port,
     long incarnation,

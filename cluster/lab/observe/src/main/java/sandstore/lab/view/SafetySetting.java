@@ -54,7 +54,12 @@ public enum SafetySetting {
       NodeRule::getUnsafeBackoff,
       NodeRule.Builder::setUnsafeBackoff,
       "its clients retry without a pause",
-      "the lab's clients retry at once, without a limit");
+      "the lab's clients retry at once, without a limit"),
+  FAILSTOP(
+      NodeRule::getUnsafeFailstop,
+      NodeRule.Builder::setUnsafeFailstop,
+      "it repeats a failed fsync",
+      "a node repeats a failed fsync of a chunk, and trusts the result");
 
   private final Predicate<NodeRule> off;
   private final BiConsumer<NodeRule.Builder, Boolean> change;

@@ -116,6 +116,7 @@ public final class ViewCodec {
         .setNode(node.id().name())
         .setProcess(node.process().name())
         .setExitCause(node.exitCause())
+        .setWiped(node.wiped())
         .setIncarnation(node.incarnation())
         .setSequence(node.sequence())
         .setLastNanos(node.lastNanos())
@@ -166,6 +167,7 @@ public final class ViewCodec {
     node.setState(picture.getState());
     node.process = NodeView.Process.valueOf(picture.getProcess());
     node.exitCause = picture.getExitCause();
+    node.wiped = picture.getWiped();
     node.incarnation = picture.getIncarnation();
     node.sequence = picture.getSequence();
     node.lastNanos = picture.getLastNanos();

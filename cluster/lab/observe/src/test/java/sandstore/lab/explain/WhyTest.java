@@ -222,7 +222,7 @@ class WhyTest {
     assertThat(ask(new CommitQuestion(), "committed 1", events).says())
         .isEqualTo(
             "node1, node3 have entry 1, which is a majority; but it is of term 1, and a leader"
-                + " counts copies only for entries of its own term, 3");
+                + " counts copies only for entries of its own term, 3 (Raft 5.4.2)");
     holdsOnlyFor(new CommitQuestion(), "committed 1", events);
   }
 
@@ -230,7 +230,7 @@ class WhyTest {
   private static void aPrimaryWaits(Trace trace) {
     trace
         .up("replicated", 3)
-        .primary(1, 1, "all that had everything are back, and its log is longest")
+        .primary(1, 1, "every in-sync node is running, and its log is longest")
         .appended(1, 1, 1, 1, 1)
         .appended(2, 1, 1, 1, 1)
         .replicator(1, 2, 1, "InSync")
@@ -267,9 +267,9 @@ class WhyTest {
   private static void aPrimaryIsKilled(Trace trace) {
     trace
         .up("replicated", 3)
-        .primary(1, 1, "all that had everything are back, and its log is longest")
+        .primary(1, 1, "every in-sync node is running, and its log is longest")
         .exited(1)
-        .primary(2, 2, "it is in sync, and node1, which led, is gone");
+        .primary(2, 2, "it is in sync, and node1, which led, does not answer");
   }
 
   @Test
@@ -278,7 +278,7 @@ class WhyTest {
     GoldenFile.verify("why/a-primary-is-not-elected", text(ask(new LeaderQuestion(), "", events)));
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
-            "node1 led in term 1, without an election: all that had everything are back, and its log is"
+            "node1 led in term 1, without an election: every in-sync node is running, and its log is"
                 + " longest; it has ended since, and node2 took over in term 2");
     assertThat(ask(new LeaderQuestion(), "node3", events).says())
         .isEqualTo("the lab did not see node3 become primary; node2 leads in term 2");
@@ -343,7 +343,6 @@ class WhyTest {
         Set.of(
             "leader node1 node2",
             "leader node9",
-            "not committed",
             "not committed x",
             "chunk ",
             "chunk c7 missing",

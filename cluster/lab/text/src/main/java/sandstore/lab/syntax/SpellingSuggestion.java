@@ -12,6 +12,7 @@ public final class SpellingSuggestion {
   public static List<String> to(String typed, Collection<String> known) {
     record Guess(String word, int distance) {}
     return known.stream()
+        .filter(word -> typed.length() <= 2 * word.length() + 2) // a huge word would take long
         .map(word -> new Guess(word, distance(typed, word)))
         .filter(g -> g.distance() <= Math.max(2, g.word().length() / 3))
         .filter(g -> g.distance() < g.word().length())

@@ -32,7 +32,7 @@ final class DiskSpace {
           Failure.Code.NO_SPACE,
           String.format(
               Locale.ROOT,
-              "this node's disk has no room for %d bytes: %.1f MiB are free, and %d MiB stay free"
+              "this node's disk has no room for %d bytes: %.1f MiB are free, and %d MiB are reserved"
                   + " for logs",
               bytes,
               (disk.usableBytes(folder) - reserved) / (double) MIB,

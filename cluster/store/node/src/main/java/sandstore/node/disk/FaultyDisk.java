@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class FaultyDisk extends ForwardingDisk {
   /** Free bytes of a disk that is not full. */
   public static final long NO_LIMIT = Long.MAX_VALUE;
+
+  private static final String NEW_CHUNKS = "chunks/tmp";
 
   /**
    * @param leftBytes how many bytes the disk still accepts; {@link #NO_LIMIT} if it is not full
@@ -50,6 +54,8 @@ public final class FaultyDisk extends ForwardingDisk {
 
   private Fault fault = Fault.NONE;
   private long left = NO_LIMIT;
+  private volatile @Nullable BiConsumer<Path, IOException> beforeRepeat;
+  private final AtomicBoolean failsNextChunk = new AtomicBoolean();
 
   public FaultyDisk(Disk disk) {
     super(disk);
@@ -62,6 +68,22 @@ public final class FaultyDisk extends ForwardingDisk {
       fault = next;
       notifyAll();
     }
+  }
+
+  /**
+   * Sets whether the next force of a new chunk fails. That force discards the written bytes, and a
+   * second one succeeds. Linux can do the same after a write error.
+   */
+  public void failNextChunkForce(boolean fail) {
+    failsNextChunk.set(fail);
+  }
+
+  /**
+   * Makes each failed force of a file run a second time, which is unsafe. The listener gets the
+   * first error; null ends the repeats. The layers above this one never allow a second attempt.
+   */
+  public void repeatFailedForces(@Nullable BiConsumer<Path, IOException> listener) {
+    beforeRepeat = listener;
   }
 
   private synchronized void failIfBroken() throws IOException {
@@ -108,13 +130,16 @@ public final class FaultyDisk extends ForwardingDisk {
   @Override
   public DiskFile open(Path file, Mode mode) throws IOException {
     failIfBroken();
-    return new FaultyFile(disk.open(file, mode));
+    return new FaultyFile(disk.open(file, mode), file);
   }
 
   /** Closing a file never fails. */
   private final class FaultyFile extends ForwardingFile {
-    FaultyFile(DiskFile file) {
+    private final Path path;
+
+    FaultyFile(DiskFile file, Path path) {
       super(file);
+      this.path = path;
     }
 
     @Override
@@ -155,7 +180,26 @@ public final class FaultyDisk extends ForwardingDisk {
 
     @Override
     public void force() throws IOException {
+      try {
+        forceOnce();
+      } catch (IOException e) {
+        BiConsumer<Path, IOException> listener = beforeRepeat;
+        if (listener == null) {
+          throw e;
+        }
+        listener.accept(path, e);
+        forceOnce();
+      }
+    }
+
+    private void forceOnce() throws IOException {
       delay();
+      if (failsNextChunk.get()
+          && path.resolveSibling("").endsWith(NEW_CHUNKS)
+          && failsNextChunk.getAndSet(false)) {
+        file.truncate(0);
+        throw new IOException("Input/output error");
+      }
       file.force();
     }
   }

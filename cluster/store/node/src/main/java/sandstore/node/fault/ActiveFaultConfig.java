@@ -1,5 +1,7 @@
 package sandstore.node.fault;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -66,6 +68,10 @@ public final class ActiveFaultConfig {
 
   /** Applies a configuration, whatever its version is. */
   public synchronized void replace(Orders config) {
+    long fsyncError = ruleFor(config, self).getFsyncError();
+    if (version >= 0 && fsyncError != ownRule.getFsyncError()) { // a restart does not repeat it
+      faultyDisk.failNextChunkForce(fsyncError != 0);
+    }
     version = config.getVersion();
     linkGate.obey(LinkRules.of(config));
     linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
@@ -77,6 +83,7 @@ public final class ActiveFaultConfig {
     ownRule = ruleFor(config, self);
     faultyDisk.setFault(diskFault(ownRule));
     noFsyncDisk.skipForce(ownRule.getUnsafeFsync());
+    faultyDisk.repeatFailedForces(ownRule.getUnsafeFailstop() ? this::reportRepeat : null);
     clock.setSkew(ownRule.getSkewMillis());
     listeners.forEach(listener -> listener.accept(ownRule));
     Event.Builder event = Event.newBuilder();
@@ -127,5 +134,14 @@ public final class ActiveFaultConfig {
 
   public synchronized long version() {
     return Math.max(0, version);
+  }
+
+  private void reportRepeat(Path file, IOException error) {
+    Event.Builder event = Event.newBuilder();
+    event
+        .getDiskFailedBuilder()
+        .setFile(String.valueOf(file.getFileName()))
+        .setProblem("fsync: " + error.getMessage() + "; the node repeats it");
+    reporter.report(event);
   }
 }

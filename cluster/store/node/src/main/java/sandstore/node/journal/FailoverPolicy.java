@@ -85,7 +85,7 @@ final class FailoverPolicy {
         return one.getKey().equals(self)
             ? new Decision(
                 own.inSyncReplicas().inSync().stream().filter(alive::contains).toList(),
-                "it is in sync, and " + owner + ", which led, is gone")
+                "it is in sync, and " + owner + ", which led, does not answer")
             : Decision.wait(one.getKey() + " has priority");
       }
     }
@@ -113,7 +113,7 @@ final class FailoverPolicy {
       }
     }
     return longest.equals(self)
-        ? new Decision(newest.inSync(), "all that had everything are back, and its log is longest")
+        ? new Decision(newest.inSync(), "every in-sync node is running, and its log is longest")
         : Decision.wait(longest + " has the longest log");
   }
 }

@@ -17,9 +17,11 @@ import sandstore.proto.Quarantined;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
+import sandstore.proto.RuleApplied;
 import sandstore.proto.SnapshotSaved;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
+import sandstore.rules.RaftDecision;
 import sandstore.wire.error.ErrorText;
 
 /** Builds and reports the events of a journal. In {@code replicated}, a term is a view number. */
@@ -34,6 +36,20 @@ public record JournalEvents(EventReporter reporter) {
   public void roleChanged(Role role, long term, String leader, String reason) {
     var changed = RoleChanged.newBuilder().setRole(role).setTerm(term).setLeader(leader);
     report(Event.newBuilder().setRoleChanged(changed.setReason(reason)));
+  }
+
+  /** Reports why a node has handled a message as it did. The builder identifies the message. */
+  public void ruleApplied(RuleApplied.Builder message, String node, RaftDecision decision) {
+    message
+        .setRule(decision.rule().id())
+        .setAccepted(decision.accepted())
+        .setSentence(decision.sentence(node));
+    report(Event.newBuilder().setRuleApplied(message));
+  }
+
+  /** Reports a message for which no reason is certain. */
+  public void stateMoved(RuleApplied.Builder message) {
+    report(Event.newBuilder().setRuleApplied(message));
   }
 
   public void termAdvanced(long term) {

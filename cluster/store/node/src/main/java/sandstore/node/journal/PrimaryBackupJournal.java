@@ -61,6 +61,7 @@ public final class PrimaryBackupJournal implements Journal {
   private final Channels channels;
   private final Membership membership;
   private final JournalEvents events;
+  private final FencingReporter fencing;
   private final List<BackupSender> senders = new ArrayList<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("primary-backup"));
@@ -77,6 +78,7 @@ public final class PrimaryBackupJournal implements Journal {
     this.channels = channels;
     this.membership = membership;
     this.events = context.events();
+    this.fencing = new FencingReporter(settings.node(), events);
   }
 
   @Override
@@ -137,10 +139,12 @@ public final class PrimaryBackupJournal implements Journal {
   }
 
   private void follow(NodeId newPrimary, InSyncReplicas theirs, String reason) throws IOException {
+    long ownView = replica().view();
     replica().enterViewOf(theirs);
     PrimaryRole led = leading;
     leading = null;
     if (led != null) {
+      fencing.onStepDown(ownView, newPrimary, theirs.view());
       events.steppedDown(replica().view(), reason, false);
     }
     replica().follow(newPrimary, reason);
@@ -207,7 +211,12 @@ public final class PrimaryBackupJournal implements Journal {
   synchronized ReplicateResponse replicate(ReplicateRequest request) throws IOException {
     BackupRole backupRole = new BackupRole(replica());
     long itsView = request.getView();
-    if (closed || !obeys(itsView)) {
+    if (closed) {
+      return backupRole.answer(false);
+    }
+    boolean obeyed = obeys(itsView);
+    fencing.onRequest(request, replica().view(), obeyed);
+    if (!obeyed) {
       return backupRole.answer(false);
     }
     NodeId from = new NodeId(request.getPrimary());

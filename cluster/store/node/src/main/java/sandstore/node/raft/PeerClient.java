@@ -28,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
@@ -201,11 +202,20 @@ final class PeerClient implements RpcClient {
 
     @Override
     public void onNext(Message reply) {
+      if (connections.replies().explains(request, reply)) {
+        List<InvokeCallback> callbacks = waiting.get();
+        Consumer<Message> handler =
+            answer -> callbacks.forEach(callback -> callback.complete(answer, null));
+        connections
+            .executor()
+            .execute(() -> connections.replies().handle(peer, request, reply, handler));
+        return;
+      }
       connections.listener().onReply(request, reply);
       if (isUpToDate(reply)) {
         waiting.get().forEach(callback -> callback.complete(reply, null));
       } else {
-        complete(connections.listener().afterTieBreak(request, reply), null);
+        complete(reply, null);
       }
     }
 

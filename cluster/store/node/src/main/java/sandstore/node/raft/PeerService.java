@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
@@ -36,6 +37,7 @@ final class PeerService {
   private final RaftMessageListener listener;
   private final Predicate<AppendEntriesRequest> nonBlocking;
   private final HistoryCheck history;
+  private final RequestExplainer explainer;
 
   /** The newest request to install a snapshot, answered or not. */
   private final AtomicReference<@Nullable Call> installing = new AtomicReference<>();
@@ -48,7 +50,9 @@ final class PeerService {
       Executor executor,
       RaftMessageListener listener,
       Predicate<AppendEntriesRequest> nonBlocking,
-      HistoryCheck history) {
+      HistoryCheck history,
+      RequestExplainer explainer) {
+    this.explainer = explainer;
     this.history = history;
     this.nonBlocking = nonBlocking;
     this.executor = executor;
@@ -82,6 +86,7 @@ final class PeerService {
     ((ServerCallStreamObserver<Message>) reply).setOnCancelHandler(() -> {});
     String refusal = history.refusal(caller, request);
     if (refusal != null) {
+      explainer.onHistoryRefusal(caller, CallerId.rpcId(), request, refusal);
       String problem = "the request was refused, and changed nothing: " + refusal;
       reply.onError(Status.FAILED_PRECONDITION.withDescription(problem).asRuntimeException());
       return;
@@ -95,7 +100,16 @@ final class PeerService {
       }
       installing.set(call);
     }
-    if (request instanceof AppendEntriesRequest append && nonBlocking.test(append)) {
+    if (!(request instanceof AppendEntriesRequest append && explainer.isRoutine(append))) {
+      long id = CallerId.rpcId();
+      executor.execute(
+          () ->
+              explainer.handle(
+                  caller,
+                  id,
+                  request,
+                  onReply -> processor.handleRequest(call.notifying(onReply), request)));
+    } else if (nonBlocking.test(append)) {
       processor.handleRequest(call, request);
     } else {
       executor.execute(() -> processor.handleRequest(call, request));
@@ -108,6 +122,8 @@ final class PeerService {
     private final Message request;
     private final Map<String, Object> attributes = new ConcurrentHashMap<>();
     private @Nullable StreamObserver<Message> reply; // null once it is answered; guarded by this
+
+    private volatile Consumer<Message> onReply = response -> {};
 
     Call(NodeId caller, Message request, StreamObserver<Message> reply) {
       this.caller = caller;
@@ -127,6 +143,12 @@ final class PeerService {
       return same;
     }
 
+    /** Sets a listener that gets the reply before it is sent. */
+    Call notifying(Consumer<Message> replyListener) {
+      onReply = replyListener;
+      return this;
+    }
+
     private synchronized @Nullable StreamObserver<Message> takeReply() {
       StreamObserver<Message> taken = reply;
       reply = null;
@@ -139,8 +161,12 @@ final class PeerService {
       StreamObserver<Message> to = takeReply();
       if (to != null) {
         listener.onSendReply(request, (Message) response);
-        to.onNext((Message) response);
-        to.onCompleted();
+        try {
+          onReply.accept((Message) response);
+        } finally {
+          to.onNext((Message) response);
+          to.onCompleted();
+        }
       }
     }
 

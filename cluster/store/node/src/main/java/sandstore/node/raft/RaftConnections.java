@@ -12,4 +12,8 @@ import sandstore.wire.Channels;
  *     if JRaft asks for more
  */
 record RaftConnections(
-    Channels channels, Executor executor, RaftMessageListener listener, int timeoutMillis) {}
+    Channels channels,
+    Executor executor,
+    RaftMessageListener listener,
+    ReplyExplainer replies,
+    int timeoutMillis) {}

@@ -116,10 +116,16 @@ public final class RaftJournal implements Journal {
     Runnable onPreVote = () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted);
     var listener = new RaftMessageListener(roles, replication, onPreVote, ticks::wake);
     long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
-    this.connections = new RaftConnections(channels, executor, listener, (int) timeout);
+    JournalEvents events = new JournalEvents(reporter);
+    var requests =
+        new RequestExplainer(settings.node().name(), events, this::stateReader, channels::hasHolds);
+    var replies =
+        new ReplyExplainer(events, this::stateReader, channels::hasHolds, replication, listener);
+    this.connections = new RaftConnections(channels, executor, listener, replies, (int) timeout);
     Path folder = settings.folder().resolve(FOLDER);
     this.history = new HistoryCheck(context, folder, channels, executor, new CheckedPeer());
-    this.service = new PeerService(executor, listener, this::canAppendAtOnce, history).definition();
+    this.service =
+        new PeerService(executor, listener, this::canAppendAtOnce, history, requests).definition();
   }
 
   private final class CheckedPeer implements HistoryCheck.Peer {
@@ -148,6 +154,11 @@ public final class RaftJournal implements Journal {
           .reporter()
           .report(JournalEvents.quarantined(reason.what(), String.valueOf(reason.getMessage())));
     }
+  }
+
+  private @Nullable PeerStateReader stateReader() {
+    RaftMember m = member;
+    return m == null ? null : m.stateReader();
   }
 
   private boolean canAppendAtOnce(AppendEntriesRequest request) {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.DecisionInputs;
 import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
@@ -54,6 +55,7 @@ final class RaftMember {
   private final NodeInternals internals;
   private final RaftFiles files;
   private final LogReader log;
+  private final PeerStateReader stateReader;
   private final NamespaceStateMachine machine;
   private final RoleReporter roles;
   private final ReplicationProgress replication;
@@ -89,6 +91,8 @@ final class RaftMember {
     this.internals = new NodeInternals(node);
     this.files = files;
     this.log = new LogReader(internals, files.log());
+    this.stateReader =
+        new PeerStateReader(id.name(), internals, new DecisionInputs(node), files.log());
     this.machine = machine;
     this.roles = roles;
     this.replication = replication;
@@ -115,6 +119,10 @@ final class RaftMember {
 
   boolean canAppendAtOnce(AppendEntriesRequest request) {
     return internals.canAppendAtOnce(request.getTerm(), request.getPrevLogIndex());
+  }
+
+  PeerStateReader stateReader() {
+    return stateReader;
   }
 
   LogReader log() {

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.RpcDetail;
+import sandstore.proto.TermRun;
 
 /**
  * Names Raft's RPCs as the papers do. On the wire, a pre-vote is a RequestVote and a heartbeat is
@@ -44,6 +45,12 @@ public final class RaftRpcDescriber implements RpcDescriber {
           .setEntries(m.getEntriesCount())
           .setCommitted(m.getCommittedIndex())
           .setLastIndex(m.getPrevLogIndex() + m.getEntriesCount());
+      for (int i = 0; i < m.getEntriesCount(); i++) {
+        long term = m.getEntries(i).getTerm();
+        if (i == 0 || term != m.getEntries(i - 1).getTerm()) {
+          detail.addTerms(run(m.getPrevLogIndex() + i + 1, term));
+        }
+      }
     } else if (message instanceof RequestVoteRequest m) {
       detail
           .setTerm(m.getTerm())
@@ -51,6 +58,7 @@ public final class RaftRpcDescriber implements RpcDescriber {
           .setPreviousTerm(m.getLastLogTerm());
     } else if (message instanceof InstallSnapshotRequest m) {
       detail.setTerm(m.getTerm()).setLastIndex(m.getMeta().getLastIncludedIndex());
+      detail.addTerms(run(detail.getLastIndex(), m.getMeta().getLastIncludedTerm()));
     } else if (message instanceof TimeoutNowRequest m) {
       detail.setTerm(m.getTerm());
     } else if (message instanceof AppendEntriesResponse m) {
@@ -67,5 +75,9 @@ public final class RaftRpcDescriber implements RpcDescriber {
       return null;
     }
     return detail.build();
+  }
+
+  private static TermRun run(long first, long term) {
+    return TermRun.newBuilder().setFirst(first).setTerm(term).build();
   }
 }

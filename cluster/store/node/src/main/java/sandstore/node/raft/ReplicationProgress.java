@@ -1,6 +1,7 @@
 package sandstore.node.raft;
 
 import com.alipay.sofa.jraft.core.NodeInternals;
+import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import java.util.ArrayList;
@@ -60,5 +61,14 @@ final class ReplicationProgress {
         reporter.report(Event.newBuilder().setReplicatorMoved(r));
       }
     }
+  }
+
+  /** A copy of the match indexes of this term, by the name of the node. */
+  synchronized Map<String, Long> matches(long ofTerm) {
+    Map<String, Long> byName = new HashMap<>();
+    if (ofTerm == term) {
+      matches.forEach((peer, match) -> byName.put(Peers.name(PeerId.parsePeer(peer)), match));
+    }
+    return byName;
   }
 }

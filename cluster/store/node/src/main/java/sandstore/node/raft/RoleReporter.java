@@ -15,6 +15,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.PreVoteStarted;
 import sandstore.proto.Role;
+import sandstore.proto.RuleApplied;
 import sandstore.wire.NodeId;
 
 /**
@@ -116,6 +117,9 @@ final class RoleReporter {
   }
 
   synchronized void onLeaderStop(Status why) {
+    var event = RuleApplied.newBuilder().setTerm(ledTerm).setStepsDown(true);
+    StepDownReason.lostMajority(why)
+        .ifPresent(decision -> events.ruleApplied(event, Peers.name(self), decision));
     stepDown(StepDownReason.of(why), why.getRaftError() == RaftError.ETRANSFERLEADERSHIP);
   }
 

@@ -1,8 +1,11 @@
 package sandstore.node.raft;
 
 import com.alipay.sofa.jraft.Status;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.rules.RaftDecision;
+import sandstore.rules.TermRules;
 
 /** Why a node stopped leading, or following, in plain words instead of JRaft's log lines. */
 final class StepDownReason {
@@ -43,5 +46,15 @@ final class StepDownReason {
             + lost.group(2)
             + " did not answer in time"
         : "it heard no leader in time";
+  }
+
+  /** The rule and its values, if a leader has stepped down for lack of a majority. */
+  static Optional<RaftDecision> lostMajority(Status why) {
+    Matcher lost = LOST_MAJORITY.matcher(String.valueOf(why.getErrorMsg()));
+    return lost.matches()
+        ? Optional.of(
+            TermRules.lostMajority(
+                Integer.parseInt(lost.group(1)), Integer.parseInt(lost.group(2))))
+        : Optional.empty();
   }
 }

@@ -139,7 +139,7 @@ class ChunkDiskFailureTest {
   void whatIsFreeIsReportedThoughChunksMayNotTakeIt() {
     bench.disk.usableBytes = 31L << 20;
     assertThatThrownBy(() -> bench.put(Bench.KEY, bytes))
-        .hasMessageEndingWith(": 31.0 MiB are free, and 64 MiB stay free for logs");
+        .hasMessageEndingWith(": 31.0 MiB are free, and 64 MiB are reserved for logs");
   }
 
   @Test

@@ -27,6 +27,7 @@ class RoleReporterTest {
   private void record(Event.Builder e) {
     reported.add(
         switch (e.getKindCase()) {
+          case RULE_APPLIED -> e.getRuleApplied().getRule();
           case ROLE_CHANGED ->
               ("%s in %d %s"
                       .formatted(
@@ -93,6 +94,7 @@ class RoleReporterTest {
             "CANDIDATE in 1",
             "elected node1 in 1",
             "LEADER in 1 node1",
+            "check-quorum",
             "stepped from 1: it hears no majority, 2 of 3 did not answer in time",
             "FOLLOWER in 1",
             "elected node2 in 2",
@@ -143,6 +145,7 @@ class RoleReporterTest {
             "stepped from 1: it hands leadership over",
             "FOLLOWER in 1",
             "LEADER in 1 node1",
+            "check-quorum",
             "stepped from 1: it hears no majority, 2 of 3 did not answer in time",
             "FOLLOWER in 1");
   }

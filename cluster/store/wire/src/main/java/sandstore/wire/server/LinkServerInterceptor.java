@@ -30,11 +30,12 @@ record LinkServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String>
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
     String from = headers.get(Headers.FROM);
     NodeId caller = from == null ? CallerId.UNKNOWN : new NodeId(from);
-    Context context = Context.current().withValue(CallerId.KEY, caller);
+    long id = id(headers);
+    Context context = Context.current().withValues(CallerId.KEY, caller, CallerId.RPC_ID, id);
     if (from == null || ungated.contains(call.getMethodDescriptor().getServiceName())) {
       return Contexts.interceptCall(context, call, headers, next);
     }
-    GatedReply<A, B> reply = new GatedReply<>(call, caller, id(headers));
+    GatedReply<A, B> reply = new GatedReply<>(call, caller, id);
     return new SimpleForwardingServerCallListener<A>(
         Contexts.interceptCall(context, reply, headers, next)) {
       @Override

@@ -21,7 +21,9 @@ import sandstore.wire.NodeId;
       "has injected. The nodes continue to run.",
       "",
       "  down",
-      "  up"
+      "  up",
+      "",
+      "Related words: shutdown, teardown, halt, close, end, cluster."
     })
 public final class Down implements LabCommand {
   @Override

@@ -44,7 +44,9 @@ import sandstore.wire.NodeId;
       "  member add",
       "  member add node6 --zone zone2 --learner",
       "  member remove node2",
-      "  member remove node2 --force"
+      "  member remove node2 --force",
+      "",
+      "Related words: add, remove, node, scale, grow, shrink, evict, kick, leave, retire, peers."
     })
 public final class Member implements LabCommand {
   @Parameters(

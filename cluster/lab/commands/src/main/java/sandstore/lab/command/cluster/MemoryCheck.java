@@ -23,6 +23,11 @@ final class MemoryCheck {
     text += memory.limit().map(limit -> " below the " + limit.describe()).orElse("");
     String effect =
         memory.limit().isPresent() ? "the kernel may kill nodes" : "this machine will be slow";
-    return needed > availableMib ? Style.WARN.of(text + ": " + effect) : text;
+    return isShort(nodes, memory) ? Style.WARN.of(text + ": " + effect) : text;
+  }
+
+  /** Whether the nodes need more memory than is free. */
+  static boolean isShort(int nodes, MachineMemory memory) {
+    return (long) nodes * NODE_MIB > (memory.availableBytes().orElse(Long.MAX_VALUE) >> 20);
   }
 }

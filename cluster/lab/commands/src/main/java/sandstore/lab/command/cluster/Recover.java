@@ -24,7 +24,7 @@ import sandstore.wire.NodeId;
 
 /** Shows a {@link RecoveryPlan}, and carries it out. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
 @Command(
     name = "recover",
     headerHeading = "Cluster",

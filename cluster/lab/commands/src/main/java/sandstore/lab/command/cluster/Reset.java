@@ -9,7 +9,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights(remote = Rights.Remote.ACTING_KEY, destructive = true)
 @Command(
     name = "reset",
     headerHeading = "Cluster",

@@ -26,6 +26,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.SiteLayout;
+import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.explain.MissingQuorum;
@@ -72,7 +73,9 @@ import sandstore.wire.settings.TopologyKind;
       "  up raft --sites 2+2+1 --witness site3 --rtt 30ms",
       "  up raft --lasting",
       "  up raft --on host1,host2,host3",
-      "  up raft --bind 0.0.0.0 --tls certs"
+      "  up raft --bind 0.0.0.0 --tls certs",
+      "",
+      "Related words: boot, launch, spawn, create, new, cluster, spin, setup, begin."
     })
 public final class Up implements LabCommand {
   private static final String MANUAL =
@@ -191,7 +194,10 @@ public final class Up implements LabCommand {
         onlySurvivors,
         (done, total, what) -> {
           if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
-            context.note(MemoryCheck.words(spec.nodes(), MachineMemory.read()));
+            MachineMemory memory = MachineMemory.read();
+            if (!context.isInLesson() || MemoryCheck.isShort(spec.nodes(), memory)) {
+              context.note(MemoryCheck.words(spec.nodes(), memory));
+            }
           }
           context.progress("up", done, total, "nodes", what);
         });
@@ -200,7 +206,10 @@ public final class Up implements LabCommand {
     ClusterSpec running = context.cluster().spec();
     List<String> text = new ArrayList<>();
     text.add(
-        String.format(Locale.ROOT, "%s is up in %.1f s: ", running.describe(), seconds)
+        running.describe()
+            + (context.isInLesson()
+                ? " is up: "
+                : String.format(Locale.ROOT, " is up in %.1f s: ", seconds))
             + view.leader().map(l -> leader(l, view)).orElse(Style.WARN.of("no leader yet"))
             + problems(view));
     if (onlySurvivors) {
@@ -213,6 +222,17 @@ public final class Up implements LabCommand {
     if (!view.sites().isEmpty()) {
       text.addAll(SiteReport.layout(view));
       text.addAll(SiteText.losses(view.sites(), view.voters()));
+    }
+    List<NodeId> learners = view.nodeIds(n -> !view.voters().contains(n.id()));
+    if (!view.voters().isEmpty() && !learners.isEmpty()) {
+      text.add(
+          "only %s of the %s nodes vote, so a majority is %s of these; %s %s the log without a vote (help learner)"
+              .formatted(
+                  view.voters().size(),
+                  view.nodes().size(),
+                  view.majority(),
+                  NodeText.joined(learners),
+                  learners.size() == 1 ? "gets" : "get"));
     }
     if (running.manual()) {
       text.add(MANUAL);

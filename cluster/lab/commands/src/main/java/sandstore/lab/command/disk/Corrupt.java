@@ -30,7 +30,7 @@ import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
 @Command(
     name = "corrupt",
     headerHeading = "Disks",
@@ -48,7 +48,9 @@ import sandstore.wire.chunk.Redundancy;
       "  corrupt node2 0123456789abcdef-0-0",
       "  corrupt node2 /big.iso --fragment P --how forge",
       "  corrupt node2 log; restart node2",
-      "  corrupt node2 meta --how delete"
+      "  corrupt node2 meta --how delete",
+      "",
+      "Related words: damage, bitrot, rot, bitflip, flip, tamper."
     })
 public final class Corrupt implements LabCommand {
   @Parameters(index = "0", paramLabel = "TARGET", description = "one node, or a site")

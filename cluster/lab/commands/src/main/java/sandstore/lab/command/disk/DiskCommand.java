@@ -32,6 +32,8 @@ import sandstore.wire.NodeId;
       "limit  the node stores at most N chunks per second. Up to 30 chunks wait in a queue,",
       "       and further ones fail.",
       "fail   each disk access fails with an I/O error.",
+      "fsync  the next fsync of a chunk fails and discards the written bytes; later ones",
+      "       succeed. The node then refuses chunks until you restart it.",
       "ok     the disk is healthy again, as after heal.",
       "",
       "A node that cannot write its log exits. Use the command start to run it again.",
@@ -41,11 +43,15 @@ import sandstore.wire.NodeId;
       "  disk node2 slow 200ms",
       "  disk all limit 10",
       "  disk node2 fail",
-      "  disk node2 ok"
+      "  disk node2 fsync",
+      "  disk node2 ok",
+      "",
+      "Related words: fill, drive, break."
     })
 public final class DiskCommand implements LabCommand {
   private static final String USAGE = "like this: disk node2 full, slow 200ms, fail or ok";
-  private static final List<String> STATES = List.of("full", "slow", "limit", "fail", "ok");
+  private static final List<String> STATES =
+      List.of("full", "slow", "limit", "fail", "fsync", "ok");
   private static final long DEFAULT_BYTES_LEFT = 64L << 20;
   private static final int MAX_SLOW_MILLIS = 60_000;
 
@@ -53,7 +59,7 @@ public final class DiskCommand implements LabCommand {
       paramLabel = "TARGET",
       arity = "1..*",
       completionCandidates = States.class,
-      description = "TARGET full [LEFT] | slow DURATION | limit N | fail | ok")
+      description = "TARGET full [LEFT] | slow DURATION | limit N | fail | fsync | ok")
   private List<String> words = List.of();
 
   @Override
@@ -67,7 +73,10 @@ public final class DiskCommand implements LabCommand {
     }
     List<NodeId> nodes = context.nodes(words.subList(0, state));
     UnaryOperator<NodeRule.Builder> fault =
-        fault(words.get(state), words.subList(state + 1, words.size()));
+        fault(
+            words.get(state),
+            words.subList(state + 1, words.size()),
+            context.view().faultVersion() + 1);
     new FaultReply(context, "disk").changeNodes(nodes, rule -> fault.apply(healthy(rule)));
   }
 
@@ -76,10 +85,12 @@ public final class DiskCommand implements LabCommand {
         .clearDiskLeft()
         .clearDiskSlowMillis()
         .clearDiskFails()
+        .clearFsyncError()
         .clearDiskLimit();
   }
 
-  private static UnaryOperator<NodeRule.Builder> fault(String state, List<String> arguments) {
+  private static UnaryOperator<NodeRule.Builder> fault(
+      String state, List<String> arguments, long version) {
     boolean takesArgument = state.equals("full") || state.equals("slow") || state.equals("limit");
     Quantities.requireEnd(takesArgument ? arguments.stream().skip(1).toList() : arguments, USAGE);
     switch (state) {
@@ -101,6 +112,9 @@ public final class DiskCommand implements LabCommand {
               "a limit is 1 to 999 chunks a second", "like this: disk all limit 10");
         }
         return rule -> rule.setDiskLimit(Integer.parseInt(arguments.get(0)));
+      }
+      case "fsync" -> {
+        return rule -> rule.setFsyncError(version);
       }
       case "fail" -> {
         return rule -> rule.setDiskFails(true);

@@ -18,7 +18,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
 @Command(
     name = "powerloss",
     headerHeading = "Disks",
@@ -33,7 +33,9 @@ import sandstore.wire.unsynced.PowerFailure;
       "All named nodes lose power at the same moment. Use the command start to run them again.",
       "",
       "  powerloss node2",
-      "  powerloss all; start all"
+      "  powerloss all; start all",
+      "",
+      "Related words: outage, blackout, power, plug."
     })
 public final class PowerLoss implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

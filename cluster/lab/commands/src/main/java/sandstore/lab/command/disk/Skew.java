@@ -30,7 +30,9 @@ import sandstore.wire.NodeId;
       "",
       "  skew node2 +5s",
       "  skew leader -2m",
-      "  skew node2 0s"
+      "  skew node2 0s",
+      "",
+      "Related words: clock, time, drift, shift."
     })
 public final class Skew implements LabCommand {
   private static final String USAGE = "like this: skew node2 +5s";

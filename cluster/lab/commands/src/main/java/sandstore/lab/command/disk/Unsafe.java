@@ -50,6 +50,8 @@ import sandstore.wire.settings.TopologyKind;
       "          on again, its peers can detect this and stop the node; then wipe it and",
       "          start it again. raft only.",
       "backoff   the lab's clients retry without a pause; the command users shows the effect.",
+      "failstop  a node repeats a failed fsync of a chunk and trusts the second result,",
+      "          instead of refusing all further chunks. Try it with disk NODE fsync.",
       "",
       "  unsafe",
       "  unsafe fsync off; put --text x /f; powerloss all; start all; ls /",

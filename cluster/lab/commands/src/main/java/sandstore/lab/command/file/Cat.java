@@ -35,7 +35,9 @@ import sandstore.proto.FileInfo;
     footer = {
       "  cat /greeting",
       "  cat /all.log --range -1000",
-      "  cat /greeting --at node2 --stale"
+      "  cat /greeting --at node2 --stale",
+      "",
+      "Related words: read, print, display, view, content."
     })
 public final class Cat implements LabCommand {
   private static final long MAX_BYTES = 1 << 20;

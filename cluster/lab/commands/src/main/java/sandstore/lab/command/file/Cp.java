@@ -40,7 +40,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "",
       "  cp /big.iso /second.iso",
       "  cp /big.iso /images/",
-      "  cp /big.iso /second.iso --if-etag none"
+      "  cp /big.iso /second.iso --if-etag none",
+      "",
+      "Related words: copy, clone."
     })
 public final class Cp implements LabCommand {
   @Parameters(index = "0", paramLabel = "REMOTE", description = "the file to copy")

@@ -24,7 +24,7 @@ import sandstore.proto.NodeRule;
     name = "df",
     headerHeading = "Files",
     description = "Shows the space that chunks use on each node, and the free space.",
-    footer = {"  df"})
+    footer = {"  df", "", "Related words: space, usage, capacity, storage, free."})
 public final class Df implements LabCommand {
   @Option(
       names = {"-h", "--human-readable"},

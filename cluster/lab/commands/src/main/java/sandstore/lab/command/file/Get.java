@@ -42,7 +42,9 @@ import sandstore.wire.NodeId;
       "  get -r /photos",
       "  get /big.iso header --range 0-511",
       "  get /big.iso --from node2",
-      "  get /big.iso --sha256"
+      "  get /big.iso --sha256",
+      "",
+      "Related words: download, fetch, retrieve, pull, export, load."
     })
 public final class Get implements LabCommand {
   private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout", "/dev/fd/1");
@@ -126,7 +128,7 @@ public final class Get implements LabCommand {
     Map<String, Object> fields = RemoteFiles.fields(info);
     fields.put("local", to.toString());
     fields.put("seconds", report.seconds());
-    String text = RemoteFiles.describe(info) + " -> " + to + " (" + report.summary() + ")";
+    String text = RemoteFiles.describe(info) + " -> " + to + report.timing();
     context.result("get", fields, text);
   }
 

@@ -116,7 +116,8 @@ public interface LocalSource extends AutoCloseable {
             file + " is a link to " + Files.readSymbolicLink(file) + ", which does not exist");
       }
       throw new UsageException(
-          "there is no file " + file, "sample 20MiB makes a file to play with");
+          "there is no file " + file,
+          "this must be a file on your computer; sample 20MiB makes one, and --text stores a text");
     }
   }
 

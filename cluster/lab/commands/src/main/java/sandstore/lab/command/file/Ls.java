@@ -38,7 +38,9 @@ import sandstore.proto.ListResponse;
       "  ls",
       "  ls -l /images",
       "  ls --versions /notes",
-      "  ls /images --after cat-0999.png --limit 1000"
+      "  ls /images --after cat-0999.png --limit 1000",
+      "",
+      "Related words: list, dir, files, browse."
     })
 public final class Ls implements LabCommand {
   private static final int PAGE = 1000;

@@ -18,7 +18,12 @@ import sandstore.lab.command.shared.RemoteFiles;
     name = "mkdir",
     headerHeading = "Files",
     description = "Creates a folder in the store.",
-    footer = {"  mkdir /images", "  mkdir -p /a/b/c"})
+    footer = {
+      "  mkdir /images",
+      "  mkdir -p /a/b/c",
+      "",
+      "Related words: directory, folder, make."
+    })
 public final class Mkdir implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")
   private String remote = "";

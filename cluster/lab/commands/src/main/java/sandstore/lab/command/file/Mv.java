@@ -26,7 +26,13 @@ import sandstore.wire.DefiniteFailure;
     name = "mv",
     headerHeading = "Files",
     description = "Renames a file or folder of the store atomically, without moving any chunks.",
-    footer = {"  mv /draft /final", "  mv /draft /folder/", "  mv --replace /new /current"})
+    footer = {
+      "  mv /draft /final",
+      "  mv /draft /folder/",
+      "  mv --replace /new /current",
+      "",
+      "Related words: rename, move."
+    })
 public final class Mv implements LabCommand {
   @Parameters(index = "0", paramLabel = "REMOTE", description = "the file or folder to rename")
   private String from = "";

@@ -56,7 +56,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "  put -r photos",
       "  put big.iso --code 3+2 --compress",
       "  put --text hello /greeting",
-      "  put --text hello /greeting --if-etag none"
+      "  put --text hello /greeting --if-etag none",
+      "",
+      "Related words: write, upload, save, store, create, add, insert, send, push, import, file."
     })
 public final class Put implements LabCommand {
   @Parameters(

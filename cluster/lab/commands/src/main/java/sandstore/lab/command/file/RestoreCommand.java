@@ -38,7 +38,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "  restore /notes/plan --version 3",
       "  restore /notes",
       "  restore /notes --all",
-      "  restore /photos --safe"
+      "  restore /photos --safe",
+      "",
+      "Related words: undelete, revert, rollback."
     })
 public final class RestoreCommand implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")

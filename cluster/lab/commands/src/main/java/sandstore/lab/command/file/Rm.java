@@ -19,7 +19,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES, destructive = true)
 @Command(
     name = "rm",
     headerHeading = "Files",
@@ -30,7 +30,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "  rm /big.iso",
       "  rm -r /images",
       "  rm --versions /notes/secret",
-      "  rm -r --older /notes"
+      "  rm -r --older /notes",
+      "",
+      "Related words: delete, del, remove, unlink, erase."
     })
 public final class Rm implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")

@@ -27,7 +27,12 @@ import sandstore.wire.chunk.StoragePolicy;
     name = "stat",
     headerHeading = "Files",
     description = "Shows the metadata of a file or folder.",
-    footer = {"  stat /big.iso", "  stat /big.iso --at node3 --stale"})
+    footer = {
+      "  stat /big.iso",
+      "  stat /big.iso --at node3 --stale",
+      "",
+      "Related words: metadata, size, properties, details."
+    })
 public final class Stat implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")
   private String remote = "";

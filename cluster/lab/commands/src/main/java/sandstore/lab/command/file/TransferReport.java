@@ -100,7 +100,7 @@ final class TransferReport implements Progress {
   synchronized void uploaded(String kind, FileInfo info, String remark) {
     Map<String, Object> fields = RemoteFiles.fields(info);
     List<String> text = new ArrayList<>();
-    text.add(RemoteFiles.describe(info) + " (" + summary() + ")");
+    text.add(RemoteFiles.describe(info) + timing());
     fields.put("seconds", seconds());
     int replicas = context.cluster().spec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
@@ -133,7 +133,9 @@ final class TransferReport implements Progress {
       describeSurvival(info, text, fields);
     }
     long micros = (System.nanoTime() - started) / 1000;
-    if (!info.getShared() && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
+    if (!info.getShared()
+        && !context.isInLesson()
+        && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
       context.note(UploadTimeText.of(chunkMicros, micros));
     }
     if (!remark.isEmpty()) {
@@ -190,11 +192,16 @@ final class TransferReport implements Progress {
   }
 
   /** {@code 286 MiB in 2.1 s, 136 MiB/s}; only the time for a small file. */
-  synchronized String summary() {
+  private synchronized String summary() {
     double seconds = Math.max(0.001, seconds());
     String time = String.format(Locale.ROOT, "%.1f s", seconds);
     String rate = ByteSizes.of(Math.round(moved / seconds)) + "/s";
     String size = ByteSizes.of(moved);
     return moved < MIN_BYTES_FOR_RATE ? time : size + " in " + time + ", " + rate;
+  }
+
+  /** The summary in parentheses. A lesson shows it only with sites, where time is the subject. */
+  String timing() {
+    return context.isInLesson() && context.view().sites().isEmpty() ? "" : " (" + summary() + ")";
   }
 }

@@ -59,7 +59,9 @@ import sandstore.wire.error.ErrorText;
       "  check",
       "  check --save history.jsonl",
       "  check history.edn",
-      "  check history.edn --init nil --html why.html"
+      "  check history.edn --init nil --html why.html",
+      "",
+      "Related words: verify, validate, consistency."
     })
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)

@@ -22,7 +22,9 @@ import sandstore.lab.command.shared.Quantities;
       "its TCP connections are not changed, and the timeouts that follow are real.",
       "",
       "  cut node1 -> node2",
-      "  cut client <-> leader"
+      "  cut client <-> leader",
+      "",
+      "Related words: disconnect, sever, break, block, unplug, firewall, link."
     })
 public final class Cut implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();

@@ -2,7 +2,6 @@ package sandstore.lab.command.network;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.faults.HeldMessages;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.syntax.UsageException;
@@ -59,20 +57,21 @@ public final class Deliver implements LinkCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    HeldMessages heldMessages = context.cluster().heldMessages();
-    List<Held> delivered =
-        until == null
-            ? heldMessages.deliver(HeldMessageNames.select(context, words))
-            : deliverUntil(context, until);
-    HeldMessageNames.reply(context, "deliver", "delivered", delivered);
+    Delivery delivery = new Delivery(context);
+    if (until == null) {
+      delivery.deliver(HeldMessageNames.select(context, words));
+    } else {
+      deliverUntil(context, until, delivery);
+    }
+    delivery.reply("deliver");
   }
 
-  private List<Held> deliverUntil(CommandContext context, String condition)
+  private void deliverUntil(CommandContext context, String condition, Delivery delivery)
       throws InterruptedException {
     Condition compiled = ConditionOptions.compiled(condition);
     Predicate<ClusterView> met =
         view -> ConditionOptions.evaluate(context, compiled, view).isTrue();
-    List<Held> delivered = new ArrayList<>();
+
     while (!met.test(context.view())) {
       if (!context.await(view -> met.test(view) || isHeld(context), NEXT_MESSAGE_TIMEOUT)) {
         throw new ExpectationFailedException(
@@ -82,10 +81,9 @@ public final class Deliver implements LinkCommand {
       }
       if (!context.await(met, EFFECT_TIMEOUT) && isHeld(context)) {
         List<Held> next = HeldMessageNames.select(context, words).subList(0, 1);
-        delivered.addAll(HeldMessageNames.deliverStep(context, next));
+        delivery.deliver(next);
       }
     }
-    return delivered;
   }
 
   private boolean isHeld(CommandContext context) {

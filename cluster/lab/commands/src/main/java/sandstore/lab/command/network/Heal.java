@@ -40,7 +40,9 @@ import sandstore.wire.NodeId;
       "  heal node1 <-> node2",
       "  heal node3",
       "  heal client",
-      "  heal holds"
+      "  heal holds",
+      "",
+      "Related words: connect, reconnect, fix, unblock, unpartition, merge, network."
     })
 public final class Heal implements LinkCommand {
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);

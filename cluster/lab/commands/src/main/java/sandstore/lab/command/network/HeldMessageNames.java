@@ -90,14 +90,6 @@ public final class HeldMessageNames {
     return selected;
   }
 
-  /** Delivers messages as one of several steps of a command. Returns those that were still held. */
-  static List<Held> deliverStep(CommandContext context, List<Held> held)
-      throws InterruptedException {
-    List<Held> delivered = context.cluster().heldMessages().deliver(held);
-    delivered.forEach(message -> context.changed("deliver", message.id()));
-    return delivered;
-  }
-
   public static String line(Held held) {
     return Style.NODE.of(held.id()) + "  " + HeldMessageSentences.message(held.message());
   }
@@ -123,14 +115,21 @@ public final class HeldMessageNames {
   static void reply(CommandContext context, String verb, String change, List<Held> changed) {
     List<String> text = new ArrayList<>();
     changed.forEach(h -> text.add(change + " " + line(h)));
-    if (changed.isEmpty()) {
+    reply(context, verb, changed.stream().map(HeldMessageNames::fields).toList(), text);
+  }
+
+  /** The same for messages that the caller has described. */
+  static void reply(
+      CommandContext context, String verb, List<Map<String, Object>> messages, List<String> lines) {
+    List<String> text = new ArrayList<>(lines);
+    if (messages.isEmpty()) {
       text.add("no message was left to " + verb);
     }
     int left = context.view().heldMessages().held().size();
     if (left > 0) {
       text.add(Style.DIM.of(Quantities.count(left, "message is", "messages are") + " held"));
     }
-    var messages = changed.stream().map(HeldMessageNames::fields).toList();
+
     context.result(verb, Map.of("messages", messages, "waiting", left), text);
   }
 }

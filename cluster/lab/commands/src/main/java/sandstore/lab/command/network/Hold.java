@@ -40,7 +40,9 @@ import sandstore.wire.NodeId;
       "  hold CommitFile client -> leader",
       "  hold reply CommitFile leader -> client",
       "  hold raft",
-      "  held; deliver first; heal"
+      "  held; deliver first; heal",
+      "",
+      "Related words: intercept, capture."
     })
 public final class Hold implements LinkCommand {
   @Parameters(

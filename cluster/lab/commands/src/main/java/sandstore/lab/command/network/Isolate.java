@@ -25,7 +25,9 @@ import sandstore.wire.NodeId;
       "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  isolate leader",
-      "  isolate node2"
+      "  isolate node2",
+      "",
+      "Related words: disconnect, unplug, blackhole."
     })
 public final class Isolate implements LabCommand {
   @Parameters(paramLabel = "TARGET", arity = "1..*", description = "node2, leader, client ..")

@@ -18,7 +18,9 @@ import sandstore.lab.command.shared.Quantities;
       "The fault is injected in the sending process, which discards whole messages, not TCP",
       "packets. So TCP does not retransmit them, and one lost message stalls a streaming call.",
       "",
-      "  lose node1 -> node2 20%"
+      "  lose node1 -> node2 20%",
+      "",
+      "Related words: flaky, lossy, loss, packet, unreliable."
     })
 public final class Lose implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();

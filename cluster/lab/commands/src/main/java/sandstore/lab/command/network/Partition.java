@@ -16,6 +16,7 @@ import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
+import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
@@ -31,7 +32,9 @@ import sandstore.wire.NodeId;
       "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  partition node1,node2 | node3,node4,node5",
-      "  partition leader,client | followers"
+      "  partition leader,client | followers",
+      "",
+      "Related words: split, netsplit, divide, separate, brain, network."
     })
 public final class Partition implements LabCommand {
   private static final String USAGE = "like this: partition node1,node2 | node3,node4,node5";
@@ -45,6 +48,19 @@ public final class Partition implements LabCommand {
     String names = groups.stream().map(NodeText::joined).collect(Collectors.joining("  |  "));
     new FaultReply(context, "partition")
         .changeLinks(rules -> FaultRules.partition(rules, groups), "partitioned: " + names);
+    ClusterView view = context.view();
+    if (!view.voters().isEmpty() && view.voters().size() < view.nodes().size()) {
+      String counts =
+          groups.stream()
+              .map(group -> String.valueOf(group.stream().filter(view.voters()::contains).count()))
+              .collect(Collectors.joining(" | "));
+      context.note(
+          "only voters count for a majority: the sides have "
+              + counts
+              + ", and "
+              + view.majority()
+              + " are needed");
+    }
   }
 
   private List<List<NodeId>> groups(CommandContext context) {

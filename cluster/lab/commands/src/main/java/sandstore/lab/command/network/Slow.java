@@ -19,7 +19,9 @@ import sandstore.lab.command.shared.Quantities;
       "The network itself is not slowed down.",
       "",
       "  slow node1 -> node2 200ms",
-      "  slow node1 <-> node2 200ms +-50ms"
+      "  slow node1 <-> node2 200ms +-50ms",
+      "",
+      "Related words: delay, lag, latency, throttle, jitter."
     })
 public final class Slow implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();

@@ -2,16 +2,15 @@ package sandstore.lab.command.network;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
-import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -21,12 +20,15 @@ import sandstore.lab.view.HeldMessagesView.Held;
     description = "Delivers the oldest held message, or the N oldest, one at a time.",
     footer = {
       "After each delivery, the command waits up to a second for the messages that the delivery",
-      "causes.",
+      "causes. For a message of Raft, it shows what the receiver decided, and by which rule.",
       "",
       "  up raft --pace manual",
       "  mkdir /a &",
       "  step",
-      "  step 5"
+      "  step 5",
+      "  step --ask",
+      "",
+      "Related words: advance, tick."
     })
 public final class Step implements LabCommand {
   /** After a delivery, the next message has this time to be sent. */
@@ -39,15 +41,25 @@ public final class Step implements LabCommand {
       description = "the number of messages (default: 1)")
   private int steps = 1;
 
+  @Option(
+      names = "--ask",
+      description = "show the receiver's state, and ask you for its decision first")
+  private boolean ask;
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    Cluster cluster = context.cluster();
-    List<Held> delivered = new ArrayList<>();
+    if (ask) {
+      if (steps != 1) {
+        throw new UsageException("--ask takes one message at a time", "step --ask");
+      }
+      context.propagateFailure(context.run("drill held"));
+      return;
+    }
+    Delivery delivery = new Delivery(context);
     do {
-      List<Held> oldest = HeldMessageNames.select(context, List.of("first"));
-      delivered.addAll(HeldMessageNames.deliverStep(context, oldest));
-    } while (delivered.size() < steps
-        && cluster.await(v -> !v.heldMessages().held().isEmpty(), NEXT_MESSAGE_TIMEOUT));
-    HeldMessageNames.reply(context, "step", "delivered", delivered);
+      delivery.deliver(HeldMessageNames.select(context, List.of("first")));
+    } while (delivery.count() < steps
+        && context.await(v -> !v.heldMessages().held().isEmpty(), NEXT_MESSAGE_TIMEOUT));
+    delivery.reply("step");
   }
 }

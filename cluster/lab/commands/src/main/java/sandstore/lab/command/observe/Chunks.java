@@ -47,7 +47,12 @@ import sandstore.wire.chunk.StoragePolicy;
     name = "chunks",
     headerHeading = "Looking",
     description = "Shows the chunks of a file or of each node, and which failures files survive.",
-    footer = {"  chunks", "  chunks /big.iso"})
+    footer = {
+      "  chunks",
+      "  chunks /big.iso",
+      "",
+      "Related words: where, whereis, locate, find, replicas, placement, blocks, shards."
+    })
 public final class Chunks implements LabCommand {
 
   private static final int NAMED_OWNERS = 12;

@@ -34,7 +34,9 @@ import sandstore.proto.Event;
       "  events",
       "  events --limit 100 --node node2",
       "  events --grep struck",
-      "  events --follow"
+      "  events --follow",
+      "",
+      "Related words: timeline, happened, trace."
     })
 public final class Events implements LabCommand {
   private static final DateTimeFormatter CLOCK =

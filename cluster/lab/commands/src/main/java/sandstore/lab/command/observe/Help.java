@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +19,12 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
+import sandstore.lab.CommandSearch;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -37,7 +40,9 @@ import sandstore.lab.syntax.UsageException;
       "  help kill",
       "  help network",
       "  help words",
-      "  help split vote"
+      "  help split vote",
+      "",
+      "Related words: commands, manual, what can I do."
     })
 public final class Help implements LabCommand {
   /**
@@ -129,11 +134,19 @@ public final class Help implements LabCommand {
   private static UsageException noSuchTopic(CommandContext context, String typed) {
     Set<String> known = new TreeSet<>(Glossary.words());
     known.addAll(context.lab().commands());
+    Set<String> near = new LinkedHashSet<>();
+    CommandCatalog.load()
+        .search()
+        .suggestions(typed, typed)
+        .forEach(line -> near.add(line.replaceFirst("^help ", "")));
+    if (near.isEmpty()) {
+      near.addAll(SpellingSuggestion.to(typed, known));
+    }
     return new UsageException(
-        "there is no command or word " + Style.sanitize(typed),
-        CommandCatalog.noSuchCommand(typed, List.copyOf(known))
-            .hint()
-            .replaceFirst("commands$", "commands, and help words the words"));
+        "there is no command or word " + CommandSearch.shortened(typed),
+        near.isEmpty()
+            ? "help all lists the commands, and help words the words"
+            : "did you mean " + String.join(", ", near) + "?");
   }
 
   private static void listAll(CommandContext context) {

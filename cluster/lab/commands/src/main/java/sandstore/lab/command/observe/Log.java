@@ -15,7 +15,6 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.OperationText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.LogPicture;
-import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LogItem;
@@ -29,7 +28,13 @@ import sandstore.wire.NodeId;
     name = "log",
     headerHeading = "Looking",
     description = "Shows the Raft log of each node, or the entries of one node.",
-    footer = {"  log", "  log node2", "  log leader --limit 50"})
+    footer = {
+      "  log",
+      "  log node2",
+      "  log leader --limit 50",
+      "",
+      "Related words: entries, commits, raftlog, journal, compare, diff, dump."
+    })
 public final class Log implements LabCommand {
 
   @Parameters(paramLabel = "NODE", arity = "0..1", description = "show this node's entries")
@@ -41,6 +46,11 @@ public final class Log implements LabCommand {
       converter = Quantities.AsCount.class,
       description = "how many of the latest entries to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
+
+  @Option(
+      names = "--all",
+      description = "show each bookkeeping entry: sessions of clients, and starts of nodes")
+  private boolean all;
 
   @Override
   public void run(CommandContext context) {
@@ -72,19 +82,14 @@ public final class Log implements LabCommand {
   private void showEntries(CommandContext context, NodeId node) {
     LogRequest request = LogRequest.newBuilder().setLimit(limit).build();
     LogResponse log = context.cluster().calls().observe(node).log(request);
-    List<String> text = new ArrayList<>();
+    var listing =
+        new EntryListing(log, context.view().node(node).map(NodeView::terms).orElse(List.of()));
+    List<String> text = new ArrayList<>(listing.lines(!all));
     List<Map<String, Object>> entries = new ArrayList<>();
     for (LogItem item : log.getItemsList()) {
       long index = item.getIndex();
       String subject = OperationText.subject(item.getOperation());
-      String state =
-          index <= log.getAppliedIndex()
-              ? "applied"
-              : index <= log.getCommitIndex() ? "committed" : "uncommitted";
-      String line =
-          "%8s  term %-3s  %-11s  %s %s"
-              .formatted(index, item.getTerm(), state, item.getKind(), subject);
-      text.add(state.equals("uncommitted") ? Style.WARN.of(line) : line);
+      String state = listing.state(item);
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("index", index);
       fields.put("term", item.getTerm());

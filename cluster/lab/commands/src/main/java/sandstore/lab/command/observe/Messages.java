@@ -38,7 +38,9 @@ import sandstore.wire.rpc.RpcKinds;
       "",
       "  messages",
       "  messages --kind RequestVote",
-      "  messages --node node2 --limit 50"
+      "  messages --node node2 --limit 50",
+      "",
+      "Related words: traffic, rpc, packets, trace, sniff, heartbeats."
     })
 public final class Messages implements LabCommand {
   private static final String HEARTBEAT = "MemberHeartbeat";

@@ -40,7 +40,9 @@ import sandstore.wire.NodeId;
       "the calls finished.",
       "",
       "  metrics node2",
-      "  metrics leader --over 1s --json"
+      "  metrics leader --over 1s --json",
+      "",
+      "Related words: stats, statistics, performance, throughput."
     })
 public final class MetricsCommand implements LabCommand {
   @Parameters(paramLabel = "NODES", arity = "0..*", description = "the nodes; the default is all")

@@ -69,7 +69,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "  orphans: chunks of failed uploads, which belong to no file",
       "",
       "  status",
-      "  status --json"
+      "  status --json",
+      "",
+      "Related words: state, faults, health, overview, inspect, leader, who, nodes, term, quorum, topology."
     })
 public final class Status implements LabCommand {
   @Override

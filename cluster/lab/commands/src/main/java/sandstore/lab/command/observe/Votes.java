@@ -1,12 +1,18 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.VotesPicture;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
@@ -16,17 +22,29 @@ import sandstore.wire.NodeId;
 @Command(
     name = "votes",
     headerHeading = "Looking",
-    description = "Shows the latest elections: the candidates, their votes, and the winner.",
-    footer = {"  kill leader", "  votes"})
+    description =
+        "Shows the latest elections: the candidates, the winner, and the reason for each vote.",
+    footer = {"  kill leader", "  votes", "", "Related words: elections, ballots, tally, term."})
 public final class Votes implements LabCommand {
   @Override
   public void run(CommandContext context) {
     ClusterView view = context.cluster().view();
-    var elections = view.elections().stream().map(Votes::fields).toList();
-    context.result("votes", Map.of("elections", elections), VotesPicture.draw(view));
+    EventTimeline events = context.cluster().events().snapshot();
+    Map<Long, List<String>> reasons = Decisions.ofVoters(events);
+    List<String> text = new ArrayList<>(VotesPicture.draw(view, reasons));
+    List<LabEvent> refused = Decisions.refusedPreVotes(events.available());
+    if (!refused.isEmpty()) {
+      text.add("pre-votes that were refused since the last election:");
+      refused.forEach(at -> text.add("  " + EventSentence.of(at.event())));
+    }
+    var elections =
+        view.elections().stream()
+            .map(e -> fields(e, reasons.getOrDefault(e.term(), List.of())))
+            .toList();
+    context.result("votes", Map.of("elections", elections), text);
   }
 
-  private static Map<String, Object> fields(ClusterView.Election e) {
+  private static Map<String, Object> fields(ClusterView.Election e, List<String> reasons) {
     Map<String, Integer> tally = new TreeMap<>();
     e.tally().forEach((candidate, voters) -> tally.put(candidate.name(), voters.size()));
     return Map.of(
@@ -34,6 +52,8 @@ public final class Votes implements LabCommand {
         e.term(),
         "tally",
         tally,
+        "reasons",
+        reasons,
         "leader",
         e.leader().map(NodeId::name).orElse(""),
         "outcome",

@@ -37,11 +37,14 @@ import sandstore.lab.syntax.UsageException;
       "  why leader",
       "  why leader node3",
       "  why leader node3 --at e812",
+      "  why not committed",
       "  why not committed 17",
       "  why chunk c9 missing",
       "  why garbage",
       "  why request r17",
-      "  why chunk /big 9 missing"
+      "  why chunk /big 9 missing",
+      "",
+      "Related words: explain, diagnose, debug, troubleshoot, reason, cause."
     })
 public final class Why implements LabCommand {
   @Parameters(
@@ -49,7 +52,7 @@ public final class Why implements LabCommand {
       arity = "0..*",
       completionCandidates = Names.class,
       description =
-          "no leader, failed, slow, term [NODE], leader [NODE], not committed INDEX, chunk [FILE] NUMBER missing, garbage, request [ID]")
+          "no leader, failed, slow, term [NODE], leader [NODE], not committed [INDEX], chunk [FILE] NUMBER missing, garbage, request [ID]")
   private List<String> words = List.of();
 
   @Option(

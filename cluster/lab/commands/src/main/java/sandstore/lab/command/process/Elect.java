@@ -31,7 +31,9 @@ import sandstore.wire.NodeId;
       "On the leader, the command has no effect. To choose the leader, use the command transfer.",
       "",
       "  elect node3",
-      "  elect node3,node4"
+      "  elect node3,node4",
+      "",
+      "Related words: campaign, candidate, election, reelect, vote, trigger."
     })
 public final class Elect implements LabCommand {
   @Parameters(paramLabel = "NODES", arity = "1..*", description = "node3, follower ..")
@@ -67,8 +69,18 @@ public final class Elect implements LabCommand {
     }
     var view = cluster.view();
     cluster.faults().keepLeader(view.term());
-    String leader = view.leader().map(n -> n.id() + " leads in term " + n.term()).orElse("");
-    text.add(leader.isEmpty() ? "no winner was seen in term " + view.term() : leader);
+    String open =
+        "no winner was seen in term "
+            + view.term()
+            + (view.heldMessages().held().stream()
+                    .anyMatch(h -> h.message().getKind().equals("RequestVote"))
+                ? " yet; step delivers the held messages"
+                : "");
+    text.add(
+        view.leader()
+            .filter(n -> n.term() == view.term())
+            .map(n -> n.id() + " leads in term " + n.term())
+            .orElse(open));
     context.result("elect", Map.of("nodes", NodeId.names(nodes)), text);
   }
 

@@ -21,7 +21,9 @@ import sandstore.wire.NodeId;
       "",
       "  kill node2",
       "  kill leader",
-      "  kill node1,node2"
+      "  kill node1,node2",
+      "",
+      "Related words: crash, terminate, murder, fail, die, shoot."
     })
 public final class Kill implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

@@ -20,7 +20,9 @@ import sandstore.wire.NodeId;
       "A paused node neither sends nor processes heartbeats, and does not know that it is paused.",
       "Use the command resume to let it continue.",
       "",
-      "  pause leader"
+      "  pause leader",
+      "",
+      "Related words: freeze, suspend, hang, stall, sleep."
     })
 public final class Pause implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

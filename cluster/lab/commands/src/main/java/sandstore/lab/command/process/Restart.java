@@ -16,7 +16,7 @@ import sandstore.wire.NodeId;
     name = "restart",
     headerHeading = "Processes",
     description = "Kills nodes and starts them again with their data.",
-    footer = {"  restart node2"})
+    footer = {"  restart node2", "", "Related words: reboot, bounce, cycle, reload."})
 public final class Restart implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 

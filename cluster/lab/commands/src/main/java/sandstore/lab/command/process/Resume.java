@@ -14,7 +14,7 @@ import sandstore.lab.view.NodeView;
     name = "resume",
     headerHeading = "Processes",
     description = "Resumes paused nodes (SIGCONT).",
-    footer = {"  resume all"})
+    footer = {"  resume all", "", "Related words: unfreeze, unpause, continue, thaw, wake."})
 public final class Resume implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 

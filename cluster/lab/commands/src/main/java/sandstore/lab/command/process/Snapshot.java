@@ -31,7 +31,9 @@ import sandstore.wire.NodeId;
       "nothing.",
       "",
       "  snapshot",
-      "  snapshot node2"
+      "  snapshot node2",
+      "",
+      "Related words: compact, checkpoint, trim, truncate."
     })
 public final class Snapshot implements LabCommand {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);

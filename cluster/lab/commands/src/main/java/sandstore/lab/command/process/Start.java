@@ -20,7 +20,12 @@ import sandstore.wire.settings.TopologyKind;
     name = "start",
     headerHeading = "Processes",
     description = "Starts stopped or killed nodes again, with their data.",
-    footer = {"  start node2", "  start all"})
+    footer = {
+      "  start node2",
+      "  start all",
+      "",
+      "Related words: revive, resurrect, boot, respawn, wake, bring, back, rejoin."
+    })
 public final class Start implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 

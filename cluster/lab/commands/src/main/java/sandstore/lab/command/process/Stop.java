@@ -16,7 +16,7 @@ import sandstore.wire.NodeId;
     name = "stop",
     headerHeading = "Processes",
     description = "Shuts nodes down gracefully (SIGTERM), and waits until they have exited.",
-    footer = {"  stop node3"})
+    footer = {"  stop node3", "", "Related words: halt, shutdown, offline, graceful."})
 public final class Stop implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 

@@ -22,7 +22,9 @@ import sandstore.wire.NodeId;
       "win without waiting for an election timeout.",
       "",
       "  transfer node3",
-      "  transfer follower"
+      "  transfer follower",
+      "",
+      "Related words: promote, demote, handover, failover, stepdown, resign, abdicate."
     })
 public final class TransferLeader implements LabCommand {
   @Parameters(paramLabel = "NODE", description = "node3, follower ..")

@@ -11,7 +11,7 @@ import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
 @Command(
     name = "wipe",
     headerHeading = "Processes",
@@ -21,7 +21,9 @@ import sandstore.wire.NodeId;
       "could help to elect a leader that lacks committed entries. So the command start gives it a",
       "new generation: the node joins as a learner, and becomes a voter when it has caught up.",
       "",
-      "  kill node2; wipe node2; start node2"
+      "  kill node2; wipe node2; start node2",
+      "",
+      "Related words: erase, format."
     })
 public final class Wipe implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

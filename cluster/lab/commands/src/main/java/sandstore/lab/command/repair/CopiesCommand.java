@@ -30,7 +30,9 @@ import sandstore.lab.view.ClusterView;
       "",
       "  copies",
       "  copies 3",
-      "  copies 3; wait underReplicated == 0 within 60s"
+      "  copies 3; wait underReplicated == 0 within 60s",
+      "",
+      "Related words: replicate, replication, factor."
     })
 public final class CopiesCommand implements LabCommand {
   private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(3);

@@ -27,7 +27,9 @@ import sandstore.wire.NodeId;
       "",
       "  drain node2",
       "  drain node2 --off",
-      "  drain node2; wait 'node2' in drained within 60s"
+      "  drain node2; wait 'node2' in drained within 60s",
+      "",
+      "Related words: decommission, evacuate, empty."
     })
 public final class Drain implements LabCommand {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);

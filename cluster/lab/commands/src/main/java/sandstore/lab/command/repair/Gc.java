@@ -29,7 +29,9 @@ import sandstore.proto.Collect;
       "The leader also runs garbage collection every ten minutes.",
       "",
       "  gc now",
-      "  gc now --older 5s"
+      "  gc now --older 5s",
+      "",
+      "Related words: cleanup, clean, vacuum, prune, purge, sweep."
     })
 public final class Gc implements LabCommand {
   @Parameters(paramLabel = "now", arity = "1", description = "now")

@@ -24,7 +24,9 @@ import sandstore.proto.BeginRequest;
       "The command waits until the rebalancing has finished. Ctrl-C stops only the waiting; the",
       "nodes continue to move copies.",
       "",
-      "  rebalance now"
+      "  rebalance now",
+      "",
+      "Related words: balance, redistribute, spread."
     })
 public final class Rebalance implements LabCommand {
   private static final String WORK = "rebalance";

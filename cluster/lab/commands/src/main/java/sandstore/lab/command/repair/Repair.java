@@ -34,7 +34,9 @@ import sandstore.wire.NodeId;
       "chunks.",
       "",
       "  repair",
-      "  repair --rate 100MiB --grace 10s"
+      "  repair --rate 100MiB --grace 10s",
+      "",
+      "Related words: rereplicate, replicate, rebuild, resync, sync, fix."
     })
 public final class Repair implements LabCommand {
   private static final long DEFAULT_RATE = 128L << 20;

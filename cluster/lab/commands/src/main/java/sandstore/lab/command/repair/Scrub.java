@@ -39,7 +39,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "",
       "  scrub now",
       "  scrub now node2,node3",
-      "  scrub now --parity"
+      "  scrub now --parity",
+      "",
+      "Related words: verify, checksum, integrity, audit, scan."
     })
 public final class Scrub implements LabCommand {
   @Parameters(

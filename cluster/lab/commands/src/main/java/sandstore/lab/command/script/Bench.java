@@ -44,7 +44,9 @@ import sandstore.lab.syntax.UsageException;
       "  bench puts --size 64MiB --threads 4",
       "  bench creates --threads 16 --seconds 20s",
       "  bench mixed --csv figures.csv",
-      "  up raft --lasting; bench creates --threads 16 --warm-up 150s"
+      "  up raft --lasting; bench creates --threads 16 --warm-up 150s",
+      "",
+      "Related words: benchmark, speed, stress, load."
     })
 public final class Bench implements LabCommand {
   private static final int MAX_THREADS = 1024;

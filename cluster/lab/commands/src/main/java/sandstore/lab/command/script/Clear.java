@@ -14,7 +14,7 @@ import sandstore.lab.Rights;
     name = "clear",
     headerHeading = "Scripts",
     description = "Clears the screen, as Ctrl-L does.",
-    footer = {"It does nothing in a script.", "", "  clear"})
+    footer = {"It does nothing in a script.", "", "  clear", "", "Related words: cls."})
 public final class Clear implements LabCommand {
 
   @Override

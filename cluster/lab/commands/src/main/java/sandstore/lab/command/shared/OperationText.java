@@ -42,7 +42,12 @@ public final class OperationText {
           case OPEN_SESSION -> o.getOpenSession().getClient();
           case REGISTER_NODE ->
               o.getRegisterNode().getRegistrationsList().stream()
-                  .map(r -> r.getNode() + " has 1.." + r.getDurableIndex())
+                  .map(
+                      r ->
+                          r.getNode()
+                              + (r.getDurableIndex() == 0
+                                  ? " has started"
+                                  : " has entries up to " + r.getDurableIndex()))
                   .collect(Collectors.joining(", "));
           case ADMIT_NODE -> peer(o.getAdmitNode().getNode(), o.getAdmitNode().getGeneration());
           case RETIRE_NODE -> peer(o.getRetireNode().getNode(), o.getRetireNode().getGeneration());

@@ -16,6 +16,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.BytesFlipped;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
+import sandstore.proto.NodeWiped;
 import sandstore.proto.PowerLost;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -100,6 +101,8 @@ public record DiskCommands(
     }
     try {
       processes.wipe(node);
+      labEvents.report(
+          Event.newBuilder().setNodeWiped(NodeWiped.newBuilder().setNode(node.name())));
     } catch (IOException e) {
       throw failed("the data of " + node + " cannot be removed", e);
     }

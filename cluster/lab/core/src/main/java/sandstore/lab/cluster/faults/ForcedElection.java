@@ -18,6 +18,7 @@ import sandstore.wire.NodeId;
 /** Makes a node campaign before its election timeout expires. */
 public final class ForcedElection {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MANUAL_WAIT = Duration.ofMillis(500);
 
   private final ClusterSpec spec;
   private final ProcessControl control;
@@ -69,7 +70,11 @@ public final class ForcedElection {
     }
     String failure = node + " started an election, but no new term was seen";
     feed.awaitOrFail(view -> term(view, node) > own, TIMEOUT, failure);
-    Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
+    boolean votesHeld =
+        feed.view().heldMessages().rules().stream()
+            .anyMatch(rule -> rule.getKind().equals("RequestVote"));
+    Duration wait =
+        !spec.manual() ? spec.electionTimeout() : votesHeld ? Duration.ZERO : MANUAL_WAIT;
     OptionalWait.await(
         feed,
         view -> view.leader().filter(l -> l.term() > before).isPresent(),

@@ -165,7 +165,10 @@ public final class ProcessControl implements NodeControl {
 
   /** The process of a node that runs. */
   public NodeHandle require(NodeId node) {
-    String hint = "start " + node + " starts it";
+    String hint =
+        feed.view().hasNode(node, NodeView::wiped)
+            ? "its data was wiped; why says what helps"
+            : "start " + node + " starts it";
     var process = processes.process(node);
     return process.orElseThrow(() -> new UsageException(node + " is not running", hint));
   }

@@ -13,6 +13,7 @@ import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.explain.MissingQuorum;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -126,7 +127,8 @@ record NodeJoin(
   private void requireMajorityFor(NodeId wiped) {
     NodeList members = stateFile.nodeList();
     long running = members.voters().stream().filter(control::hasProcess).count();
-    if (feed.view().leader().isEmpty() && running <= members.voters().size() / 2) {
+    if (MissingQuorum.of(feed.view()).isPresent()
+        || (feed.view().leader().isEmpty() && running <= members.voters().size() / 2)) {
       throw new DefiniteFailure(
           Failure.Code.NO_LEADER,
           "nothing was changed, no majority decides: "

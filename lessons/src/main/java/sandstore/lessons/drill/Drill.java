@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.drill;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
+import sandstore.lab.syntax.UsageException;
+
+/** Asks one invented question after the other, until the learner ends it. */
+final class Drill extends Quiz {
+  private final Situations situations;
+  private Situations.Situation current;
+  private final AtomicInteger number = new AtomicInteger(1);
+
+  Drill(Lab lab, boolean presented, Situations situations, Situations.Situation first) {
+    super(lab, presented, first.question());
+    this.situations = situations;
+    this.current = first;
+  }
+
+  @Override
+  void onAnswer(CommandContext context, String letter) throws IOException {
+    grade(
+        context,
+        letter,
+        current.decision().rule().id(),
+        current.decision().sentence(current.node()));
+    current = situations.next();
+    number.incrementAndGet();
+    replaceQuestion(current.question());
+    ask(context);
+  }
+
+  @Override
+  String wayOut() {
+    return "`drill quit` ends the drill";
+  }
+
+  @Override
+  public String position() {
+    return "drill " + number.get() + " ?";
+  }
+
+  @Override
+  public Optional<UsageException> veto(CommandSpec command) {
+    return command.name().matches("next|back|hint|task|skip|solution|show|retry")
+        ? Optional.of(
+            new UsageException(
+                "a question of the drill is open",
+                "type a letter, also as a guess: the verdict explains the rule; drill shows the question again"))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.eventtext.LogPicture;
+import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.proto.Event;
+import sandstore.proto.OperationOk;
+import sandstore.rules.RaftRule;
+import sandstore.rules.RequestKind;
+
+/**
+ * What the lab observed between a question and its verdict.
+ *
+ * @param before the view when the question was asked
+ * @param after the view that decided it
+ * @param deciding the events that the question's conditions have matched
+ */
+public record PredictionEvidence(ClusterView before, ClusterView after, List<Event> deciding) {
+  private static final int MAX_SENTENCES = 4;
+  private static final int WIDTH = 72;
+
+  /**
+   * The evidence as Markdown; empty if there is none. It may wait for the latest events of the
+   * nodes.
+   */
+  String markdown(ScreenPart.Question question, LessonFolder folder) {
+    List<String> parts = new ArrayList<>();
+    List<Event> events = new ArrayList<>(deciding);
+    if (question.evidence().contains("reasons") || question.evidence().contains("votes")) {
+      List<Event> reasons = reasons(folder.lab(), question.evidence().contains("votes"));
+      events.removeIf(
+          event ->
+              !reasons.isEmpty()
+                  && (event.hasRpcAnswered()
+                      || event.hasLeaderStepped()
+                      || event.hasSnapshotInstalled()
+                      || event.hasTermAdvanced()));
+      events.addAll(reasons);
+    }
+    parts.add(
+        events.stream()
+            .filter(PredictionEvidence::isResult)
+            .sorted(Comparator.comparingLong(Event::getNanos))
+            .map(event -> "- " + Markup.markdown(sentence(event)))
+            .distinct()
+            .collect(Collectors.joining("\n")));
+    for (String kind : question.evidence()) {
+      switch (kind) {
+        case "votes", "reasons" -> {}
+        case "logs" ->
+            parts.add(block(logs("before", before)) + "\n\n" + block(logs("after", after)));
+        case "nodes" -> parts.add(nodes());
+        default -> parts.add(checked(kind, folder));
+      }
+    }
+    parts.removeIf(String::isEmpty);
+    return parts.isEmpty() && question.when().isPresent() ? nodes() : String.join("\n\n", parts);
+  }
+
+  /** The learner has caused the other events, and knows them. */
+  private static boolean isResult(Event event) {
+    return switch (event.getKindCase()) {
+      case FAULT_SET,
+          FAULT_CLEARED,
+          NODE_EXITED,
+          NODE_SPAWNED,
+          BYTES_FLIPPED,
+          ELECTION_STARTED,
+          RPC_RELEASED ->
+          false;
+      default -> true;
+    };
+  }
+
+  private static String sentence(Event event) {
+    OperationOk ok = event.getOperationOk();
+    if (ok.getKind().matches("get|put") && !ok.getShown().isEmpty() && ok.getRoundTrips() == 0) {
+      return Style.sanitize(
+          ok.getKind().equals("get")
+              ? "a read of %s returned \"%s\"".formatted(ok.getPath(), ok.getShown())
+              : "the write of \"%s\" to %s got an OK".formatted(ok.getShown(), ok.getPath()));
+    }
+    // A read begins with the operation stat.
+    return EventSentence.of(event)
+            .replaceFirst("^(stat|get) ", "a read of ")
+            .replaceFirst(" \\(operation \\d+\\)", "")
+        + (ok.getRoundTrips() == 0
+            ? ""
+            : " after " + EventSentence.count(ok.getRoundTrips(), "round trip") + " between sites");
+  }
+
+  /**
+   * The latest decision of each node by each rule. Of the votes, only those of the last decided
+   * election count.
+   */
+  private List<Event> reasons(Lab lab, boolean votes) {
+    Cluster cluster = lab.cluster().orElse(null);
+    if (cluster == null) {
+      return List.of();
+    }
+    cluster.settle(); // a reply can reach the lab before the decision that caused it
+    long term =
+        after.elections().stream()
+            .filter(
+                election -> election.term() > before.term() && !election.outcome().equals("open"))
+            .mapToLong(ClusterView.Election::term)
+            .min()
+            .orElse(after.term());
+    Map<String, Event> latest = new LinkedHashMap<>();
+    for (LabEvent at : Decisions.after(cluster.events(), before.order())) {
+      Event event = at.event();
+      if (votes ? isVote(event, term) : isReason(event)) {
+        latest.put(event.getNode() + event.getRuleApplied().getRule(), event);
+      }
+    }
+    return latest.values().stream()
+        .sorted(Comparator.comparingLong(Event::getNanos).reversed())
+        .limit(MAX_SENTENCES)
+        .toList();
+  }
+
+  private static boolean isVote(Event event, long term) {
+    return event.getRuleApplied().getTerm() == term
+        && (Decisions.answers(event, RequestKind.VOTE)
+            || Decisions.applies(event, RaftRule.MAJORITY_OF_VOTES));
+  }
+
+  /** Leaves out the refusals by which a leader searches for the end of a follower's log. */
+  private static boolean isReason(Event event) {
+    return event.getRuleApplied().getStepsDown()
+        || Stream.of(
+                RaftRule.OLDER_LOG,
+                RaftRule.CONFLICTING_ENTRIES,
+                RaftRule.ENTRY_OF_EARLIER_TERM,
+                RaftRule.NEWER_SNAPSHOT,
+                RaftRule.LEADER_LEASE,
+                RaftRule.FENCING)
+            .anyMatch(rule -> Decisions.applies(event, rule));
+  }
+
+  private static List<String> logs(String when, ClusterView view) {
+    return Stream.concat(Stream.of("the logs " + when + ":"), LogPicture.draw(view, WIDTH).stream())
+        .toList();
+  }
+
+  private String nodes() {
+    return block(
+        after.nodes().values().stream().map(node -> node.id() + "  " + describe(node)).toList());
+  }
+
+  private String describe(NodeView node) {
+    if (!node.alive()) {
+      return node.process() == NodeView.Process.EXITED
+          ? "dead"
+          : node.process().name().toLowerCase(Locale.ROOT);
+    }
+    String role =
+        after.nodes().size() == 1
+            ? ""
+            : NodeView.roleWord(node.role())
+                + (node.leads() || after.unheard().contains(node.id())
+                    ? ", "
+                    : " that the leader hears, ");
+    // A follower may not have applied the latest entries yet.
+    return role
+        + (node.leads() ? EventSentence.count(node.files(), "file") + ", " : "")
+        + EventSentence.count(node.chunks(), "chunk")
+        + " on its disk";
+  }
+
+  /**
+   * The checker's picture. The command fails if it finds a violation, which is the expected result
+   * here.
+   */
+  private static String checked(String line, LessonFolder folder) {
+    List<String> lines = new ArrayList<>();
+    var unused =
+        folder.run(
+            line,
+            reply -> {
+              if (reply instanceof Reply.Result result) {
+                lines.addAll(LessonText.plain(result.text()));
+              }
+            });
+    return block(lines);
+  }
+
+  /** A code block that no text of a user can end. */
+  private static String block(List<String> lines) {
+    return lines.isEmpty() ? "" : "```\n" + String.join("\n", lines).replace("```", "'") + "\n```";
+  }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.TestNodes;
+import sandstore.lab.ClassPoll;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.lessons.Learner;
+import sandstore.wire.NodeId;
+
+/** The drill, and questions about the messages of a real cluster. */
+final class DrillTest {
+  @TempDir private Path home;
+
+  @Test
+  void eachRoundAsksAboutEachRuleAndHasTheRightChoice() {
+    Situations situations = new Situations(1, Situations.RULES);
+    Set<String> texts = new HashSet<>();
+    for (int round = 0; round < 20; round++) {
+      List<Situations.Situation> drawn =
+          Stream.generate(situations::next).limit(Situations.RULES.size()).toList();
+      assertThat(drawn)
+          .map(one -> one.decision().rule())
+          .containsExactlyInAnyOrderElementsOf(Situations.RULES);
+      assertThat(drawn)
+          .allMatch(one -> one.question().letterOf(one.decision().rule().id()).isPresent());
+      drawn.forEach(one -> texts.add(one.question().text()));
+    }
+    assertThat(texts).hasSizeGreaterThan(350);
+  }
+
+  @Test
+  void aSeedRepeatsItsQuestionsAndTheScoreOutlivesTheLab() {
+    Situations.Situation first = new Situations(7, Situations.RULES).next();
+    String rule = first.decision().rule().id();
+    String right = first.question().letterOf(rule).orElseThrow();
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      assertThat(learner.types("drill --seed 7; z")).endsWith("there is no choice z");
+      assertThat(learner.types(first.question().byLetter().get(right))).contains("That is right");
+      assertThat(lab.position()).isEqualTo("drill 2 ?");
+      assertThat(learner.types("drill --seed 7; " + (right.equals("a") ? "b" : "a")))
+          .contains("It was " + right);
+    }
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      assertThat(new Learner(lab).types("drill score"))
+          .containsPattern(rule + " +1 of 2")
+          .endsWith("drill --rule " + rule);
+    }
+  }
+
+  @Test
+  void aClassVotesAndTheLessonBehindTheDrillWaits() {
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      learner.types("lesson start detective; drill --present");
+      ClassPoll poll = Quiz.in(lab).orElseThrow().polls().get(0);
+      poll.choices().keySet().forEach(letter -> poll.vote("phone " + letter, letter));
+      assertThat(learner.types("answer").replace("\n┃", ""))
+          .contains("1 of " + poll.choices().size() + " said so");
+      assertThat(learner.types("quit")).contains("no answer was counted");
+      assertThat(lab.position()).isEqualTo("detective 1/4 ?");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void theRealNodeAnswersAfterTheLearner() {
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      learner.types(
+          "up raft --pace manual; kill node1; hold reply RequestVote; elect node2; wait held.size() == 1 within 30s");
+      assertThat(learner.types("step --ask")).contains("You are node3", "RequestVote of term 2");
+      assertThat(lab.view().hasNode(NodeId.of(3), node -> node.term() == 1)).isTrue();
+      assertThat(learner.types("c")).containsSubsequence("node3 votes for node2", "It was d");
+      assertThat(learner.types("step --ask; Become the leader"))
+          .containsSubsequence("You are node2, a candidate", "node2 wins term 2", "That is right");
+      assertThat(lab.position()).isEmpty();
+    }
+  }
+}
