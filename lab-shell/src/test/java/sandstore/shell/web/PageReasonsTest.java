@@ -20,9 +20,11 @@ final class PageReasonsTest {
     try (Browser browser = new Browser();
         WebLab web = new WebLab(folder)) {
       web.ok(
-          "up raft --pace manual; kill node1; elect node2; wait held.size() == 1 within 30s; step; export run.html");
+          "up raft --pace manual; kill node1; elect node2; wait held.size() == 1 within 30s; step");
       browser.open(web.acting);
       clickTheVote(browser);
+      web.ok("export run.html"); // step returns before the vote, but the page has shown it now
+
       browser.open(folder.resolve("run.html").toUri().toString());
       browser.find("input[type=range]").sendKeys(Keys.END);
       clickTheVote(browser);
