@@ -60,6 +60,10 @@ final class McpEndpointTest {
                       "application/json")
                   .status())
           .isEqualTo(413);
+      String batch = "[{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"ping\"}]";
+      assertThat(lab.api("mcp", "POST", "/mcp", batch, "content-type", "application/json").body())
+          .startsWith("[{")
+          .contains("\"result\"");
       var refusals =
           Map.of(
               "origin",

@@ -32,7 +32,7 @@ final class McpDispatcher {
   static final class BadMessageException extends Exception {
     final transient JSONRPCResponse response;
 
-    private BadMessageException(@Nullable Object id, int code, String problem) {
+    BadMessageException(@Nullable Object id, int code, String problem) {
       super(problem);
       response = refusal(id, code, problem);
     }
@@ -80,6 +80,14 @@ final class McpDispatcher {
           request.id(),
           ErrorCodes.INVALID_PARAMS,
           "this server has no tool " + subject(request) + "; tools/list names its tools");
+    }
+    if (request.method().endsWith("/list")
+        && field(request.params(), "cursor") instanceof String cursor
+        && !cursor.isEmpty()) {
+      return refusal(
+          request.id(),
+          ErrorCodes.INVALID_PARAMS,
+          "the cursor is invalid, because each list has only one page");
     }
     try {
       return version(request).isEmpty() && !request.method().equals("server/discover")

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCMessage;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
 import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
 import io.modelcontextprotocol.modern.server.transport.McpHeaderDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import sandstore.gateway.http.Exchange;
@@ -15,8 +18,8 @@ import sandstore.lab.Lab;
 import sandstore.lab.attach.LocalConfinedSession;
 
 /**
- * MCP over HTTP: a POST has one message, and gets JSON. The caller has checked host, origin and
- * key.
+ * MCP over HTTP: a POST has one message or a batch, and gets JSON. The caller has checked host,
+ * origin and key.
  */
 public final class McpEndpoint implements AutoCloseable {
   private final ToolRunner runner;
@@ -50,15 +53,36 @@ public final class McpEndpoint implements AutoCloseable {
       send(exchange, 413, OversizedMessage.refusal(body, exchange.body()));
       return;
     }
+    // Clients of later revisions must send the header.
+    String revision = exchange.headers().getOrDefault("mcp-protocol-version", McpBatch.REVISION);
     try {
-      if (McpDispatcher.parse(body) instanceof JSONRPCRequest request) {
+      if (McpBatch.isOne(body)) {
+        answerAll(exchange, new McpBatch(body, revision), act ? acting : looking);
+      } else if (McpDispatcher.parse(body) instanceof JSONRPCRequest request) {
         answer(exchange, request, act ? acting : looking);
+      } else if (!HandshakeRevisions.VERSIONS.contains(revision)
+          && !revision.equals(StatelessRevision.VERSION)) {
+        send(exchange, 400, invalid("this server does not support that revision"));
       } else {
         exchange.send(202, McpJson.MEDIA_TYPE, new byte[0]);
       }
     } catch (McpDispatcher.BadMessageException e) {
       send(exchange, 400, e.response);
     }
+  }
+
+  private static void answerAll(Exchange exchange, McpBatch batch, McpDispatcher dispatcher)
+      throws IOException {
+    List<JSONRPCResponse> responses = new ArrayList<>(batch.refusals);
+    for (JSONRPCMessage message : batch.messages) {
+      if (message instanceof JSONRPCRequest request) {
+        responses.add(dispatcher.answer(request));
+      }
+    }
+    exchange.send(
+        responses.isEmpty() ? 202 : 200,
+        McpJson.MEDIA_TYPE,
+        responses.isEmpty() ? new byte[0] : bytes(responses));
   }
 
   private static void answer(Exchange exchange, JSONRPCRequest request, McpDispatcher dispatcher)
@@ -119,7 +143,7 @@ public final class McpEndpoint implements AutoCloseable {
     exchange.send(status, McpJson.MEDIA_TYPE, bytes(response));
   }
 
-  private static byte[] bytes(JSONRPCResponse response) {
+  private static byte[] bytes(Object response) {
     return McpJson.write(response).getBytes(StandardCharsets.UTF_8);
   }
 

@@ -2,6 +2,7 @@
 package sandstore.lab.serve.mcp;
 
 import com.google.common.io.ByteStreams;
+import com.google.common.util.concurrent.Futures;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCMessage;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCNotification;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
@@ -12,16 +13,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.attach.ConfinedSession;
 import sandstore.wire.transport.DaemonThreads;
@@ -44,6 +49,9 @@ public final class McpStdio {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_WAITING),
           new DaemonThreads("mcp-request"));
+
+  /** The revision that the client has asked for; empty before the handshake. */
+  private String revision = "";
 
   private McpStdio(McpDispatcher dispatcher, PrintStream out) {
     this.dispatcher = dispatcher;
@@ -115,47 +123,78 @@ public final class McpStdio {
 
   private void receive(byte[] line) {
     try {
-      JSONRPCMessage message = McpDispatcher.parse(line);
-      if (message instanceof JSONRPCRequest request) {
-        start(request);
-      } else if (message instanceof JSONRPCNotification note
-          && note.method().equals("notifications/cancelled")) {
-        Optional.ofNullable(McpDispatcher.field(note.params(), "requestId"))
-            .map(unanswered::remove)
-            .ifPresent(call -> call.cancel(true));
+      if (McpBatch.isOne(line)) {
+        receiveAll(new McpBatch(line, revision));
+      } else {
+        dispatch(McpDispatcher.parse(line), response -> response.ifPresent(this::send));
       }
     } catch (McpDispatcher.BadMessageException e) {
       send(e.response);
     }
   }
 
-  private void start(JSONRPCRequest request) {
-    FutureTask<Boolean> call = new FutureTask<>(() -> answer(request), true);
+  /** Sends all responses in one line, when the last request has ended. */
+  private void receiveAll(McpBatch batch) {
+    List<JSONRPCResponse> responses = new CopyOnWriteArrayList<>(batch.refusals);
+    AtomicInteger open = new AtomicInteger(batch.messages.size() + 1);
+    Consumer<Optional<JSONRPCResponse>> collect =
+        response -> {
+          response.ifPresent(responses::add);
+          if (open.decrementAndGet() == 0 && !responses.isEmpty()) {
+            send(responses);
+          }
+        };
+    batch.messages.forEach(message -> dispatch(message, collect));
+    collect.accept(Optional.empty());
+  }
+
+  /** Calls {@code onEnd} once. A notification and a cancelled request have no response. */
+  private void dispatch(JSONRPCMessage message, Consumer<Optional<JSONRPCResponse>> onEnd) {
+    if (message instanceof JSONRPCRequest request) {
+      if (request.method().equals("initialize")) {
+        revision = String.valueOf(McpDispatcher.field(request.params(), "protocolVersion"));
+      }
+      start(request, onEnd);
+      return;
+    }
+    if (message instanceof JSONRPCNotification note
+        && note.method().equals("notifications/cancelled")) {
+      Optional.ofNullable(McpDispatcher.field(note.params(), "requestId"))
+          .map(unanswered::get)
+          .ifPresent(call -> call.cancel(true));
+    }
+    onEnd.accept(Optional.empty());
+  }
+
+  private void start(JSONRPCRequest request, Consumer<Optional<JSONRPCResponse>> onEnd) {
+    FutureTask<JSONRPCResponse> call =
+        new FutureTask<>(() -> dispatcher.answer(request)) {
+          @Override
+          protected void done() {
+            unanswered.remove(request.id());
+            onEnd.accept(
+                isCancelled() ? Optional.empty() : Optional.ofNullable(Futures.getUnchecked(this)));
+          }
+        };
     if (unanswered.putIfAbsent(request.id(), call) != null) {
       // With the id, the client would take this for the answer to the first request.
-      send(McpDispatcher.refusal(null, ErrorCodes.INVALID_REQUEST, "another request has this id"));
+      onEnd.accept(
+          Optional.of(
+              McpDispatcher.refusal(
+                  null, ErrorCodes.INVALID_REQUEST, "another request has this id")));
       return;
     }
     try {
       threads.execute(call);
     } catch (RejectedExecutionException e) {
       unanswered.remove(request.id());
-      send(
-          McpDispatcher.refusal(
-              request.id(),
-              ErrorCodes.INTERNAL_ERROR,
-              "too many requests are waiting before " + McpDispatcher.subject(request)));
+      String problem = "too many requests are waiting before " + McpDispatcher.subject(request);
+      onEnd.accept(
+          Optional.of(McpDispatcher.refusal(request.id(), ErrorCodes.INTERNAL_ERROR, problem)));
     }
   }
 
-  private void answer(JSONRPCRequest request) {
-    JSONRPCResponse response = dispatcher.answer(request);
-    if (unanswered.remove(request.id()) != null) {
-      send(response);
-    }
-  }
-
-  private synchronized void send(JSONRPCResponse response) {
+  private synchronized void send(Object response) {
     out.writeBytes((McpJson.write(response) + "\n").getBytes(StandardCharsets.UTF_8));
     out.flush();
   }

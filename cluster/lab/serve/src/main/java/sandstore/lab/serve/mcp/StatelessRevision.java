@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Serves the catalog by the SDK's server for the revision 2026-07-28. Clients may cache nothing.
  */
 final class StatelessRevision {
+  static final String VERSION = "2026-07-28";
+
   private final McpServer server;
 
   StatelessRevision(McpCatalog catalog, ToolRunner runner) {

@@ -53,6 +53,8 @@ record ToolParameter(ArgSpec spec, String description, boolean required) {
     Map<String, Object> schema = new TreeMap<>(Map.of("type", type(), "description", description));
     if (type().equals("integer")) {
       schema.putAll(Map.of("minimum", 1, "maximum", MAX_COUNT));
+    } else if (type().equals("string")) {
+      schema.put("maxLength", MAX_CHARACTERS);
     }
     return schema;
   }
@@ -72,17 +74,23 @@ record ToolParameter(ArgSpec spec, String description, boolean required) {
       case "boolean" -> require(value instanceof Boolean, "must be true or false");
       case "integer" ->
           require(
-              value instanceof Integer n && n >= 1 && n <= MAX_COUNT,
+              value instanceof Number n && isCount(n.doubleValue()),
               "must be a whole number from 1 to " + MAX_COUNT);
       default ->
           require(
-              value instanceof String s && s.length() <= MAX_CHARACTERS,
+              value instanceof String s && s.codePointCount(0, s.length()) <= MAX_CHARACTERS,
               "must be a string of at most " + MAX_CHARACTERS + " characters");
     }
+    String text = value instanceof Number n ? Integer.toString(n.intValue()) : value.toString();
     if (spec instanceof OptionSpec option) {
-      return List.of(option.longestName() + "=" + value);
+      return List.of(option.longestName() + "=" + text);
     }
-    return spec.isMultiValue() ? split(value.toString()) : List.of(value.toString());
+    return spec.isMultiValue() ? split(text) : List.of(text);
+  }
+
+  /** In JSON Schema, {@code 5.0} and {@code 1e1} are integers too. */
+  private static boolean isCount(double value) {
+    return value >= 1 && value <= MAX_COUNT && value == Math.rint(value);
   }
 
   private List<String> split(String text) {
