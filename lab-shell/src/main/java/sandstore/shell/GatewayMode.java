@@ -12,6 +12,7 @@ import sandstore.lab.deploy.Deployment;
 import sandstore.lab.deploy.GatewaySecrets;
 import sandstore.lab.reply.Style;
 import sandstore.lab.serve.StandaloneGateway;
+import sandstore.log.ConsoleLog;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
 
@@ -49,6 +50,7 @@ final class GatewayMode implements MachineMode {
 
   @Override
   public int run(ProgramCall call) throws StartException, IOException, InterruptedException {
+    ConsoleLog.open();
     ResolvedAddresses.shortenDnsCache();
     if (port < 0 || port > 65_535) {
       throw new StartException("a port is a number up to 65535");

@@ -37,10 +37,13 @@ public final class LogFile {
     Map<String, String> levels = new TreeMap<>(others);
     levels.put(org.slf4j.Logger.ROOT_LOGGER_NAME, root);
     LogFile configured = new LogFile(file, keep, levels);
+    boolean again = current != null;
     current = configured;
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
-        && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER) == null) {
-      context.reset(); // logback has found a configuration of its own
+        && (again
+            || context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+                == null)) {
+      context.reset(); // ends the earlier file, or a configuration that Logback has found itself
       configured.configure(context);
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();

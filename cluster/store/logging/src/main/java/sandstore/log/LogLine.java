@@ -4,13 +4,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneRules;
 
 /**
- * Formats an event as {@code 13:05:09.042 INFO [thread] RaftJournal: message}, in local time. The
- * stack trace follows, if there is one.
+ * Formats an event as {@code 2026-03-01 13:05:09.042 INFO [thread] RaftJournal: message}, in local
+ * time. The stack trace follows, if there is one.
  */
 final class LogLine {
   private static final int WIDEST_LEVEL = 5;
@@ -36,8 +37,9 @@ final class LogLine {
 
   private void time(StringBuilder line, long epochMillis) {
     ZoneOffset offset = zone.getOffset(java.time.Instant.ofEpochMilli(epochMillis));
-    int millis =
-        (int) Math.floorMod(epochMillis + offset.getTotalSeconds() * 1000L, MILLIS_PER_DAY);
+    long local = epochMillis + offset.getTotalSeconds() * 1000L;
+    line.append(LocalDate.ofEpochDay(Math.floorDiv(local, MILLIS_PER_DAY))).append(' ');
+    int millis = Math.floorMod(local, MILLIS_PER_DAY);
     int seconds = millis / 1000;
     padded(line, seconds / 3600, 2).append(':');
     padded(line, seconds / 60 % 60, 2).append(':');

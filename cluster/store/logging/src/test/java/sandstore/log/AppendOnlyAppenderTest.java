@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AppendOnlyAppenderTest {
-  private static final int LINE = "13:05:09.042 INFO  [main] Store: line 1\n".length();
+  private static final int LINE = "2026-03-01 13:05:09.042 INFO  [main] Store: line 1\n".length();
 
   private final LoggerContext context = new LoggerContext();
   private final Logger logger = context.getLogger("sandstore.node.Store");
@@ -32,7 +32,8 @@ class AppendOnlyAppenderTest {
     logger.warn("{} is {}", "disk", "full");
 
     assertThat(text("node1.log"))
-        .matches("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} WARN  \\[main] Store: disk is full\n");
+        .matches(
+            "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{3} WARN  \\[main] Store: disk is full\n");
   }
 
   @Test
