@@ -2,7 +2,8 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.sandstore</groupId>
@@ -19,6 +20,17 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <url>${source.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${source.url}</url>
+    <connection>scm:git:${source.url}.git</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>The Sandstore Lab contributors</name>
+      <url>${source.url}</url>
+    </developer>
+  </developers>
 
   <!-- In the order in which one may depend on another. -->
   <modules>
@@ -28,6 +40,7 @@
     <module>lab-shell</module>
     <module>lab-shell/benchmarks</module>
     <module>lab-shell/packaging/dist</module>
+    <module>lab-shell/packaging/runtime</module>
   </modules>
 
   <!-- Every version in this build is in these two groups, or is a plugin's in pluginManagement. -->
@@ -85,6 +98,11 @@
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
     <selenium.version>4.54.0</selenium.version>
 
+    <!-- The modules that users depend on set this to false. -->
+    <unpublished>true</unpublished>
+    <repository.folder>${maven.multiModuleProjectDirectory}/lab-shell/target/repository</repository.folder>
+    <!-- A placeholder. The release workflow sets the address of the Git repository in which it runs. -->
+    <source.url>https://example.org/sandstore-lab</source.url>
     <!-- Only proto/ has something to generate. -->
     <protobuf.skip>true</protobuf.skip>
     <!-- Java 24 and later want to be asked for native access and for Unsafe: see the profile. -->
@@ -183,7 +201,12 @@
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
-        <artifactId>sandstore-junit</artifactId>
+        <artifactId>sandstore-endpoint</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -576,6 +599,20 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+        </plugin>
+        <plugin>
+          <!-- Newer ones need Maven 3.9. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-site-plugin</artifactId>
           <version>3.21.0</version>
         </plugin>
@@ -900,12 +937,87 @@
       </properties>
     </profile>
 
-    <!-- One zip for those who have Java and nothing else: mvn -Pdist package -->
+    <!-- The files of a release, the zip of the lab and the zip of a Maven repository: mvn -Pdist verify -->
     <profile>
       <id>dist</id>
       <properties>
         <skipTests>true</skipTests>
       </properties>
+      <!-- The published modules go to a Maven repository in a folder, with POMs that need no parent. -->
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publish</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <skip>${unpublished}</skip>
+                  <flattenMode>ossrh</flattenMode>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publish</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+                <configuration>
+                  <skipSource>${unpublished}</skipSource>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publish</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <skip>${unpublished}</skip>
+                  <doclint>none</doclint>
+                  <quiet>true</quiet>
+                  <use>false</use>
+                  <noindex>true</noindex>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publish</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>deploy</goal>
+                </goals>
+                <configuration>
+                  <skip>${unpublished}</skip>
+                  <altDeploymentRepository>folder::file:${repository.folder}</altDeploymentRepository>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- The zip, and a container image of it: mvn -Pimage package -->

@@ -30,9 +30,9 @@
     <module>lab/core</module>
     <module>lab/commands</module>
     <module>lab/chaos</module>
+    <module>lab/endpoint</module>
     <module>lab/serve</module>
     <module>lab/junit</module>
-    <module>lab/junit-example</module>
     <module>tests</module>
   </modules>
 

@@ -15,6 +15,8 @@
 #   held, paused, lease       a fault, and the second at which it ends unless a lab renews it
 #   orders                    the faults of links and disk with which the JVM starts
 #   ready                     the JVM keeps it while the node has caught up
+#   reserve                   is deleted when the JVM ends, so that a full disk has room for the reason
+#   certificate               of a removed node that waits: its path, and then its text
 #   managed                   a platform starts the loop
 #
 # A copy of a folder has the same files. So a process id counts only if that process runs in this
@@ -135,12 +137,26 @@ stop_loop() {
   [ -z "$child" ] || { kill -TERM "$child" && kill -CONT "$child"; } 2>/dev/null
 }
 
+# A platform would restart a removed node for ever, so the node waits instead of exiting. A
+# deployment that adds the node again gives it a new certificate.
+await_new_certificate() {
+  read -r certificate <"$run/certificate"
+  while [ ! -r "$certificate" ] || [ "$(cat "$certificate")" = "$(tail -n +2 "$run/certificate")" ]; do
+    [ $stopping = no ] || exit 0
+    sleep 1
+  done
+}
+
 run_loop() {
   child=
   stopping=no
   trap stop_loop TERM INT HUP
   ! loop_runs || refuse "a node runs in $folder already, in process $id"
-  "$lab" node-task prepare "$folder" "$@" </dev/null || exit
+  until "$lab" node-task prepare "$folder" "$@" </dev/null; do
+    code=$?
+    [ $code = 4 ] || exit $code
+    await_new_certificate
+  done
   enter_folder
   exec 9<"$folder"
   ! from_elsewhere || rm -f "$run/orders" "$run/errors"
@@ -162,10 +178,12 @@ run_loop() {
     "$java" "@$run/java.args" $main "$folder" "$cluster" "$name" </dev/null 2>"$run/errors" 9<&- &
     child=$!
     echo $child >"$run/pid"
+    { head -c 131072 /dev/urandom >"$run/reserve"; } 2>/dev/null
     [ $stopping = no ] || stop_loop
     # A signal to this shell ends a wait, too. The shell would announce a killed child.
     while { wait $child; } 2>/dev/null; code=$?; kill -0 $child 2>/dev/null; do :; done
     [ -e "$run/held" ] || again=no
+    rm -f "$run/reserve"
     echo "$child $code" >"$run/exit"
     child=
     rm -f "$run/paused" "$run/ready" "$run/pid"

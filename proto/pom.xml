@@ -15,6 +15,7 @@
   <description>The vocabulary of the system: messages, services and events, and the code generated from them</description>
 
   <properties>
+    <unpublished>false</unpublished>
     <protobuf.skip>false</protobuf.skip>
     <!-- Generated code is not formatted. -->
     <spotless.check.skip>true</spotless.check.skip>
@@ -32,6 +33,13 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+      <!-- Otherwise Maven would choose gRPC's older protobuf in a user's project. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -1,4 +1,4 @@
-# Tests each change. A tag such as v1.0.0 also gets a release with the zip.
+# Tests each change. A tag such as v1.0.0 also gets a release with the zips of the lab and of its Maven repository.
 name: build
 
 on:
@@ -39,10 +39,12 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+        env:
+          MAVEN_OPTS: -Dsource.url=${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@v4
         with:
           name: zip
-          path: lab-shell/target/sandstore-lab-*.zip
+          path: lab-shell/target/sandstore-*.zip
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
@@ -55,7 +57,7 @@ jobs:
         with:
           name: zip
       # This fails if the tag is not the version of the build.
-      - run: gh release create "$GITHUB_REF_NAME" "sandstore-lab-${GITHUB_REF_NAME#v}.zip" --generate-notes
+      - run: gh release create "$GITHUB_REF_NAME" "sandstore-lab-${GITHUB_REF_NAME#v}.zip" "sandstore-maven-${GITHUB_REF_NAME#v}.zip" --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

@@ -13,12 +13,27 @@
 
   <artifactId>sandstore-junit</artifactId>
   <name>Sandstore JUnit</name>
-  <description>Gives a JUnit 5 test a real cluster with an S3 server</description>
+  <description>Gives a JUnit test a real cluster with an S3 server</description>
+
+  <properties>
+    <unpublished>false</unpublished>
+    <!-- These tests need the packaged artifacts. .ci/check-projects runs them in outside projects. -->
+    <skipTests>true</skipTests>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>
-      <artifactId>sandstore-serve</artifactId>
+      <artifactId>sandstore-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-endpoint</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-runtime</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -26,4 +41,34 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- This module depends on all other published ones, so the repository is complete after it. -->
+    <profile>
+      <id>dist</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>zip-repository</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="zip" location="${repository.folder}/../sandstore-maven-${project.version}.zip"/>
+                    <delete file="${zip}"/>
+                    <zip destfile="${zip}" basedir="${repository.folder}" includes="**/${project.version}/*" excludes="**/*-tests.jar*" compress="false"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -32,6 +32,14 @@
     </dependency>
     <dependency>
       <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-endpoint</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-log</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
       <artifactId>sandstore-lab</artifactId>
     </dependency>
     <dependency>

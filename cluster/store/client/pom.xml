@@ -16,6 +16,7 @@
   <description>Stores and reads files in a cluster, from any Java program</description>
 
   <properties>
+    <unpublished>false</unpublished>
     <!-- Most of these tests wait. -->
     <test.forks>2</test.forks>
   </properties>

@@ -16,6 +16,7 @@
   <description>What both ends of a connection share: addresses, settings, checksums, transport</description>
 
   <properties>
+    <unpublished>false</unpublished>
     <!-- Most of these tests wait. -->
     <test.forks>2</test.forks>
   </properties>
@@ -40,6 +41,13 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
+      <!-- Otherwise Maven would choose gRPC's older protobuf in a user's project. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

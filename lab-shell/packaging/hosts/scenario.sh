@@ -172,6 +172,28 @@ leave_and_stop() {
   stop_cluster
 }
 
+# The recipe of cluster/docs/backup.md.
+lost_folder() {
+  step 'the folder of the deployment is lost, and a new one takes over the running nodes'
+  local id deploy=(lab/lab-shell/lab deploy ssh first/hosts --on 'host1,host2,host3')
+  open_lab first
+  must 'up raft --on host1,host2,host3'
+  leave
+  id=$(sed -n 's/^cluster = //p' first/hosts/sandstore.cluster)
+  rm -r first/hosts
+  "${as_alice[@]}" "${deploy[@]}" >>"$work/transcript"
+  "${as_alice[@]}" sed -i "s/^cluster = .*/cluster = $id/" first/hosts/sandstore.cluster
+  "${as_alice[@]}" "${deploy[@]}" >>"$work/transcript"
+  stop_cluster
+  "${as_alice[@]}" timeout 600 sh first/hosts/hosts.sh start >>"$work/transcript" || fail 'hosts.sh start has failed'
+  open_lab first --join first/hosts
+  await_health
+  must 'get /sample rescued.bin'
+  cmp sample.bin rescued.bin || fail 'the file has changed'
+  leave
+  stop_cluster
+}
+
 stop_cluster() {
   "${as_alice[@]}" timeout 600 sh first/hosts/hosts.sh stop >>"$work/transcript" || fail 'hosts.sh stop has failed'
   await 'the end of all nodes' no_node_runs
@@ -187,5 +209,6 @@ scenario() {
   killed_lab
   rolling_restart
   leave_and_stop
+  lost_folder
   step 'all has passed'
 }

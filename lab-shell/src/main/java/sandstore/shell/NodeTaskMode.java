@@ -3,6 +3,7 @@ package sandstore.shell;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,6 +35,9 @@ import sandstore.wire.standalone.ClusterFile;
     })
 final class NodeTaskMode implements MachineMode {
   private static final int MAX_INPUT_BYTES = 16 << 20;
+
+  /** With this status, {@code node.sh} waits for a new certificate. */
+  private static final int REMOVED = 4;
 
   @Parameters(index = "0", hidden = true, paramLabel = "TASK")
   private String task = "";
@@ -74,11 +78,32 @@ final class NodeTaskMode implements MachineMode {
   @Override
   public int run(ProgramCall call) throws StartException, IOException {
     Path whole = call.workingFolder().resolve(folder).normalize();
+    if (managed && launch(whole).staysRemoved()) {
+      NodeLaunch removed = launch(whole);
+      Path certificate = removed.file().credentials(removed.node().id()).certificate();
+      call.err()
+          .println(
+              "lab: "
+                  + removed.node().id()
+                  + " was removed from the cluster; it waits until a deployment adds it again");
+      Files.writeString(
+          Files.createDirectories(whole.resolve("run")).resolve("certificate"),
+          certificate + "\n" + Files.readString(certificate));
+      return task.equals("check") ? 0 : REMOVED;
+    }
     switch (task) {
       case "check" -> launch(whole).check();
       case "prepare" -> {
         NodeLaunch launch = launch(whole);
         launch.check();
+        launch
+            .setOldDataAside()
+            .ifPresent(
+                old ->
+                    call.out()
+                        .println(
+                            "the node joins as a new member; its data from before its removal is in "
+                                + old));
         launch.write(call.settings(whole), managed);
       }
       case "powerloss" -> call.out().println(DiskTask.losePower(whole.resolve("data")));

@@ -1,33 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
-import sandstore.lab.attach.AttachServer;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
-import sandstore.lab.serve.S3Endpoint;
-import sandstore.lab.serve.edge.RuleCounters;
-import sandstore.wire.error.ErrorText;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.Statement;
+import sandstore.lab.text.TextFile;
+import sandstore.shell.run.RunSetup;
+import sandstore.shell.run.SeedSearch;
 
 /**
  * {@code lab run}. It is no command of the prompt, so neither a lesson nor a network interface can
@@ -35,29 +24,17 @@ import sandstore.wire.error.ErrorText;
  */
 @Command(
     name = "lab run",
-    customSynopsis = "lab run [--script FAULTS.lab] [--seed N] -- COMMAND [ARGUMENT..]",
+    customSynopsis = "lab run [--script FAULTS.lab] [--seed N] [--seeds N] -- COMMAND [ARGUMENT..]",
     description = "Runs your program against the S3 server of a temporary cluster.",
     footer = {
       "",
       "The program gets the server's address and keys in environment variables, such as",
-      "AWS_ENDPOINT_URL. The exit status is that of the program, 127 if the program",
-      "cannot be started, or 2 if the options or the script are invalid."
+      "AWS_ENDPOINT_URL. The exit status is that of the program if it fails, and",
+      "otherwise that of a failed line of the script. It is 127 if the program cannot",
+      "be started, and 2 if the options or the script are invalid."
     })
 final class RunMode {
-  private static final int CANNOT_START = 127;
-  private static final int INTERRUPTED = 130;
-  private static final Duration GRACE = Duration.ofSeconds(5);
-  private static final Duration CLEAN_UP = Duration.ofSeconds(60);
-
-  /** They would send the program to another store, or add other keys. */
-  private static final Set<String> REMOVED =
-      Set.of(
-          "AWS_PROFILE",
-          "AWS_DEFAULT_PROFILE",
-          "AWS_SESSION_TOKEN",
-          "AWS_SECURITY_TOKEN",
-          "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS",
-          "RESTIC_REPOSITORY_FILE");
+  private static final int MAX_SCRIPT_BYTES = 1 << 20;
 
   @Option(
       names = "--script",
@@ -70,8 +47,15 @@ final class RunMode {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "The seed with which inject --rate chooses requests (default: 1).")
+      description = "The seed of random faults, such as inject --rate and lose (default: 1).")
   private long seed = 1;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description =
+          "Try N seeds, each on a new cluster. At the first failure, find the smallest script that still fails.")
+  private @Nullable Integer seeds;
 
   @Option(
       names = {"-h", "--help"},
@@ -97,7 +81,7 @@ final class RunMode {
     return mode;
   }
 
-  int run(ProgramCall call) throws StartException, IOException {
+  int run(ProgramCall call) throws StartException, IOException, InterruptedException {
     if (help) {
       call.out().println(new CommandLine(this).getUsageMessage());
       return 0;
@@ -106,105 +90,23 @@ final class RunMode {
       throw new StartException(
           "the command is missing: lab run --script faults.lab -- python3 upload.py");
     }
-    Path home = Files.createTempDirectory("sandstore-run");
-    CountDownLatch cleaned = new CountDownLatch(1);
-    Thread main = Thread.currentThread();
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  main.interrupt();
-                  if (!Uninterruptibles.awaitUninterruptibly(cleaned, CLEAN_UP)) {
-                    call.err().println("lab: the clean-up timed out; " + home + " may remain");
-                  }
-                }));
-    try (Lab lab = new LocalLab(call.settings(home))) {
-      ProgramCall.log(home);
-      return test(lab, line -> call.err().println("lab: " + Style.strip(line)));
-    } finally {
-      try {
-        MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
-      } finally {
-        cleaned.countDown();
-      }
+    if (seeds != null && seeds < 1) {
+      throw new StartException("--seeds needs a number from 1 on");
     }
-  }
-
-  private int test(Lab lab, Consumer<String> report) throws StartException, IOException {
-    FaultScript faults = new FaultScript(lab, script, report);
-    faults.startCluster();
-    RuleCounters.of(lab.lifecycle().requireCluster()).setDefaultSeed(seed);
-    S3Endpoint endpoint = S3Endpoint.start(lab);
-    faults.prepare();
-    new AttachServer(lab).open();
-    Path logFile = lab.home().resolve("requests.log");
-    int status;
-    try (RequestLog log = new RequestLog(logFile)) {
-      endpoint.listen(log);
-      Process program;
-      try {
-        program = start(endpoint, lab.home());
-      } catch (IOException e) {
-        report.accept(
-            "cannot start "
-                + Style.sanitize(command.get(0))
-                + ": it is missing, or not executable");
-        return CANNOT_START;
-      }
-      faults.startRest();
-      status = await(program);
-      faults.stop();
-      log.summary().forEach(report);
-    }
-    if (endpoint.unanswered() > 0) {
-      report.accept("requests that still had no answer: " + endpoint.unanswered());
-    }
-    if (status != 0 && status != INTERRUPTED) {
-      keepEvidence(lab, logFile, report);
-    }
-    return status;
-  }
-
-  private Process start(S3Endpoint endpoint, Path home) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().keySet().removeAll(REMOVED);
-    builder.environment().putAll(endpoint.environment());
-    builder.environment().put("SANDSTORE_LAB_HOME", home.toString());
-    return builder.start();
-  }
-
-  /** After a signal, the program and its children get SIGTERM, and later SIGKILL. */
-  private static int await(Process program) {
-    try {
-      return program.waitFor();
-    } catch (InterruptedException signal) {
-      List<ProcessHandle> all =
-          Stream.concat(Stream.of(program.toHandle()), program.descendants()).toList();
-      all.forEach(ProcessHandle::destroy);
-      program.onExit().completeOnTimeout(program, GRACE.toMillis(), TimeUnit.MILLISECONDS).join();
-      all.forEach(ProcessHandle::destroyForcibly);
-      return INTERRUPTED;
-    }
-  }
-
-  /** A failure here must not replace the command's exit status. */
-  private void keepEvidence(Lab lab, Path log, Consumer<String> report) {
-    try {
-      Path kept = Files.createTempDirectory(Path.of(""), "sandstore-run-");
-      Files.copy(log, kept.resolve(log.getFileName()));
-      CommandResult replay =
-          lab.run("record " + kept + "/run.rec; export " + kept + "/replay.html", reply -> {});
-      report.accept(
-          "the command failed with seed "
-              + seed
-              + "; "
-              + kept
-              + " has requests.log"
-              + (replay.status() == 0
-                  ? ", replay.html and run.rec"
-                  : ", but no replay: " + replay.message()));
-    } catch (IOException e) {
-      report.accept("the request log cannot be kept: " + ErrorText.of(e));
-    }
+    List<Statement> lines =
+        script == null
+            ? List.of()
+            : CommandLineParser.parse(TextFile.read(script, MAX_SCRIPT_BYTES).text());
+    RunSetup setup =
+        new RunSetup(
+            command,
+            script == null ? "" : String.valueOf(script.getFileName()),
+            home -> {
+              ProgramCall.log(home);
+              return call.settings(home);
+            },
+            line -> call.err().println("lab: " + Style.strip(line)));
+    SeedSearch search = new SeedSearch(setup, lines);
+    return seeds == null ? search.once(seed) : search.search(seed, seeds);
   }
 }

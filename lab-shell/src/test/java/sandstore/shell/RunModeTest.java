@@ -2,12 +2,9 @@
 package sandstore.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,30 +52,6 @@ class RunModeTest {
         .content()
         .contains("it took effect; injected: a dropped answer");
     assertThat(kept.resolve("replay.html")).isNotEmptyFile();
-  }
-
-  @Test
-  void aSignalEndsTheProgramAndRemovesTheCluster() throws Exception {
-    Files.writeString(folder.resolve("f.lab"), "up basic");
-    try (LabProcess.Running lab =
-        new LabProcess(folder)
-            .start(
-                "run",
-                "--script",
-                "f.lab",
-                "--",
-                "sh",
-                "-c",
-                "echo $SANDSTORE_LAB_HOME; exec sleep 600")) {
-      await().atMost(Duration.ofMinutes(2)).until(() -> lab.out().endsWith("\n"));
-      ProcessHandle process = ProcessHandle.of(lab.pid()).orElseThrow();
-      List<ProcessHandle> children = process.children().toList();
-      process.destroy();
-      assertThat(Path.of(lab.ends().out().strip())).doesNotExist();
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
-    }
   }
 
   @Test

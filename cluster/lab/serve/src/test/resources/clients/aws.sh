@@ -5,5 +5,4 @@ s3 sync --only-show-errors tree s3://demo
 s3 sync --only-show-errors s3://demo copy
 diff -r tree copy
 s3 cp --only-show-errors s3://demo/big s3://demo/second
-aws configure set default.s3.signature_version s3v4 # version 1 of aws presigns with signature version 2
 curl -fsS "$(s3 presign s3://demo/second)" | cmp - tree/big

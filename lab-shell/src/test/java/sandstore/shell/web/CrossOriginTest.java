@@ -23,6 +23,7 @@ import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.HttpListener;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.serve.RunningServer;
 import sandstore.lab.serve.S3Endpoint;
 
 /** A page of another origin uploads an object. */
@@ -46,7 +47,7 @@ final class CrossOriginTest {
                         .set("content-security-policy", "connect-src *")
                         .send(200, "text/html", "<p>shop".getBytes(UTF_8)))) {
       assertThat(lab.run("up basic; mkdir /shop", reply -> {}).status()).isZero();
-      S3Endpoint s3 = S3Endpoint.start(lab);
+      S3Endpoint s3 = RunningServer.startS3(lab).endpoint();
       AccessKey key = new AccessKey(s3.accessKey(), s3.secretKey(), false);
       URI object = s3.uri().resolve("/shop/k");
       Map<String, String> headers =

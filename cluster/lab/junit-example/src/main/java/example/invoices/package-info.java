@@ -2,7 +2,4 @@
 /**
  * Two programs that store each invoice under the next free number. Only one survives a lost answer.
  */
-@NullMarked
 package example.invoices;
-
-import org.jspecify.annotations.NullMarked;

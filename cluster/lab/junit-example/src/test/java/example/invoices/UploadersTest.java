@@ -3,7 +3,6 @@ package example.invoices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.client.Call;
 import sandstore.junit.SandstoreLab;
@@ -13,8 +12,6 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-@Tag("slow")
-@Tag("processes")
 @WithSandstore
 class UploadersTest {
   private static final String LOSE_ONE_ANSWER =

@@ -1,66 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.junit;
 
-import com.google.common.base.Splitter;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.ProtobufVersion;
 import sandstore.client.StoreClient;
-import sandstore.lab.Lab;
-import sandstore.lab.LabSettings;
-import sandstore.lab.LocalLab;
-import sandstore.lab.process.NodeFlags;
-import sandstore.lab.reply.CommandResult;
-import sandstore.lab.reply.Reply;
-import sandstore.lab.reply.Style;
+import sandstore.lab.pipe.PipeMethod;
 import sandstore.lab.serve.S3Endpoint;
 import sandstore.proto.RequestServed;
 
-/** A cluster of real processes in a temporary folder, with its S3 server. Thread-safe. */
+/**
+ * A cluster of real processes in a temporary folder, with its S3 server. The lab and its nodes do
+ * not use the class path of the test. Thread-safe.
+ */
 public final class SandstoreLab {
-  private final Lab lab;
+  private final ServedRequests requests = new ServedRequests(this::unanswered);
+  private final ChildLab process = new ChildLab(requests::add);
   private final S3Endpoint s3;
-  private final List<RequestServed> requests = Collections.synchronizedList(new ArrayList<>());
+  private final Path home;
+  private @Nullable DirectClient client; // guarded by this
 
   SandstoreLab(String up) {
-    lab = new LocalLab(settings());
     try {
-      run(up);
-      s3 = S3Endpoint.start(lab);
+      List<String> started = process.call(PipeMethod.START, up);
+      s3 = new S3Endpoint(URI.create(started.get(0)), started.get(1), started.get(2), requests);
+      home = Path.of(started.get(3));
     } catch (RuntimeException | AssertionError e) {
-      close();
+      process.close();
       throw e;
-    }
-    s3.listen(requests::add);
-  }
-
-  /**
-   * The nodes use the class path of the test. They run in other folders, so it must be absolute.
-   */
-  private static LabSettings settings() {
-    String classPath =
-        Splitter.on(File.pathSeparator)
-            .omitEmptyStrings()
-            .splitToStream(System.getProperty("java.class.path"))
-            .map(entry -> Path.of(entry).toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
-    try {
-      return new LabSettings(
-          Files.createTempDirectory("sandstore-test"),
-          Path.of(System.getProperty("java.home"), "bin", "java"),
-          classPath,
-          NodeFlags.of(Runtime.version().feature(), "", ""),
-          Path.of("").toAbsolutePath());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -70,22 +39,7 @@ public final class SandstoreLab {
    * @throws AssertionError if it does not succeed
    */
   public String run(String line) {
-    List<String> text = Collections.synchronizedList(new ArrayList<>());
-    CommandResult result =
-        lab.run(
-            line,
-            reply -> {
-              if (reply instanceof Reply.Result answer) {
-                text.addAll(answer.text());
-              }
-            });
-    if (result.status() != 0) {
-      throw new AssertionError(
-          Style.strip(
-                  line + ": " + result.outcome() + ": " + result.message() + "\n" + result.hint())
-              .strip());
-    }
-    return Style.strip(String.join("\n", List.copyOf(text)));
+    return process.call(PipeMethod.RUN, line).get(0);
   }
 
   /** The address and the keys for an S3 client. */
@@ -95,23 +49,47 @@ public final class SandstoreLab {
 
   /**
    * The store's own client. Faults of S3 requests do not touch it, so it shows what the store
-   * really has.
+   * really has. Faults on the links of {@code client} apply to it.
+   *
+   * @throws IllegalStateException if the project's protobuf is too old; the message names the
+   *     needed version
    */
-  public StoreClient client() {
-    return lab.lifecycle().requireCluster().client();
+  public synchronized StoreClient client() {
+    if (client == null) {
+      ProtobufVersion.require();
+      client = new DirectClient(home, process);
+    }
+    return client.store;
   }
 
-  /** The S3 requests that have ended so far, with the faults that they met. */
+  /**
+   * The S3 requests that have ended so far, with the faults that they met.
+   *
+   * @throws IllegalStateException if the project's protobuf is too old; the message names the
+   *     needed version
+   */
   public List<RequestServed> requests() {
-    return List.copyOf(requests);
+    return requests.all();
   }
 
-  void close() {
-    lab.close();
-    try {
-      MoreFiles.deleteRecursively(lab.settings().home(), RecursiveDeleteOption.ALLOW_INSECURE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private int unanswered() {
+    return Integer.parseInt(process.call(PipeMethod.UNANSWERED, "").get(0));
+  }
+
+  void endRequests() {
+    var unused = process.call(PipeMethod.END_REQUESTS, "");
+  }
+
+  /** Writes the request log and a replay, and returns the lines of a report. */
+  List<String> keepEvidence(Path folder) {
+    return process.call(PipeMethod.KEEP_EVIDENCE, folder.toAbsolutePath().toString());
+  }
+
+  synchronized void close() {
+    try (process) {
+      if (client != null) {
+        client.close();
+      }
     }
   }
 }

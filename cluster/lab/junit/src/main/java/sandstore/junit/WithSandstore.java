@@ -10,8 +10,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * On a class or a method: each test with a {@link SandstoreLab} parameter gets a new cluster. Its
- * {@code @BeforeEach} methods get the same one. A parameter of {@code @BeforeAll} starts one
- * cluster for the whole class instead.
+ * constructor and its {@code @BeforeEach} methods get the same one. To share one cluster in a
+ * class, give the parameter to a {@code @BeforeAll} method.
+ *
+ * <p>A failed test leaves its request log and a replay below {@code target/sandstore}, or {@code
+ * build/sandstore} with Gradle.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A JUnit 5 extension. {@link sandstore.junit.WithSandstore} gives each test a cluster of its own.
+ * A JUnit extension. {@link sandstore.junit.WithSandstore} gives each test a cluster of its own.
  */
 @NullMarked
 package sandstore.junit;

@@ -96,11 +96,11 @@ record ChunkedUpload(
     List<ChunkRef> stored = new ArrayList<>();
     long total = 0;
     int bufferBytes = length < 0 ? size : (int) Math.max(1, Math.min(size, length));
+    boolean plain = !policy.compress() && !policy.redundancy().isCoded();
+    client.reserveBuffers(bufferBytes, length, plain, call);
     try (TransferWindow<ChunkRef> pipeline = new TransferWindow<>(client.workers(), bufferBytes)) {
       // Compression and coding need buffers of their own, and they keep the processor busy.
-      if ((length > TransferWindow.BUDGET_BYTES || length < 0)
-          && !policy.compress()
-          && !policy.redundancy().isCoded()) {
+      if ((length > TransferWindow.BUDGET_BYTES || length < 0) && plain) {
         pipeline.tryToWiden();
       }
       for (int index = firstChunk; ; index++) {

@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import sandstore.wire.Channels;
@@ -18,7 +19,32 @@ record ClientResources(
     NodeLatencyReporter latencies,
     Hedging hedging,
     AtomicBoolean verifyChecksums,
-    Listener listener) {
+    Listener listener,
+    BufferReservation memory) {
+
+  ClientResources with(BufferReservation other) {
+    return new ClientResources(
+        channels, loop, workers, latencies, hedging, verifyChecksums, listener, other);
+  }
+
+  /**
+   * Waits until a {@link TransferWindow} may allocate its buffers. That time does not count for the
+   * deadline.
+   *
+   * @param length the bytes to transfer; -1 if unknown
+   * @param plain false if coding or compression needs additional buffers
+   */
+  void reserveBuffers(int bufferBytes, long length, boolean plain, CallContext call)
+      throws InterruptedException {
+    long window =
+        length >= 0 && length <= bufferBytes
+            ? bufferBytes
+            : TransferWindow.capacityBytes(bufferBytes);
+    long began = System.nanoTime();
+    memory.reserve(plain ? window : 2 * window);
+    call.deadline().extend(Duration.ofNanos(System.nanoTime() - began));
+  }
+
   /** The round trip to a node; 0 within the client's site. */
   int rttMillis(NodeId node) {
     return channels.sites().rttMillis(channels.self(), node);

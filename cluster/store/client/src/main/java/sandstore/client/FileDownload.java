@@ -150,10 +150,11 @@ final class FileDownload {
     int largest = pieces.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
     Iterator<Piece> next = pieces.iterator();
     Iterator<Piece> unwritten = pieces.iterator();
+    boolean plain = pieces.stream().allMatch(piece -> ChunkRefs.isPlain(piece.chunk()));
+    client.reserveBuffers(largest, (long) largest * pieces.size(), plain, call);
     try (TransferWindow<List<NodeId>> pipeline = new TransferWindow<>(client.workers(), largest)) {
       // Decoding and decompression need buffers of their own.
-      if (pieces.size() > pipeline.depth()
-          && pieces.stream().allMatch(piece -> ChunkRefs.isPlain(piece.chunk()))) {
+      if (pieces.size() > pipeline.depth() && plain) {
         pipeline.tryToWiden();
       }
       while (next.hasNext() || !pipeline.isEmpty()) {

@@ -48,6 +48,11 @@ public final class ObjectClient {
     this.timeout = timeout;
   }
 
+  /** Returns a client with an empty trace, whose uploads and reads first reserve their buffers. */
+  public ObjectClient limitedBy(BufferReservation memory) {
+    return new ObjectClient(client.with(memory), updates, timeout);
+  }
+
   public CallTrace trace() {
     return trace;
   }

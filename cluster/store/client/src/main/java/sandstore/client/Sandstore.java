@@ -80,6 +80,7 @@ public final class Sandstore implements AutoCloseable {
 
   /** Returns a builder for other options, or for a connection by addresses. */
   public static Builder builder() {
+    ProtobufVersion.require();
     return new Builder();
   }
 

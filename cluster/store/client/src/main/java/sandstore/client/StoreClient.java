@@ -102,7 +102,15 @@ public final class StoreClient implements AutoCloseable {
     var sessions = new ClientSessions(name, loop, attemptTimeout);
     var verify = new AtomicBoolean(true);
     this.resources =
-        new ClientResources(channels, loop, workers, latencies, new Hedging(), verify, listener);
+        new ClientResources(
+            channels,
+            loop,
+            workers,
+            latencies,
+            new Hedging(),
+            verify,
+            listener,
+            BufferReservation.UNLIMITED);
     this.reads = new MetadataReads(loop);
     this.updates = new MetadataUpdates(resources, sessions, unknownOperations, attemptTimeout);
     this.recorder = new OperationRecorder(listener);

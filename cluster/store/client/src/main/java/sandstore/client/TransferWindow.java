@@ -56,6 +56,11 @@ final class TransferWindow<R> implements AutoCloseable {
         1, Math.min(MAX_DEPTH, budgetBytes / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
   }
 
+  /** The most that the buffers of a window take, without the second budget. */
+  static long capacityBytes(int bufferBytes) {
+    return Math.max(bufferBytes, Math.min(BUDGET_BYTES, (long) MAX_DEPTH * bufferBytes));
+  }
+
   /** Returns how many transfers may run at once. */
   int depth() {
     return depth;

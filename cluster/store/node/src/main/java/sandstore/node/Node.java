@@ -24,6 +24,7 @@ import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.membership.StallDetector;
 import sandstore.node.metrics.CallMeter;
 import sandstore.node.metrics.Metrics;
+import sandstore.node.metrics.NodeHealth;
 import sandstore.node.observe.EventPublisher;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.EventTextLog;
@@ -73,6 +74,7 @@ public final class Node implements AutoCloseable {
   private final NodeNetwork network;
   private final ActiveFaultConfig faults;
   private final ReplicaDifferences differences;
+  private final NodeHealth health;
   private final ChunkStore chunks;
   private final NodeMetadata metadata;
   private final SlowNodeTracker slowWriters;
@@ -137,7 +139,10 @@ public final class Node implements AutoCloseable {
             reporter);
     operator.configure(faults, nodeDisk.faultConfig());
     differences = new ReplicaDifferences(settings.node());
-    EventReporter storageReporter = differences.observing(reporter);
+    health =
+        new NodeHealth(
+            runtime.disk(), settings.folder(), ChunkStore.RESERVED_BYTES + settings.chunkSize());
+    EventReporter storageReporter = health.observing(differences.observing(reporter));
     chunks = ChunkStore.open(nodeDisk.disk(), settings.folder().resolve("chunks"), storageReporter);
     metadata =
         NodeMetadata.open(
@@ -146,7 +151,10 @@ public final class Node implements AutoCloseable {
             network,
             storageReporter,
             new ApplySideEffects(settings.node(), reporter, chunks, differences),
-            runtime.fatal(),
+            () -> {
+              operator.beforeHalt(health.lastFailure());
+              runtime.fatal().run();
+            },
             parts);
     slowWriters = new SlowNodeTracker(reporter, network.channels()::sites);
     placement = PlacementPolicy.named(settings.placement());
@@ -160,7 +168,7 @@ public final class Node implements AutoCloseable {
             chunks,
             differences,
             network.channels(),
-            publisher,
+            health.observing(publisher),
             faults::repair,
             copies::wanted);
   }
@@ -179,7 +187,9 @@ public final class Node implements AutoCloseable {
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
     parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
-    parts.add(scheduler).start();
+    EventReporter logged = new EventTextLog(publisher);
+    health.checkDisk(logged);
+    parts.add(scheduler).start(() -> health.checkDisk(logged));
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
       parts.add(new ReplicaRegistration(settings.node(), metadata)).start();
@@ -230,7 +240,7 @@ public final class Node implements AutoCloseable {
             new FaultEndpoint(
                 sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
-            new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), this::state)));
+            new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), health, this::state)));
     return Stream.concat(
             journal.services().stream(), services.stream().map(BindableService::bindService))
         .map(service -> ServerInterceptors.intercept(service, meter))
@@ -258,6 +268,7 @@ public final class Node implements AutoCloseable {
             .setZone(settings.zoneOf(settings.node()))
             .setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis())
             .setPid(pid)
+            .setDiskFull(health.isDiskFull())
             .setPort(port)
             .setOrdersVersion(faults.version())
             .addAllHeld(linkGate.holds().list().stream().map(HeldRpc::toProto).toList())

@@ -32,4 +32,7 @@ public interface Operator {
   default boolean allowsOtherPort() {
     return true;
   }
+
+  /** Gets the reason just before the node halts. A lab reads it from the events instead. */
+  default void beforeHalt(String reason) {}
 }

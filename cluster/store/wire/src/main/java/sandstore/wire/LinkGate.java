@@ -3,11 +3,14 @@ package sandstore.wire;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import sandstore.proto.LinkRule;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -17,6 +20,10 @@ import sandstore.wire.transport.DaemonThreads;
 public final class LinkGate {
   private volatile LinkRules rules = LinkRules.NONE;
   private final Map<Link, long[]> lastDue = new ConcurrentHashMap<>();
+
+  /** For the links whose rule has a seed. A generator starts again when its link's rule changes. */
+  private final Map<Link, SplittableRandom> generators = new ConcurrentHashMap<>();
+
   private final ScheduledThreadPoolExecutor timer;
   private final MessageHolds holds = new MessageHolds();
   final LinkBandwidth bandwidth = new LinkBandwidth(() -> rules.sites());
@@ -28,7 +35,9 @@ public final class LinkGate {
 
   /** Applies these rules from the next message on. Delayed messages keep their delay. */
   public void obey(LinkRules newRules) {
+    LinkRules before = rules;
     rules = newRules;
+    generators.keySet().removeIf(link -> !before.ruleOf(link).equals(newRules.ruleOf(link)));
   }
 
   public LinkRules rules() {
@@ -51,8 +60,22 @@ public final class LinkGate {
     if (now.isEmpty()) {
       return LinkRules.Decision.PASSES;
     }
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    return now.decide(link, random.nextDouble(), random.nextDouble());
+    LinkRule rule = now.ruleOf(link);
+    if (!rule.hasSeed()) {
+      return draw(now, link, ThreadLocalRandom.current());
+    }
+    SplittableRandom random =
+        generators.computeIfAbsent(
+            link,
+            unused ->
+                new SplittableRandom(rule.getSeed() ^ ((long) link.toString().hashCode() << 32)));
+    synchronized (random) {
+      return draw(now, link, random);
+    }
+  }
+
+  private static LinkRules.Decision draw(LinkRules rules, Link link, RandomGenerator random) {
+    return rules.decide(link, random.nextDouble(), random.nextDouble());
   }
 
   /** Returns the {@link System#nanoTime} at which a new message may leave. A link is FIFO. */

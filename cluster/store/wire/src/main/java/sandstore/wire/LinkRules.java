@@ -43,6 +43,11 @@ public final class LinkRules {
     return map.isEmpty() ? NONE : new LinkRules(Map.copyOf(map), SiteMap.NONE);
   }
 
+  /** An empty rule if the link has no faults. */
+  LinkRule ruleOf(Link link) {
+    return byLink.getOrDefault(link, LinkRule.getDefaultInstance());
+  }
+
   public boolean isEmpty() {
     return byLink.isEmpty() && sites.isEmpty();
   }

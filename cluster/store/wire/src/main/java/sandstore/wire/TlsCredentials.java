@@ -53,7 +53,16 @@ public record TlsCredentials(Path certificate, Path key, Path authority) {
    * @throws IOException if it is missing or damaged
    */
   public Instant expiry() throws IOException {
-    return read(certificate).getNotAfter().toInstant();
+    return readCertificate().getNotAfter().toInstant();
+  }
+
+  /**
+   * Reads the certificate, without checking it.
+   *
+   * @throws IOException if it is missing or damaged
+   */
+  public X509Certificate readCertificate() throws IOException {
+    return read(certificate);
   }
 
   /**

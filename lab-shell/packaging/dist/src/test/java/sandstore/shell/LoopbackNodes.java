@@ -4,6 +4,7 @@ package sandstore.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.File;
@@ -43,6 +44,10 @@ final class LoopbackNodes implements AutoCloseable {
   private static @Nullable Path sharedLauncher;
 
   final Path folder;
+
+  /** The words before the launcher in later commands. */
+  List<String> prefix = List.of();
+
   private final Path launcher;
   private final int port = freePorts();
   private final List<Process> processes = new ArrayList<>();
@@ -120,6 +125,7 @@ final class LoopbackNodes implements AutoCloseable {
             "deploy",
             "ssh",
             folder.toString(),
+            "--force",
             "--port",
             Integer.toString(port),
             "--on",
@@ -149,7 +155,8 @@ final class LoopbackNodes implements AutoCloseable {
   Process start(String name, String... arguments) throws IOException {
     ProcessBuilder command =
         new ProcessBuilder(
-            Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments)).toList());
+            Streams.concat(prefix.stream(), Stream.of(launcher.toString()), Stream.of(arguments))
+                .toList());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process =
         command

@@ -67,6 +67,7 @@ public final class EventList {
       }
       case NODE_EXITED,
           DISK_FAILED,
+          DISK_SPACE_CHANGED,
           SNAPSHOT_DAMAGED,
           QUARANTINED,
           REPLICA_CORRUPT,

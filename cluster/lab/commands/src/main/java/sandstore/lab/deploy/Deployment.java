@@ -282,6 +282,9 @@ public record Deployment(
             : CertificateAuthority.create(keys);
     for (NodeId owner :
         Iterables.concat(options.nodeIds(), List.of(NodeId.LAB, NodeId.CLIENT, GATEWAY))) {
+      if (owner.isNode() && before.isPresent() && before.get().entry(owner).isEmpty()) {
+        Files.deleteIfExists(file.credentials(owner).certificate()); // see MemberKey
+      }
       if (!authority.has(owner)) {
         authority.issue(owner, VALIDITY);
       }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.LabSettings;
 import sandstore.lab.process.LabHome;
@@ -20,6 +21,7 @@ import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.KeyValueFile;
+import sandstore.wire.standalone.MemberKey;
 
 /**
  * The start of {@code lab node}: checks, and the files from which {@code node.sh} starts the JVM.
@@ -64,7 +66,7 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
           file.file() + ": placement must be one of " + String.join(", ", PlacementName.all()));
     }
     requireOwnData();
-    if (Files.exists(folder.resolve("data").resolve(NodeSettings.RETIRED_FILE))) {
+    if (staysRemoved()) {
       throw new IOException(
           node.id()
               + " was removed from the cluster; without "
@@ -78,6 +80,33 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
     } catch (IOException e) {
       throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
     }
+  }
+
+  private boolean isRetired() {
+    return Files.exists(folder.resolve("data").resolve(NodeSettings.RETIRED_FILE));
+  }
+
+  /** Whether the node was removed from the cluster, and no later deployment has added it again. */
+  public boolean staysRemoved() throws IOException {
+    return isRetired()
+        && !new MemberKey(folder.resolve("data"), file.credentials(node.id())).isReplaced();
+  }
+
+  /**
+   * Renames the data of a removed node that was added again, so that the node starts empty. It
+   * deletes nothing.
+   *
+   * @return the new path; empty if there is no such data
+   */
+  public Optional<Path> setOldDataAside() throws IOException {
+    if (!isRetired() || staysRemoved()) {
+      return Optional.empty();
+    }
+    int number = 1;
+    while (Files.exists(folder.resolve("removed-" + number))) {
+      number++;
+    }
+    return Optional.of(Files.move(folder.resolve("data"), folder.resolve("removed-" + number)));
   }
 
   /** The node checks this too, but only after {@code start} has reported that it runs. */

@@ -1,4 +1,5 @@
 # lab deploy writes this file again each time. It holds secret keys.
+# It needs Kubernetes 1.27 or later, for the ordinals of the StatefulSet and the eviction policy.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -39,6 +40,7 @@ kind: PodDisruptionBudget
 metadata: {name: node, namespace: "@NAMESPACE@"}
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow # a broken pod must not block the drain of its host
   selector:
     matchLabels: {app: sandstore-node}
 ---
@@ -91,7 +93,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 2
           resources:
-            requests: {cpu: 100m, memory: 256Mi}
+            requests: {cpu: 100m, memory: 320Mi} # measured; see machines.md of the manual
             limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false
@@ -155,7 +157,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
-            requests: {cpu: 100m, memory: 256Mi}
+            requests: {cpu: 100m, memory: 512Mi}
             limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false

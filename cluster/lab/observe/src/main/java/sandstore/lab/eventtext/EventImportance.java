@@ -26,6 +26,7 @@ public enum EventImportance {
                   || event.getRequestServed().getAnswerLost()
               ? NOTE
               : ROUTINE;
+      case DISK_SPACE_CHANGED -> event.getDiskSpaceChanged().getFull() ? LOUD : NOTE;
       case NODE_STALLED -> event.getNodeStalled().getPaused() ? ROUTINE : NOTE;
       case PEER_ALIVE -> event.getPeerAlive().getAgain() ? NOTE : ROUTINE;
       case LEADER_STEPPED,

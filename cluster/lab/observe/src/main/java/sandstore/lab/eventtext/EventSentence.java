@@ -1,6 +1,7 @@
 package sandstore.lab.eventtext;
 
 import java.util.Locale;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.NodeJudged;
@@ -226,6 +227,13 @@ public final class EventSentence {
               + (event.getPath().isEmpty()
                   ? fillTemplate("{bytes:byte} of {node}/{file} at offset {offset}")
                   : fillTemplate("{bytes:byte} on {node}, in a chunk of ") + event.getPath());
+      case DISK_SPACE_CHANGED ->
+          fillTemplate(
+                  event.getDiskSpaceChanged().getFull()
+                      ? "the disk of {self} is too full for new chunks: "
+                      : "the disk of {self} has room again: ")
+              + ByteSizes.of(event.getDiskSpaceChanged().getFreeBytes())
+              + " free";
       case DISK_FAILED -> fillTemplate("the disk of {self} failed at {file}: {problem}");
       case QUARANTINED ->
           fillTemplate("{self} refuses to serve, it cannot trust its {what}: {reason}");
@@ -282,7 +290,7 @@ public final class EventSentence {
       String effect =
           request.getUnknown()
               ? "; it may have happened"
-              : request.getStatus() < 300 ? "; it took effect" : "; it changed nothing";
+              : request.getStatus() < 400 ? "; it took effect" : "; it changed nothing";
       return fillTemplate(
               "request {id}, {operation}[ {key}], lost its connection after {took_millis} ms")
           + (request.getWrites() ? effect : "");

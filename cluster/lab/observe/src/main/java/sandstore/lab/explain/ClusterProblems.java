@@ -11,6 +11,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
@@ -121,6 +122,10 @@ final class ClusterProblems {
   }
 
   private void symptoms() {
+    for (NodeId node : view.nodeIds(n -> n.alive() && n.diskFull())) {
+      add("the disk of " + node + " is too full for new chunks", "df");
+      story.citeNewest(EventStory.by(node, Event::hasDiskSpaceChanged));
+    }
     nodes(n -> view.slow(n.id()), "judged slow", "metrics");
     view.leader()
         .ifPresent(

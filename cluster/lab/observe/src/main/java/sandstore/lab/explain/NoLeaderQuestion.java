@@ -3,6 +3,7 @@ package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,6 +59,16 @@ public final class NoLeaderQuestion implements Question {
             .size();
     if (quorum.isPresent() && left < view.majority() && !MissingQuorum.isLostForGood(view)) {
       problems.add("if these nodes are lost for good, recover says what can be saved");
+    }
+    if (quorum.isPresent()) {
+      view.running().stream()
+          .filter(n -> n.files() > 0 && view.sites().storesChunks(n.id()))
+          .max(Comparator.comparingLong(NodeView::appliedIndex))
+          .ifPresent(
+              n ->
+                  problems.add(
+                      "to save the files that %s knows, perhaps without the latest changes: get -r --stale --at %s / saved"
+                          .formatted(n.id(), n.id())));
     }
     String stale =
         view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");

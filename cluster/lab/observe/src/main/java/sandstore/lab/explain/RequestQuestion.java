@@ -1,6 +1,7 @@
 package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class RequestQuestion implements Question {
     String id = String.join(" ", words).replaceFirst("^[0-9]+$", "r$0");
     Optional<LabEvent> waiting = findWaiting(id, story);
     if (waiting.isPresent()) {
-      citeEarlierFaults(story, events);
+      activeFaults(events).stream().limit(MAX_CITED).forEach(story::cite);
       story.cite(waiting.get());
       String store =
           MissingQuorum.of(story.view())
@@ -67,8 +68,12 @@ public final class RequestQuestion implements Question {
         events.stream()
             .filter(e -> RetainedEvents.isCause(e.event()) && e.event().getNanos() <= ended)
             .toList();
+    Collection<LabEvent> active =
+        activeFaults(causes.stream().filter(e -> e.event().getNanos() < began).toList());
+    RequestPath path = RequestPath.of(request, story.viewBefore(end));
+    active.stream().filter(fault -> path.meets(fault.event())).forEach(story::cite);
     if (hadTrouble(end)) {
-      citeEarlierFaults(story, causes.stream().filter(e -> e.event().getNanos() < began).toList());
+      active.stream().limit(MAX_CITED).forEach(story::cite);
     }
     causes.stream()
         .filter(e -> e.event().getNanos() >= began)
@@ -126,10 +131,10 @@ public final class RequestQuestion implements Question {
   }
 
   /**
-   * Cites the rules that were still set when the request began, and the nodes that were down or
-   * paused.
+   * The events of the rules that were still set when the request began, and the nodes that were
+   * down or paused.
    */
-  private static void citeEarlierFaults(EventStory story, List<LabEvent> before) {
+  private static Collection<LabEvent> activeFaults(List<LabEvent> before) {
     Map<Object, LabEvent> active = new LinkedHashMap<>();
     for (LabEvent cause : before) {
       Event e = cause.event();
@@ -147,7 +152,7 @@ public final class RequestQuestion implements Question {
         default -> {}
       }
     }
-    active.values().stream().limit(MAX_CITED).forEach(story::cite);
+    return active.values();
   }
 
   private static List<Object> subject(LinkRule link, NodeRule node, HoldRule hold) {

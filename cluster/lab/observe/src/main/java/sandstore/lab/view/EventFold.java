@@ -76,6 +76,7 @@ public final class EventFold {
       case NODE_JUDGED -> MemberEventCases.slowNode(node, e.getNodeJudged());
       case ORDERS_OBEYED -> MemberEventCases.faultsApplied(view, node, e);
       case QUARANTINED -> MemberEventCases.quarantined(view, node, e);
+      case DISK_SPACE_CHANGED -> node.diskFull = e.getDiskSpaceChanged().getFull();
       case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
       case EVENTS_LOST -> node.clearVolatileState();
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);

@@ -50,6 +50,7 @@ final class NodeDraft {
   List<String> quarantined = List.of();
   long electionTimeoutMillis;
   List<NodeId> slow = List.of();
+  boolean diskFull;
 
   NodeDraft(NodeId id) {
     this.id = id;
@@ -91,6 +92,7 @@ final class NodeDraft {
     quarantined = from.quarantined();
     electionTimeoutMillis = from.electionTimeoutMillis();
     slow = from.slow();
+    diskFull = from.diskFull();
   }
 
   NodeView view() {
@@ -129,7 +131,8 @@ final class NodeDraft {
         faultVersion,
         quarantined,
         electionTimeoutMillis,
-        slow);
+        slow,
+        diskFull);
   }
 
   /**
@@ -247,6 +250,7 @@ final class NodeDraft {
     quarantined = List.copyOf(s.getQuarantinedList());
     electionTimeoutMillis = s.getElectionTimeoutMillis();
     slow = names(s.getSlowList());
+    diskFull = s.getDiskFull();
     if (!quarantined.isEmpty() && process == NodeView.Process.RUNNING) {
       process = NodeView.Process.QUARANTINED;
     }

@@ -37,6 +37,7 @@ import sandstore.wire.NodeId;
  * @param quarantined why it refuses to serve; empty if it serves
  * @param electionTimeoutMillis 0 if not known
  * @param slow the nodes on which it places no new chunks, because they are slow
+ * @param diskFull whether its real disk has no room for another whole chunk
  */
 public record NodeView(
     NodeId id,
@@ -73,7 +74,8 @@ public record NodeView(
     long faultVersion,
     List<String> quarantined,
     long electionTimeoutMillis,
-    List<NodeId> slow) {
+    List<NodeId> slow,
+    boolean diskFull) {
 
   /**
    * What the operating system says. Only a node of a joined cluster can be unreachable: it may run

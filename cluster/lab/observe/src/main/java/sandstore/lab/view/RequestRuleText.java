@@ -15,6 +15,8 @@ public final class RequestRuleText {
       case DELAY -> "a delay of " + rule.getAmount() + " ms";
       case BANDWIDTH -> "a bandwidth of " + (rule.getAmount() >> 10) + " KiB/s";
       case RESET -> "a reset";
+      case TCP_RESET -> "a TCP reset";
+      case ERROR_IN_BODY -> "an error with status 200";
       case TRUNCATE -> "a cut-off body";
       case DROP_ANSWER -> "a dropped answer";
       case EFFECT_UNKNOWN, UNRECOGNIZED -> "a fault that this lab does not know";

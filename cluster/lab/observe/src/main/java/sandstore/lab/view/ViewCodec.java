@@ -152,6 +152,7 @@ public final class ViewCodec {
             .setPort(node.port())
             .addAllQuarantined(node.quarantined())
             .setElectionTimeoutMillis(node.electionTimeoutMillis())
+            .setDiskFull(node.diskFull())
             .addAllSlow(names(node.slow()));
     for (var entry : node.replicators().entrySet()) {
       NodeView.Replicator r = entry.getValue();

@@ -29,7 +29,7 @@ import sandstore.wire.transport.TokenBucket;
  * Gives the S3 server the cluster that is up, and turns its requests into events and metrics. Slow
  * requests and failures of the store always get an event; the others only up to a rate.
  */
-final class RequestReporter implements S3Backend, AutoCloseable {
+public final class RequestReporter implements S3Backend, S3Endpoint.Requests, AutoCloseable {
   private static final int OK_PER_SECOND = 20;
   private static final int REFUSED_PER_SECOND = 200;
 
@@ -46,7 +46,7 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   private final Map<String, OpenRequest> open = new ConcurrentHashMap<>();
 
   /** They get each request, also one that is only counted. */
-  final List<Consumer<RequestServed>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<RequestServed>> listeners = new CopyOnWriteArrayList<>();
 
   private final TokenBucket ok = new TokenBucket(OK_PER_SECOND);
   private final TokenBucket refused = new TokenBucket(REFUSED_PER_SECOND);
@@ -150,7 +150,19 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   }
 
   /** The S3 requests that have no answer yet. */
-  int unanswered() {
+  @Override
+  public int unanswered() {
     return open.size();
+  }
+
+  /** Calls the listener on the server's threads, at the end of each request. */
+  @Override
+  public void listen(Consumer<RequestServed> listener) {
+    listeners.add(listener);
+  }
+
+  /** Ends the requests that have no answer yet. The listeners get them shortly afterwards. */
+  public void abortUnanswered() {
+    open.values().forEach(OpenRequest::abort);
   }
 }

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.HostNames;
@@ -31,6 +33,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabServer;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.CommandResult;
 import sandstore.lab.serve.WebPage.Permission;
 import sandstore.lab.serve.mcp.McpEndpoint;
 import sandstore.lab.serve.metrics.MetricsPage;
@@ -70,7 +73,7 @@ public final class RunningServer implements LabServer {
   private final CompletableFuture<HostNames> names = new CompletableFuture<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final HttpListener listener;
-  final RequestReporter requests;
+  public final RequestReporter requests;
   private final S3Handler s3;
   private final RestApi api;
   private final MetricsPage metrics;
@@ -120,6 +123,22 @@ public final class RunningServer implements LabServer {
     return lab.server().get() instanceof RunningServer server
         ? Optional.of(server)
         : Optional.empty();
+  }
+
+  /**
+   * Serves S3 on a free port of loopback, unless the lab already serves.
+   *
+   * @throws UsageException if the server cannot start
+   */
+  public static RunningServer startS3(Lab lab) {
+    CommandResult result = lab.run("serve s3 --port 0", reply -> {});
+    return of(lab).orElseThrow(() -> new UsageException(result.message(), result.hint()));
+  }
+
+  /** The address, with the key pair {@code main}. */
+  public S3Endpoint endpoint() {
+    AccessKey key = settings.pair("main");
+    return new S3Endpoint(URI.create(names().address()), key.id(), key.secret(), requests);
   }
 
   synchronized void enable(List<String> interfaces) {

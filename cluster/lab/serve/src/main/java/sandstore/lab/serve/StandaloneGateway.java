@@ -2,13 +2,14 @@
 package sandstore.lab.serve;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Comparators;
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -30,13 +31,13 @@ import sandstore.lab.deploy.GatewaySecrets;
 import sandstore.lab.serve.metrics.GatewayMetrics;
 import sandstore.lab.serve.metrics.RequestMetrics;
 import sandstore.lab.serve.rest.RestApi;
-import sandstore.proto.HelloResponse;
+import sandstore.proto.Failure;
 import sandstore.proto.RequestServed;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 import sandstore.wire.standalone.ClusterConnection;
 import sandstore.wire.standalone.ClusterFile;
-import sandstore.wire.standalone.Hellos;
 
 /** S3, {@code /metrics} and {@code /ready} for the cluster of a cluster file, without a lab. */
 public final class StandaloneGateway implements AutoCloseable {
@@ -48,6 +49,8 @@ public final class StandaloneGateway implements AutoCloseable {
   private final RequestMetrics requests = new RequestMetrics();
   private final S3Handler s3;
   private final HostNames names;
+  private final Instant firstExpiry;
+  private final GatewayReadiness readiness;
   private final HttpListener listener;
   private final Supplier<Optional<String>> problem;
 
@@ -72,6 +75,9 @@ public final class StandaloneGateway implements AutoCloseable {
         Stream.concat(Stream.of(own), CertificateAuthority.hosts(https).stream())
             .distinct()
             .toList();
+    Instant expiry = file.credentials(Deployment.GATEWAY).expiry();
+    firstExpiry = tls.isPresent() ? Comparators.min(expiry, https.expiry()) : expiry;
+    readiness = new GatewayReadiness(expiry, file.settings().replicas());
     cluster = new ClusterConnection(file, NodeId.S3, file.credentials(Deployment.GATEWAY));
     client =
         new StoreClient(
@@ -80,7 +86,10 @@ public final class StandaloneGateway implements AutoCloseable {
         new S3Handler(
             new Backend(), List.of(new AccessKey(secrets.accessKey(), secrets.secretKey(), false)));
     // The route needs no key, so its callers must not multiply the calls to the nodes.
-    problem = Suppliers.memoizeWithExpiration(() -> problem(file), Duration.ofSeconds(1));
+    problem =
+        Suppliers.memoizeWithExpiration(
+            () -> readiness.problem(cluster.askAll(READY_TIMEOUT), Instant.now()),
+            Duration.ofSeconds(1));
     CompletableFuture<HostNames> known = new CompletableFuture<>();
     try {
       listener =
@@ -137,24 +146,13 @@ public final class StandaloneGateway implements AutoCloseable {
     if (SignatureV4.same(
         secrets.metricsToken(),
         exchange.header("authorization").replaceFirst("(?i)^Bearer +", ""))) {
-      new GatewayMetrics(cluster, requests).handle(exchange);
+      new GatewayMetrics(cluster, requests, firstExpiry).handle(exchange);
     } else {
       RestApi.refuse(
           exchange.set("www-authenticate", "Bearer"),
           401,
           "send the header Authorization: Bearer KEY, with the metrics-token of gateway.secrets");
     }
-  }
-
-  private Optional<String> problem(ClusterFile file) {
-    Map<NodeId, HelloResponse> answers = cluster.askAll(READY_TIMEOUT);
-    if (Hellos.leader(answers).isEmpty()) {
-      return Optional.of("no leader answers");
-    }
-    long ready = answers.values().stream().filter(HelloResponse::getReady).count();
-    return ready < Math.min(2, file.settings().replicas())
-        ? Optional.of("too few nodes are ready to store a chunk")
-        : Optional.empty();
   }
 
   private void closeClient() {
@@ -173,6 +171,10 @@ public final class StandaloneGateway implements AutoCloseable {
   private final class Backend implements S3Backend {
     @Override
     public StoreClient client() {
+      Optional<String> cause = readiness.expired(Instant.now()).flatMap(unused -> problem.get());
+      if (cause.isPresent()) {
+        throw new DefiniteFailure(Failure.Code.UNREACHABLE, cause.get());
+      }
       return client;
     }
 

@@ -1,5 +1,6 @@
 package sandstore.lab.serve;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.gateway.protocol.ClientDocuments;
 import sandstore.gateway.protocol.XmlWriter;
 
 /** Rules of S3's documents that the usual clients do not depend on. */
@@ -313,5 +315,38 @@ final class S3RulesTest {
     }
     assertThat(lab.api("api", "DELETE", "/files/abc/guarded", "", conditions[0]).status())
         .isEqualTo(404);
+  }
+
+  @Test
+  void aDeleteMarkerIsNoSourceOfACopy() throws IOException {
+    lab.s3("PUT", "/marked", "");
+    lab.s3("PUT", "/marked?versioning", new String(ClientDocuments.versioning(true), UTF_8));
+    lab.s3("PUT", "/marked/k", "tea");
+    String marker = lab.s3("DELETE", "/marked/k", "").header("x-amz-version-id");
+    assertThat(
+            lab.s3("PUT", "/marked/c", "", "x-amz-copy-source", "marked/k?versionId=" + marker)
+                .status())
+        .isEqualTo(400);
+    assertThat(lab.s3("PUT", "/marked/c", "", "x-amz-copy-source", "marked/k").status())
+        .isEqualTo(404);
+  }
+
+  @Test
+  void aPartHasTheChecksumTypeOfItsObject() throws IOException {
+    lab.s3("PUT", "/typed", "");
+    String upload =
+        "/typed/parts?uploadId="
+            + lab.s3("POST", "/typed/parts?uploads", "")
+                .body()
+                .replaceFirst("(?s).*<UploadId>(.*)</UploadId>.*", "$1");
+    List<String> etags =
+        List.of(
+            lab.s3("PUT", upload + "&partNumber=1", "x".repeat(5 << 20)).header("etag"),
+            lab.s3("PUT", upload + "&partNumber=2", "y").header("etag"));
+    lab.s3("POST", upload, new String(ClientDocuments.completion(etags), UTF_8));
+    assertThat(
+            lab.s3("GET", "/typed/parts?partNumber=2", "", "x-amz-checksum-mode", "ENABLED").head())
+        .contains("x-amz-checksum-type: full_object")
+        .doesNotContain("crc64");
   }
 }

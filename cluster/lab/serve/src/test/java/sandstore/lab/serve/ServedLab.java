@@ -27,7 +27,11 @@ final class ServedLab implements AutoCloseable {
   final Lab lab;
 
   /** An answer of the server; the head is in lower case. */
-  record Answer(int status, String head, String body) {}
+  record Answer(int status, String head, String body) {
+    String header(String name) {
+      return head.replaceFirst("(?s).*\n" + name + ": (\\S+).*", "$1");
+    }
+  }
 
   /** Its leader never changes by itself. */
   ServedLab(Path folder, String up) {

@@ -29,7 +29,9 @@ record Credential(
 
   static Credential of(Exchange exchange, Map<String, String> query, Instant now) {
     String header = exchange.header("authorization");
-    refuseVersion2(header.startsWith("AWS ") || query.containsKey("AWSAccessKeyId"));
+    S3Error.INVALID_REQUEST.unless(
+        !header.startsWith("AWS "),
+        "Signature version 2 is supported only in presigned URLs and forms. Please use AWS4-HMAC-SHA256.");
     if (query.containsKey("X-Amz-Algorithm")) {
       S3Error.INVALID_ARGUMENT.unless(
           header.isEmpty(), "Sign the header or the address, not both.");
@@ -75,16 +77,9 @@ record Credential(
         credential.group(1), credential.group(2), time, signed, signature, presigned);
   }
 
-  private static void refuseVersion2(boolean used) {
-    S3Error.INVALID_REQUEST.unless(
-        !used,
-        "Signature version 2 is not supported. Please use AWS4-HMAC-SHA256."
-            + " For aws 1.x, run: aws configure set default.s3.signature_version s3v4");
-  }
-
   /** Reads the fields of a form. Its policy says how long it is valid. */
   static Credential inForm(Map<String, String> fields) {
-    refuseVersion2(fields.containsKey("awsaccesskeyid"));
+
     S3Error.ACCESS_DENIED.unless(
         fields.containsKey("policy") || fields.containsKey("x-amz-signature"),
         "The form is not signed. It needs a policy and its signature.");

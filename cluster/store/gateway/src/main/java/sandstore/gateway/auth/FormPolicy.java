@@ -23,7 +23,8 @@ import sandstore.gateway.protocol.S3Error;
  */
 final class FormPolicy {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Set<String> FREE = Set.of("policy", "x-amz-signature");
+  private static final Set<String> FREE =
+      Set.of("policy", "x-amz-signature", "signature", SignatureV2.KEY_FIELD);
   private static final long MAX_BYTES = 5L << 30;
 
   private final Map<String, String> fields;

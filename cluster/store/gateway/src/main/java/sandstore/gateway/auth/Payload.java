@@ -24,7 +24,7 @@ import sandstore.gateway.protocol.S3Exception;
  */
 public final class Payload extends BulkInput {
   /** A list of 10,000 parts with checksums takes half of this. */
-  private static final int MAX_DOCUMENT_BYTES = 4 << 20;
+  public static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
   private static final Pattern MD5_FORM = Pattern.compile("[A-Za-z0-9+/]{22}==");
   static final Pattern HASH_FORM = Pattern.compile("[0-9a-fA-F]{64}");
@@ -76,8 +76,7 @@ public final class Payload extends BulkInput {
   private static InputStream decoded(SignedRequest request, Map<String, String> trailers) {
     return switch (request.payloadHash) {
       case "STREAMING-AWS4-HMAC-SHA256-PAYLOAD", "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER" ->
-          new AwsChunkedInput(
-              request.body, request.signer, request.credential.signature(), trailers);
+          request.signedChunks(trailers);
       case "STREAMING-UNSIGNED-PAYLOAD-TRAILER" ->
           new AwsChunkedInput(request.body, null, "", trailers);
       case SignatureV4.UNSIGNED -> request.body;

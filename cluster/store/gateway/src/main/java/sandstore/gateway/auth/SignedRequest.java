@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Error;
@@ -17,8 +18,12 @@ public final class SignedRequest {
   private static final int MAX_UNANNOUNCED_BYTES = 1 << 20;
 
   final Exchange exchange;
-  final Credential credential;
-  final SignatureV4 signer;
+
+  /** Both are null with signature version 2. */
+  private @Nullable Credential credential;
+
+  private @Nullable SignatureV4 signer;
+
   final String payloadHash;
 
   /** The headers, and the checksums in a presigned address. */
@@ -36,15 +41,18 @@ public final class SignedRequest {
   /**
    * Verifies the signature. Any region is accepted.
    *
+   * @param subdomain the bucket in the host name; empty for path style
    * @throws sandstore.gateway.protocol.S3Exception with the reason for the refusal
    */
   public SignedRequest(
-      Exchange exchange, Map<String, String> query, List<AccessKey> keys, Instant now)
+      Exchange exchange,
+      String subdomain,
+      Map<String, String> query,
+      List<AccessKey> keys,
+      Instant now)
       throws IOException {
     this.exchange = exchange;
-    credential = Credential.of(exchange, query, now);
-    key = find(keys, credential);
-    signer = new SignatureV4(key.secret(), credential.time(), credential.scope());
+
     canonicalTarget =
         UriText.encodePath(UriText.decode(exchange.rawPath()))
             + "\n"
@@ -60,16 +68,29 @@ public final class SignedRequest {
             .headers()
             .getOrDefault("x-amz-content-sha256", query.getOrDefault("X-Amz-Content-Sha256", ""));
     payloadHash = announced.isEmpty() ? SignatureV4.UNSIGNED : announced;
-    boolean right =
+    if (query.containsKey(SignatureV2.KEY_PARAMETER)) {
+      key = find(keys, query.getOrDefault(SignatureV2.KEY_PARAMETER, ""));
+      SignatureV2.verifyUrl(key, exchange, subdomain, query, now);
+    } else {
+      Credential sent = Credential.of(exchange, query, now);
+      key = find(keys, sent.keyId());
+      verifyVersion4(sent, !announced.isEmpty());
+    }
+  }
+
+  private void verifyVersion4(Credential sent, boolean announcesHash) throws IOException {
+    credential = sent;
+    signer = new SignatureV4(key.secret(), sent.time(), sent.scope());
+    requireMatch(
         signs(payloadHash)
-            || (credential.presigned()
+            || (sent.presigned()
                 ? signs(SignatureV4.UNSIGNED)
-                : announced.isEmpty() && signsLikeCurl());
-    S3Error.SIGNATURE_DOES_NOT_MATCH.unless(right, "The signature is wrong. Check the secret key.");
+                : !announcesHash && signsLikeCurl()));
+
     for (String name : exchange.headers().keySet()) {
       if (name.startsWith("x-amz-")
           && !name.equals("x-amz-content-sha256")
-          && !credential.signedHeaders().contains(name)) {
+          && !sent.signedHeaders().contains(name)) {
         throw S3Error.ACCESS_DENIED.because("The header " + name + " is not signed.");
       }
     }
@@ -88,13 +109,17 @@ public final class SignedRequest {
       List<AccessKey> keys,
       Instant now) {
     this.exchange = exchange;
-    credential = Credential.inForm(fields);
-    key = find(keys, credential);
-    signer = new SignatureV4(key.secret(), credential.time(), credential.scope());
-    S3Error.SIGNATURE_DOES_NOT_MATCH.unless(
-        SignatureV4.same(
-            signer.ofPolicy(fields.getOrDefault("policy", "")), credential.signature()),
-        "The signature is wrong. Check the secret key.");
+    if (fields.containsKey(SignatureV2.KEY_FIELD)) {
+      key = find(keys, fields.getOrDefault(SignatureV2.KEY_FIELD, ""));
+      SignatureV2.verifyForm(key, fields);
+    } else {
+      Credential sent = Credential.inForm(fields);
+      key = find(keys, sent.keyId());
+      String expected =
+          new SignatureV4(key.secret(), sent.time(), sent.scope())
+              .ofPolicy(fields.getOrDefault("policy", ""));
+      requireMatch(SignatureV4.same(expected, sent.signature()));
+    }
     body = new FormPolicy(fields, now).limit(file);
     length = -1;
     canonicalTarget = "";
@@ -102,9 +127,22 @@ public final class SignedRequest {
     declared.putAll(fields);
   }
 
-  private static AccessKey find(List<AccessKey> keys, Credential credential) {
+  static void requireMatch(boolean matches) {
+    S3Error.SIGNATURE_DOES_NOT_MATCH.unless(
+        matches, "The signature is wrong. Check the secret key.");
+  }
+
+  /** Decodes a body whose chunks are signed. */
+  InputStream signedChunks(Map<String, String> trailers) {
+    if (credential == null) {
+      throw S3Error.INVALID_REQUEST.because("Signed chunks need signature version 4.");
+    }
+    return new AwsChunkedInput(body, signer, credential.signature(), trailers);
+  }
+
+  private static AccessKey find(List<AccessKey> keys, String id) {
     return keys.stream()
-        .filter(k -> k.id().equals(credential.keyId()))
+        .filter(k -> k.id().equals(id))
         .findFirst()
         .orElseThrow(
             () -> S3Error.INVALID_ACCESS_KEY_ID.because("This lab has no such access key."));
@@ -119,10 +157,12 @@ public final class SignedRequest {
   }
 
   private boolean signs(String target, String hash) {
-    return SignatureV4.same(
-        signer.ofRequest(
-            exchange.method(), target, credential.signedHeaders(), exchange.headers(), hash),
-        credential.signature());
+    return signer != null
+        && credential != null
+        && SignatureV4.same(
+            signer.ofRequest(
+                exchange.method(), target, credential.signedHeaders(), exchange.headers(), hash),
+            credential.signature());
   }
 
   /**

@@ -52,6 +52,9 @@ public final class Exchange {
     /** Sends the headers. The length of the body is -1 if it is unknown. */
     OutputStream respond(int status, Map<String, String> headers, long length) throws IOException;
 
+    /** The exchange of the JDK's server. */
+    Object exchange();
+
     void close();
   }
 
@@ -173,6 +176,11 @@ public final class Exchange {
 
   public TransferFaults faults() {
     return faults;
+  }
+
+  /** Ends the connection with a TCP reset. Nothing can be read or sent afterwards. */
+  public void reset() throws IOException {
+    TcpReset.send(connection.exchange());
   }
 
   public boolean hasBegun() {

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class JdkServer implements HttpListener.Server {
   private static final int BACKLOG = 256;
+  private static final long SMALL_HEAP_BYTES = 768L << 20;
 
   private Runnable stop = () -> {};
 
@@ -35,7 +36,12 @@ public final class JdkServer implements HttpListener.Server {
     // Without this, each small answer waits 40 ms for an acknowledgement.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     // Up to this size, a header that is too large gets an answer instead of a closed connection.
-    System.setProperty("sun.net.httpserver.maxReqHeaderSize", Integer.toString(2 << 20));
+    // Each connection may buffer that much, so a small heap allows less.
+    int headerBytes =
+        Runtime.getRuntime().maxMemory() < SMALL_HEAP_BYTES
+            ? 2 * Exchange.MAX_HEADER_BYTES
+            : 2 << 20;
+    System.setProperty("sun.net.httpserver.maxReqHeaderSize", Integer.toString(headerBytes));
     // The default of 200 is too few for 2 KiB of short metadata entries.
     System.setProperty("sun.net.httpserver.maxReqHeaders", "2000");
     // In seconds; longer than clients keep an idle connection.

@@ -19,6 +19,7 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.Policy;
+import sandstore.wire.DefiniteFailure;
 
 /**
  * The version that a copy reads.
@@ -39,7 +40,7 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
     S3Target source = S3Target.parse("", parts[0], parts.length > 1 ? parts[1] : "");
     S3Error.INVALID_ARGUMENT.unless(!source.key().isEmpty(), "The source must be BUCKET/KEY.");
     String id = source.parameter("versionId");
-    Manifest version = ObjectVersions.open(request, source.object(), id);
+    Manifest version = open(request, source.object(), id);
     ObjectVersions.header(version.getInfo(), id)
         .values()
         .forEach(v -> request.exchange.set(HEADER + "-version-id", v));
@@ -51,6 +52,18 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
         source.object(),
         version,
         id.isEmpty() || (id.equals(ObjectVersions.NULL) && !version.getInfo().getVersioned()));
+  }
+
+  private static Manifest open(S3Request request, ObjectName name, String id)
+      throws InterruptedException {
+    try {
+      return ObjectVersions.open(request, name, id);
+    } catch (DefiniteFailure e) {
+      S3Error.INVALID_REQUEST.unless(
+          id.isEmpty() || !ObjectVersions.isMarker(e),
+          "The version id of the source names a delete marker, which cannot be copied.");
+      throw e;
+    }
   }
 
   /** The bytes that a header names; all for "". */
@@ -90,6 +103,8 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
   void computeChecksums(
       S3Request request, ChecksumAlgorithm algorithm, Map<String, String> attributes)
       throws IOException, InterruptedException {
+    request.memory.reserve(
+        2 * Math.min(version.getInfo().getLength(), version.getInfo().getChunkSize()));
     var unused =
         read(
             request,

@@ -122,7 +122,10 @@ final class ObjectReads {
     }
   }
 
-  /** The headers with the checksum of exactly the bytes that are sent; none if it is not kept. */
+  /**
+   * The headers with the checksum of exactly the bytes that are sent; none if it is not kept. A
+   * part always has the object's checksum type.
+   */
   private static Map<String, String> checksum(
       S3Request request, Map<String, String> attributes, Optional<HttpRange> range) {
     int part = request.target.number("partNumber", 0);
@@ -136,7 +139,8 @@ final class ObjectReads {
     }
     return range.map(r -> r.length() == r.total()).orElse(true)
         ? Maps.filterKeys(attributes, ObjectMetadata::isChecksum)
-        : Map.of();
+        : Maps.filterKeys(
+            attributes, name -> part > 0 && name.equals(ObjectMetadata.CHECKSUM_TYPE));
   }
 
   private static Optional<HttpRange> part(

@@ -28,6 +28,11 @@ public interface RequestFaults extends TransferFaults {
     return true;
   }
 
+  /** Whether the injected error must be sent with status 200. */
+  default boolean hidesError() {
+    return false;
+  }
+
   /** Adds the faults that the request has met. */
   default void describe(RequestServed.Builder event) {}
 }

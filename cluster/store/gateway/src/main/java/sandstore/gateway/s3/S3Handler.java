@@ -34,7 +34,7 @@ public final class S3Handler implements AutoCloseable {
    */
   public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** Further requests wait, so that the buffers of transfers are limited. */
+  /** Further requests wait, so that the number of threads and small buffers is limited. */
   private static final int MAX_RUNNING = 64;
 
   private static final int MAX_WAIT_SECONDS = 20;
@@ -75,7 +75,8 @@ public final class S3Handler implements AutoCloseable {
   /** Whether a request carries a signature of S3, right or wrong. */
   public static boolean isSigned(Exchange exchange) {
     return exchange.header("authorization").startsWith("AWS")
-        || exchange.rawQuery().contains("X-Amz-Algorithm=");
+        || exchange.rawQuery().contains("X-Amz-Algorithm=")
+        || exchange.rawQuery().contains("AWSAccessKeyId=");
   }
 
   /** Sends an error to a request that does not reach a handler. */
@@ -112,8 +113,7 @@ public final class S3Handler implements AutoCloseable {
     ResponseSender sender = new ResponseSender(exchange, timer);
     S3Response response;
     try {
-      S3Target target = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
-      response = answer(exchange, target, foreign, sender, faults, event);
+      response = answer(exchange, subdomain, foreign, sender, faults, event);
     } catch (IOException | InterruptedException | RuntimeException e) {
       S3Exception error = translate(e, event);
       event.setError(error.code()).setUnknown(!error.isDefinite());
@@ -128,7 +128,10 @@ public final class S3Handler implements AutoCloseable {
       faults.describe(event.setStatus(response.status()));
       backend.served(event.build(), System.nanoTime() - began);
     }
-    sender.send(response);
+    sender.send(
+        faults.hidesError()
+            ? new S3Response(200, Map.of(), response.xml(), response.error())
+            : response);
   }
 
   private static S3Exception translate(Exception e, RequestServed.Builder event) {
@@ -155,12 +158,13 @@ public final class S3Handler implements AutoCloseable {
 
   private S3Response answer(
       Exchange exchange,
-      S3Target address,
+      String subdomain,
       boolean foreign,
       ResponseSender sender,
       RequestFaults faults,
       RequestServed.Builder event)
       throws IOException, InterruptedException {
+    S3Target address = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
     S3Routes.Route route = routes.find(exchange, address);
     describe(event.setOperation(route.name()), address);
     if (CrossOrigin.isPreflight(exchange) || !exchange.header("origin").isEmpty()) {
@@ -178,7 +182,7 @@ public final class S3Handler implements AutoCloseable {
     describe(event, target);
     SignedRequest signed =
         form == null
-            ? new SignedRequest(exchange, target.query(), keys, Instant.now())
+            ? new SignedRequest(exchange, subdomain, target.query(), keys, Instant.now())
             : new SignedRequest(exchange, form.fields(), form.file(), keys, Instant.now());
     exchange.trustSender();
     faults.beforeRequest(route.name(), target.name());
@@ -210,6 +214,7 @@ public final class S3Handler implements AutoCloseable {
             && running.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS),
         "The server is busy with 64 other requests. This attempt changed nothing.");
     try {
+      request.reserveForDocuments(route.name());
       String invocation = exchange.header("amz-sdk-invocation-id");
       // The list of parts identifies a completion, also without an invocation id.
       if (invocation.isEmpty()
@@ -229,6 +234,7 @@ public final class S3Handler implements AutoCloseable {
               exchange.rawQuery());
       return retries.once(id, request, route.action());
     } finally {
+      request.memory.close();
       running.release();
       request.objects.trace().describe(event.setRepeated(request.repeated));
     }

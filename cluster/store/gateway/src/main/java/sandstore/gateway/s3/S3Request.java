@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,16 @@ final class S3Request {
     S3Response run(S3Request request) throws IOException, InterruptedException;
   }
 
+  /** A parsed XML document takes about this many times its size. */
+  private static final int DOCUMENT_FACTOR = 6;
+
+  /** A page of 1,000 objects with their attributes, or the manifests of as many parts. */
+  private static final int PAGE_BYTES = 2 << 20;
+
+  private static final Set<String> UPLOADS =
+      Set.of("PutObject", "UploadPart", FormUpload.OPERATION);
+
+  final RequestMemory.Share memory = RequestMemory.OF_PROCESS.newShare();
   final Exchange exchange;
   final S3Target target;
   final SignedRequest signed;
@@ -67,7 +78,7 @@ final class S3Request {
     this.signed = signed;
     this.backend = backend;
     this.store = backend.client();
-    this.objects = store.objects(timeout);
+    this.objects = store.objects(timeout).limitedBy(memory);
     this.call = new Call(Optional.empty(), timeout, false);
     this.sender = sender;
     this.copies = copies;
@@ -85,6 +96,16 @@ final class S3Request {
 
   String header(String name) {
     return headers.getOrDefault(name, "");
+  }
+
+  /** Reserves memory for an XML body or a listing. A transfer reserves its buffers itself. */
+  void reserveForDocuments(String operation) throws InterruptedException {
+    if (operation.startsWith("List")) {
+      memory.reserve(PAGE_BYTES);
+    } else if (!UPLOADS.contains(operation)) {
+      long length = exchange.length() < 0 ? Long.MAX_VALUE : exchange.length();
+      memory.reserve(DOCUMENT_FACTOR * Math.min(length, Payload.MAX_DOCUMENT_BYTES));
+    }
   }
 
   XmlElement document(String root) throws IOException {

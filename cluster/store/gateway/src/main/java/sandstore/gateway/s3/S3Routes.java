@@ -17,7 +17,8 @@ final class S3Routes {
   private static final Pattern ARGUMENT =
       Pattern.compile(
           "(?i)x-.*|response-.*|max-.*|.*marker|prefix|delimiter|encoding-type|list-type|fetch-owner"
-              + "|continuation-token|start-after|bucket-region|partNumber|versionId");
+              + "|continuation-token|start-after|bucket-region|partNumber|versionId"
+              + "|AWSAccessKeyId|Expires|Signature|content-type|content-md5");
 
   record Route(String name, S3Request.Action action) {}
 

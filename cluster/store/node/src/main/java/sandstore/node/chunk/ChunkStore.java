@@ -28,6 +28,9 @@ import sandstore.wire.chunk.ChunkKey;
  * same time. Every failure is definite: either this node has the chunk, durably, or it does not.
  */
 public final class ChunkStore {
+  /** The free space that chunks leave for the log. */
+  public static final long RESERVED_BYTES = DiskSpace.WATERMARK_BYTES;
+
   private static final int BUFFERS = 4;
   private static final int PROBE_BYTES = 4096;
 

@@ -13,7 +13,8 @@ import sandstore.proto.NodeState;
 import sandstore.wire.NodeId;
 
 /** The metrics of this node, for the command {@code metrics}. Thread-safe. */
-public record Metrics(NodeId self, CallMeter meter, TimedDisk disk, Supplier<NodeState> state) {
+public record Metrics(
+    NodeId self, CallMeter meter, TimedDisk disk, NodeHealth health, Supplier<NodeState> state) {
   private static final double[] QUANTILES = {0.5, 0.99, 0.999};
 
   /** All metrics as of now, sorted by name and tags. */
@@ -30,7 +31,12 @@ public record Metrics(NodeId self, CallMeter meter, TimedDisk disk, Supplier<Nod
               .addTags(tag("method", calls.method))
               .addTags(tag("service", calls.service)));
     }
-    return response.setNanos(System.nanoTime()).addAllMetrics(metrics).build();
+    health.replication().ifPresent(response::setReplication);
+    return response
+        .setDiskFull(health.isDiskFull())
+        .setNanos(System.nanoTime())
+        .addAllMetrics(metrics)
+        .build();
   }
 
   private static String tags(Metric metric) {

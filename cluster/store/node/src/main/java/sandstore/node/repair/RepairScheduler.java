@@ -107,10 +107,20 @@ public final class RepairScheduler implements AutoCloseable {
     garbageCollector = new GarbageCollector(calls, proposals);
   }
 
-  public void start() {
+  /**
+   * Starts the work. The thread also runs {@code everySecond}, so that an idle node wakes only
+   * once.
+   */
+  public void start(Runnable everySecond) {
     var unused =
         thread.scheduleWithFixedDelay(
-            this::tick, IDLE_EVERY_MILLIS, IDLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+            () -> {
+              tick();
+              everySecond.run();
+            },
+            IDLE_EVERY_MILLIS,
+            IDLE_EVERY_MILLIS,
+            TimeUnit.MILLISECONDS);
     wake();
   }
 

@@ -3,6 +3,8 @@ package sandstore.node.standalone;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.log.LogFile;
@@ -36,21 +38,28 @@ public final class StandaloneMain {
     try {
       var node =
           new StandaloneNode(
-              folder, ClusterFile.read(Path.of(args[1])), new NodeId(args[2]), System.out::println);
+              folder,
+              ClusterFile.read(Path.of(args[1])),
+              new NodeId(args[2]),
+              line ->
+                  System.out.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line));
       Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop"));
       node.run(
-          () -> end(FAIL_STOP, "the node has halted, to keep its guarantees; its log says why"));
+          reason ->
+              end(folder, FAIL_STOP, "the node has halted, to keep its guarantees: " + reason));
     } catch (IOException e) {
       LoggerFactory.getLogger(StandaloneMain.class).error("refused to run", e);
-      end(REFUSED, FileErrors.describe(e));
+      end(folder, REFUSED, FileErrors.describe(e));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(StandaloneMain.class).error("internal error", e);
-      end(FAIL_STOP, "internal error: " + ErrorText.of(e));
+      end(folder, FAIL_STOP, "internal error: " + ErrorText.of(e));
     }
   }
 
-  private static void end(int status, String reason) {
-    System.err.println(reason);
+  private static void end(Path folder, int status, String reason) {
+    // The standard error is a file in this folder. On a full disk, this makes room for the reason.
+    var unused = folder.resolve("run/reserve").toFile().delete();
+    System.err.println(reason.replace('\n', ' '));
     System.err.flush();
     Runtime.getRuntime().halt(status);
   }

@@ -45,6 +45,7 @@ import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.Hellos;
+import sandstore.wire.standalone.MemberKey;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -67,6 +68,7 @@ public final class StandaloneNode implements AutoCloseable {
   private final Path readyFile;
   private final Consumer<String> news;
   private final Tls tls;
+  private final MemberKey key;
   private final Channels channels;
   private final NodeConfiguration configuration;
   private final PeerBook peers;
@@ -75,6 +77,7 @@ public final class StandaloneNode implements AutoCloseable {
   private volatile @Nullable Node node;
   private volatile int format;
   private volatile boolean ready;
+  private volatile String haltReason = "";
   private String lastNews = "";
 
   /**
@@ -92,6 +95,7 @@ public final class StandaloneNode implements AutoCloseable {
     Token token = file.token();
     data = Files.createDirectories(folder.resolve("data"));
     DurableFiles.forceName(data);
+    key = new MemberKey(data, file.credentials(name));
     readyFile = Files.createDirectories(folder.resolve("run")).resolve("ready");
     configuration =
         new NodeConfiguration(data, folder.resolve("run"), file.settings().repairGrace());
@@ -118,16 +122,18 @@ public final class StandaloneNode implements AutoCloseable {
   /**
    * Runs the node until the thread is interrupted.
    *
-   * @param fatal ends the process; called when the node could break a guarantee if it continued
+   * @param fatal gets the reason, and ends the process; called when the node could break a
+   *     guarantee if it continued
    * @throws IOException the node cannot start, or the cluster has a format that it does not know
    */
-  public void run(Runnable fatal) throws IOException, InterruptedException {
+  public void run(Consumer<String> fatal) throws IOException, InterruptedException {
     Files.deleteIfExists(readyFile);
     Optional<Seat> found = Seat.read(data, NodeSettings.NEWEST_FORMAT);
     Seat seat = found.isPresent() ? found.get() : awaitSeat();
     format = seat.format();
     configuration.setFormat(format);
-    Node running = Node.start(seat.settings(file, self, data), fatal, new Alone());
+    Node running =
+        Node.start(seat.settings(file, self, data), () -> fatal.accept(haltReason), new Alone());
     node = running;
     if (!seat.started() && running.journal().group().isPresent()) {
       seat = save(seat.asStarted());
@@ -139,6 +145,9 @@ public final class StandaloneNode implements AutoCloseable {
       seat = agreeOnFormat(seat, running, answers);
       var leader = Hellos.leader(answers).orElse(null);
       long target = leader == null ? Long.MAX_VALUE : leader.getValue().getCommitIndex();
+      if (leader != null && !ready && !seat.joining()) {
+        retireIfReplaced(leader.getValue());
+      }
       boolean caughtUp = hasCaughtUp(running.journal(), Math.min(committed, target), answers);
       if (seat.joining() && leader != null && join(leader.getKey(), seat, caughtUp)) {
         seat = save(seat.asJoined());
@@ -153,6 +162,21 @@ public final class StandaloneNode implements AutoCloseable {
       }
       committed = target;
       Thread.sleep((ready ? ROUND : QUICK_ROUND).toMillis());
+    }
+  }
+
+  /**
+   * A node that was away during its removal has no mark in its folder. With the mark, its next
+   * start sets the folder aside.
+   */
+  private void retireIfReplaced(HelloResponse leader) throws IOException {
+    if (leader.getRemovedList().contains(self.id().name())
+        && leader.getCommitIndex() > describe().getCommitIndex()
+        && key.isReplaced()) {
+      Files.writeString(data.resolve(NodeSettings.RETIRED_FILE), "removed from the cluster\n");
+      throw new IOException(
+          self.id()
+              + " was removed and deployed again; at its next start, it joins as a new member");
     }
   }
 
@@ -278,6 +302,7 @@ public final class StandaloneNode implements AutoCloseable {
         Files.deleteIfExists(readyFile);
       } else if (!Files.exists(readyFile)) {
         Files.createFile(readyFile);
+        key.record();
       }
     } catch (IOException e) {
       LOG.debug("failed to change {}; the next round tries again", readyFile, e);
@@ -351,6 +376,11 @@ public final class StandaloneNode implements AutoCloseable {
                   .map(service -> ServerInterceptors.intercept(service, new ClientRights())),
               Stream.of(hello.guarded()))
           .toList();
+    }
+
+    @Override
+    public void beforeHalt(String reason) {
+      haltReason = reason;
     }
 
     @Override

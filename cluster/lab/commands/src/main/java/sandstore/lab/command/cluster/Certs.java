@@ -2,6 +2,7 @@ package sandstore.lab.command.cluster;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,10 +19,13 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.deploy.Deployment;
+import sandstore.lab.deploy.GatewaySecrets;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
+import sandstore.wire.TlsCredentials;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.REFUSED)
@@ -120,6 +124,10 @@ public final class Certs implements LabCommand {
     }
     List<String> names = renew.contains("all") ? known : renew.stream().distinct().toList();
     authority.renew(names.stream().map(NodeId::new).toList(), Duration.ofDays(days));
+    TlsCredentials https = GatewaySecrets.https(path);
+    if (names.contains(Deployment.GATEWAY.name()) && Files.exists(https.certificate())) {
+      authority.issueServer(https, CertificateAuthority.hosts(https), Duration.ofDays(days));
+    }
     context.result(
         "certs",
         Map.of(

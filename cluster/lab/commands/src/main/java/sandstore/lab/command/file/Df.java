@@ -4,19 +4,27 @@ package sandstore.lab.command.file;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.MetricsResponse;
 import sandstore.proto.NodeRule;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -32,7 +40,9 @@ public final class Df implements LabCommand {
   boolean humanReadable;
 
   @Override
-  public void run(CommandContext context) throws IOException {
+  public void run(CommandContext context) throws IOException, InterruptedException {
+    boolean joined = context.cluster().joined().isPresent();
+    Map<NodeId, Long> freeOnHosts = joined ? askFreeBytes(context.cluster()) : Map.of();
     ClusterView view = context.cluster().view();
     List<String> text = new ArrayList<>(List.of(Style.DIM.of("node      chunks        used")));
     List<Map<String, Object>> nodes = new ArrayList<>();
@@ -40,6 +50,10 @@ public final class Df implements LabCommand {
       boolean full = view.nodeFault(node.id()).filter(NodeRule::getDiskFull).isPresent();
       text.add(
           "%-7s %8s %11s".formatted(node.id(), node.chunks(), ByteSizes.of(node.chunkBytes()))
+              + Optional.ofNullable(freeOnHosts.get(node.id()))
+                  .map(bytes -> "  " + ByteSizes.of(bytes) + " free")
+                  .orElse("")
+              + (node.diskFull() ? Style.BAD.of("  too full for new chunks") : "")
               + (node.alive() ? "" : Style.DIM.of("  when it last ran"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
       nodes.add(
@@ -54,10 +68,37 @@ public final class Df implements LabCommand {
               full));
     }
     long used = view.nodes().values().stream().mapToLong(NodeView::chunkBytes).sum();
-    long free = Files.getFileStore(context.lab().home()).getUsableSpace();
+    long free =
+        joined
+            ? freeOnHosts.values().stream().mapToLong(Long::longValue).min().orElse(0)
+            : Files.getFileStore(context.lab().home()).getUsableSpace();
     text.add(
-        "%s in all; the nodes share one real disk, with %s free"
-            .formatted(ByteSizes.of(used), ByteSizes.of(free)));
+        joined
+            ? ByteSizes.of(used) + " in all"
+            : "%s in all; the nodes share one real disk, with %s free"
+                .formatted(ByteSizes.of(used), ByteSizes.of(free)));
     context.result("df", Map.of("nodes", nodes, "usedBytes", used, "freeBytes", free), text);
+  }
+
+  /** The result lacks the nodes that do not answer. */
+  private static Map<NodeId, Long> askFreeBytes(Cluster cluster) throws InterruptedException {
+    Map<NodeId, Future<MetricsResponse>> answers = new HashMap<>();
+    cluster
+        .view()
+        .running()
+        .forEach(
+            node ->
+                answers.put(node.id(), cluster.calls().metrics(node.id(), Duration.ofSeconds(5))));
+    Map<NodeId, Long> free = new HashMap<>();
+    for (var answer : answers.entrySet()) {
+      try {
+        answer.getValue().get().getMetricsList().stream()
+            .filter(metric -> metric.getName().equals("disk.free"))
+            .forEach(metric -> free.put(answer.getKey(), (long) metric.getValue()));
+      } catch (ExecutionException silent) {
+        // Its line shows no free space.
+      }
+    }
+    return free;
   }
 }

@@ -23,6 +23,7 @@ import sandstore.lab.command.shared.Quantities;
     })
 public final class Duplicate implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
+  @Mixin private SeedOption seed = new SeedOption();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -32,6 +33,10 @@ public final class Duplicate implements LinkCommand {
       context.note("this has no effect: HTTP never delivers a request twice");
     }
     String share = ", " + Math.round(part * 100) + " %";
-    links.change(new FaultReply(context, "duplicate"), rule -> rule.setDuplicate(part), share);
+    long chosen = seed.value(context);
+    links.change(
+        new FaultReply(context, "duplicate"),
+        rule -> rule.setSeed(chosen).setDuplicate(part),
+        share);
   }
 }

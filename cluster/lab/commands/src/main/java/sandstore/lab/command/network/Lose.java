@@ -24,12 +24,15 @@ import sandstore.lab.command.shared.Quantities;
     })
 public final class Lose implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
+  @Mixin private SeedOption seed = new SeedOption();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Links links = words.links(context);
     double part = Quantities.percent(links.rest());
     String share = ", " + Math.round(part * 100) + " %";
-    links.change(new FaultReply(context, "lose"), rule -> rule.setLoss(part), share);
+    long chosen = seed.value(context);
+    links.change(
+        new FaultReply(context, "lose"), rule -> rule.setSeed(chosen).setLoss(part), share);
   }
 }

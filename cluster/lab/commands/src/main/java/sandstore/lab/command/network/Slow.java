@@ -25,14 +25,19 @@ import sandstore.lab.command.shared.Quantities;
     })
 public final class Slow implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
+  @Mixin private SeedOption seed = new SeedOption();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Links links = words.links(context);
     Quantities.Delay delay = Quantities.delay(links.rest());
+    long chosen = seed.value(context);
     links.change(
         new FaultReply(context, "slow"),
-        rule -> rule.setDelayMillis(delay.millis()).setJitterMillis(delay.jitterMillis()),
+        rule ->
+            rule.setSeed(chosen)
+                .setDelayMillis(delay.millis())
+                .setJitterMillis(delay.jitterMillis()),
         " by " + delay);
   }
 }

@@ -87,6 +87,7 @@ public final class Status implements LabCommand {
       view.nodes().values().forEach(n -> text.add(line(view, n)));
       view.nodes().values().forEach(n -> text.addAll(QuarantineText.of(n.id(), n.quarantined())));
       text.add(faults(view));
+      fields.put("fullDisks", NodeId.names(view.nodeIds(NodeView::diskFull)));
       context
           .cluster()
           .joined()
@@ -244,6 +245,9 @@ public final class Status implements LabCommand {
             : " chunks %s (%s)".formatted(n.chunks(), ByteSizes.of(n.chunkBytes()));
     if (view.slow(n.id())) {
       line += "  " + Style.WARN.of("slow: gets no new chunks");
+    }
+    if (n.diskFull()) {
+      line += "  " + Style.BAD.of("disk full: no room for new chunks");
     }
     boolean lags =
         view.leader()

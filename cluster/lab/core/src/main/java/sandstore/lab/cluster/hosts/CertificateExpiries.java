@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster.hosts;
 
+import com.google.common.collect.Comparators;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +65,29 @@ public final class CertificateExpiries {
             due.put(owner.name(), expiry);
           }
         });
+    if (joined) {
+      folder.ifPresent(keys -> addFilesDue(keys, now.plus(NOTICE), due));
+    }
     return due;
+  }
+
+  /** The gateway and client programs do not report to the lab, so their files count. */
+  private static void addFilesDue(Path keys, Instant limit, Map<String, Instant> due) {
+    for (String name : List.of("client", "gateway", "gateway.https")) {
+      try {
+        Instant expiry =
+            new TlsCredentials(
+                    keys.resolve(name + ".pem"),
+                    keys.resolve(name + ".key"),
+                    TlsCredentials.authority(keys))
+                .expiry();
+        if (expiry.isBefore(limit)) {
+          due.merge(name.replace(".https", ""), expiry, Comparators::min);
+        }
+      } catch (IOException missing) {
+        // A lab may have been given only its own certificate.
+      }
+    }
   }
 
   /** A warning about the certificates that are {@link #due}, and what to do; or no lines. */
@@ -79,10 +102,11 @@ public final class CertificateExpiries {
         "certs "
             + Style.sanitize(CommandLineParser.quoted(folder.get().toString()))
             + " --renew "
-            + String.join(",", due.keySet());
+            + (joined ? "all" : String.join(",", due.keySet()));
     String load = due.containsKey(NodeId.LAB.name()) ? "down and up" : "restart one node at a time";
     if (joined) {
-      load = "deploy again, restart one node at a time, and join again";
+      load =
+          "deploy again, restart one node at a time, restart the gateway and client programs, and join again";
     }
     return List.of(
         Style.WARN.of("old certificates in use: ") + String.join(", ", due.keySet()) + "; " + when,

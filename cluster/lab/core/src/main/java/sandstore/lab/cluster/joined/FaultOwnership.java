@@ -70,7 +70,7 @@ public final class FaultOwnership {
    *
    * @throws UsageException if a node says that another lab has it
    */
-  synchronized void acquire() {
+  public synchronized void acquire() {
     usedAt = System.nanoTime();
     if (lease != null || closed) {
       return;

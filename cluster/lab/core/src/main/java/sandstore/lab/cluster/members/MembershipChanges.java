@@ -90,7 +90,11 @@ public final class MembershipChanges {
       NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
       throws InterruptedException {
     if (steps.hosts() instanceof JoinedNodes joined) {
-      joined.requireControl(node);
+      if (nodeRemoval.isReachable(node)) {
+        joined.requireControl(node);
+      } else {
+        joined.ownership().acquire();
+      }
     }
     Optional<String> warning = nodeRemoval.remove(node, force, report, progress);
     faults.publishLayout();

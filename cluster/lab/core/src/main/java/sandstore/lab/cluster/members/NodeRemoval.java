@@ -61,7 +61,8 @@ record NodeRemoval(
     steps.awaitView(
         node + " is still seen in the configuration", view -> !MembershipSteps.isPeer(view, node));
     report.accept(node + " has no vote any more: " + steps.quorumText());
-    if (control.hasProcess(node)) {
+    boolean reachable = isReachable(node);
+    if (reachable && control.hasProcess(node)) {
       control.kill(node);
     }
     // A put may have placed replicas on the node since the first check.
@@ -74,14 +75,20 @@ record NodeRemoval(
     }
     var retire = RetireNode.newBuilder().setNode(node.name()).setGeneration(member.generation());
     steps.propose("retiring " + node, Operation.newBuilder().setRetireNode(retire));
-    steps.retireFolder(node, member.generation());
+    if (reachable) {
+      steps.retireFolder(node, member.generation());
+    }
     stateFile.change(r -> r.without(node));
     var left = NodeLeft.newBuilder().setNode(node.name()).setGeneration(member.generation());
     if (feed.view().node(node).isPresent()) { // in a joined cluster, the leader has reported it
       labEvents.report(Event.newBuilder().setNodeLeft(left));
     }
     steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
-    report.accept(node + " is stopped and left the cluster; its folder stays");
+    report.accept(
+        node
+            + (reachable
+                ? " is stopped and left the cluster; its folder stays"
+                : " left the cluster; its host does not answer, so stop the node if that host returns"));
     return last.warning(unit);
   }
 
@@ -97,6 +104,14 @@ record NodeRemoval(
 
   private void awaitHeartbeats(String otherwise) throws InterruptedException {
     OptionalWait.await(feed, view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT, otherwise);
+  }
+
+  /**
+   * The host of a joined node may be gone for good. The removal then leaves its process and its
+   * folder alone.
+   */
+  boolean isReachable(NodeId node) {
+    return !feed.view().hasNode(node, n -> n.process() == NodeView.Process.UNREACHABLE);
   }
 
   private String advice(NodeId node) {

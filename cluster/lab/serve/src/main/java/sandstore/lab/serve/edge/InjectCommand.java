@@ -18,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultReply;
+import sandstore.lab.command.network.FaultSeed;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -39,6 +40,8 @@ import sandstore.wire.NodeId;
       "delay TIME      the server waits this long before it handles the request.",
       "bandwidth SIZE  each body is transferred at no more than SIZE bytes per second.",
       "reset           the server closes the connection; the store does not see the request.",
+      "tcp-reset       the same with a TCP reset: the program gets \"connection reset by peer\".",
+      "error-in-body   a copy or completion does not happen, and gets 200 with an error inside.",
       "truncate        the server closes the connection in the middle of an upload or download.",
       "drop-answer     the store executes the request, but the server closes without a reply.",
       "no-retry-cache  the server treats each retry as a new request.",
@@ -54,6 +57,8 @@ import sandstore.wire.NodeId;
     })
 public final class InjectCommand implements LabCommand {
   private static final List<String> WITH_AMOUNT = List.of("delay", "bandwidth", "timeout");
+  private static final List<String> LONG_OPERATIONS =
+      List.of("CopyObject", "UploadPartCopy", "CompleteMultipartUpload");
   private static final int MAX_RULES = 50;
   private static final int MAX_PATTERN = 300;
   private static final long MAX_MILLIS = 600_000;
@@ -67,6 +72,8 @@ public final class InjectCommand implements LabCommand {
               "delay",
               "bandwidth",
               "reset",
+              "tcp-reset",
+              "error-in-body",
               "truncate",
               "drop-answer",
               "no-retry-cache",
@@ -187,7 +194,9 @@ public final class InjectCommand implements LabCommand {
       case "no-retry-cache" -> change.setNoRetryCache(true);
       case "timeout" -> change.setTimeoutMillis(millis());
       default ->
-          change.addRequestRules(RuleCounters.of(cluster).add(withEffect(selection()), seed));
+          change.addRequestRules(
+              RuleCounters.of(cluster)
+                  .add(withEffect(selection()), FaultSeed.of(cluster).unless(seed)));
     };
   }
 
@@ -227,10 +236,21 @@ public final class InjectCommand implements LabCommand {
       case "delay" -> rule.setEffect(RequestRule.Effect.DELAY).setAmount(millis());
       case "bandwidth" -> rule.setEffect(RequestRule.Effect.BANDWIDTH).setAmount(bytesPerSecond());
       case "reset" -> rule.setEffect(RequestRule.Effect.RESET);
+      case "tcp-reset" -> rule.setEffect(RequestRule.Effect.TCP_RESET);
+      case "error-in-body" -> onlyLongOperations(rule).setEffect(RequestRule.Effect.ERROR_IN_BODY);
       case "truncate" -> rule.setEffect(RequestRule.Effect.TRUNCATE);
       case "drop-answer" -> rule.setEffect(RequestRule.Effect.DROP_ANSWER);
       default -> rule.setEffect(RequestRule.Effect.ERROR).setAmount(Long.parseLong(fault));
     };
+  }
+
+  private static RequestRule.Builder onlyLongOperations(RequestRule.Builder rule) {
+    if (!LONG_OPERATIONS.containsAll(rule.getOperationsList())) {
+      throw new UsageException(
+          "S3 sends an error with status 200 only for " + String.join(", ", LONG_OPERATIONS),
+          "leave out --op, or name one of these");
+    }
+    return rule.getOperationsCount() == 0 ? rule.addAllOperations(LONG_OPERATIONS) : rule;
   }
 
   private int millis() {

@@ -44,6 +44,8 @@ public final class OpenRequest implements RequestFaults {
   private final AtomicLong bytesLeft = new AtomicLong(Long.MAX_VALUE);
   private volatile boolean answering;
   private volatile boolean closed;
+  private volatile boolean hidesError;
+  private final Thread handler = Thread.currentThread();
 
   /** Without a cluster, there are no faults. The id has the form {@code r17}. */
   public OpenRequest(Optional<Cluster> cluster, String id, Exchange exchange) {
@@ -60,17 +62,24 @@ public final class OpenRequest implements RequestFaults {
     synchronized (this) {
       waiting.setOperation(operation).setKey(key);
     }
+    List<RuleCounters.Choice> choices =
+        rules.getRequestRulesList().stream()
+            .map(rule -> counters().choose(rule, operation, key))
+            .toList();
     cross(false);
-    for (RequestRule rule : rules.getRequestRulesList()) {
-      if (canApply(rule.getEffect())
-          && RuleCounters.of(cluster.orElseThrow()).hits(rule, operation, key)) {
-        apply(rule);
+    for (RuleCounters.Choice choice : choices) {
+      if (canApply(choice.rule().getEffect()) && counters().hits(choice)) {
+        apply(choice.rule());
       }
     }
     synchronized (this) {
       waiting.clearCause();
       reported = false;
     }
+  }
+
+  private RuleCounters counters() {
+    return RuleCounters.of(cluster.orElseThrow());
   }
 
   /** A connection closes only once, and only a body can be cut off. */
@@ -94,9 +103,15 @@ public final class OpenRequest implements RequestFaults {
     }
     met.add(RequestRuleText.effect(rule));
     switch (rule.getEffect()) {
-      case ERROR ->
-          throw (rule.getAmount() == 500 ? S3Error.INTERNAL_ERROR : S3Error.SLOW_DOWN)
-              .because("The lab injected this error. This attempt changed nothing.");
+      case ERROR, ERROR_IN_BODY -> {
+        hidesError = rule.getEffect() == RequestRule.Effect.ERROR_IN_BODY;
+        throw (rule.getAmount() == 503 ? S3Error.SLOW_DOWN : S3Error.INTERNAL_ERROR)
+            .because("The lab injected this error. This attempt changed nothing.");
+      }
+      case TCP_RESET -> {
+        exchange.reset();
+        throw close();
+      }
       case RESET -> throw close();
       case BANDWIDTH -> bytesPerSecond = Math.min(bytesPerSecond, rule.getAmount());
       default -> ending = rule.getEffect();
@@ -167,8 +182,21 @@ public final class OpenRequest implements RequestFaults {
   }
 
   @Override
+  public boolean hidesError() {
+    return hidesError;
+  }
+
+  /** Ends the request without an answer, unless it has ended. Its event follows shortly. */
+  public synchronized void abort() {
+    if (!ended) {
+      handler.interrupt();
+    }
+  }
+
+  @Override
   public synchronized void describe(RequestServed.Builder event) {
     ended = true;
+    event.setAttempt(RetryHeaders.attempt(exchange)).setVariant(RetryHeaders.variant(exchange));
     event.addAllFaults(met).setAnswerLost(closed || willClose());
     if (closed
         && (!answering || exchange.status() != 0)) { // the error is only the closed connection

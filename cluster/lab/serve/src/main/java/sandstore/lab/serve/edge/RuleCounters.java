@@ -2,11 +2,11 @@
 package sandstore.lab.serve.edge;
 
 import com.google.common.base.Splitter;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 import sandstore.lab.cluster.Cluster;
 import sandstore.proto.RequestRule;
 
@@ -15,16 +15,26 @@ import sandstore.proto.RequestRule;
  * Thread-safe.
  */
 public final class RuleCounters implements AutoCloseable {
-  private final Map<Long, Counter> counters = new HashMap<>();
-  private long defaultSeed = 1;
+  private final Map<Long, Counter> counters = new TreeMap<>();
+
+  record Choice(RequestRule rule, boolean matches, boolean chosen) {}
 
   private static final class Counter {
+    final RequestRule rule;
     final SplittableRandom random;
     long matched;
     long hits;
 
     Counter(RequestRule rule) {
-      random = new SplittableRandom(31 * rule.getSeed() + rule.getId());
+      this.rule = rule;
+      // Different rules with one seed must not choose the same requests.
+      long content =
+          Objects.hash(
+              rule.getEffectValue(),
+              rule.getAmount(),
+              String.join(",", rule.getOperationsList()),
+              rule.getKey());
+      random = new SplittableRandom(rule.getSeed() ^ (content << 32));
     }
   }
 
@@ -33,35 +43,44 @@ public final class RuleCounters implements AutoCloseable {
     return cluster.resource(RuleCounters.class, c -> new RuleCounters());
   }
 
-  /** Sets the seed of later rules that name none. */
-  public synchronized void setDefaultSeed(long seed) {
-    defaultSeed = seed;
-  }
-
   /** Gives a new rule its id and its seed. */
-  synchronized RequestRule add(RequestRule.Builder rule, @Nullable Long seed) {
-    RequestRule added =
-        rule.setId(counters.size() + 1L).setSeed(seed == null ? defaultSeed : seed).build();
+  synchronized RequestRule add(RequestRule.Builder rule, long seed) {
+    RequestRule added = rule.setId(counters.size() + 1L).setSeed(seed).build();
     counters.put(added.getId(), new Counter(added));
     return added;
   }
 
-  /** Counts the request, and returns whether the rule hits it. */
-  synchronized boolean hits(RequestRule rule, String operation, String key) {
-    Counter counter = counter(rule);
+  /**
+   * Returns whether the rule matches the request, and its rate chooses it. Call it for every rule,
+   * even if another rule ends the request, so that the choices of a rule do not depend on other
+   * rules.
+   */
+  synchronized Choice choose(RequestRule rule, String operation, String key) {
     boolean matches =
         (rule.getOperationsCount() == 0 || rule.getOperationsList().contains(operation))
             && (rule.getKey().isEmpty() || matches(rule.getKey(), key));
-    if (!matches) {
-      return false;
-    }
-    counter.matched++;
+    return new Choice(rule, matches, matches && counter(rule).random.nextDouble() < rule.getRate());
+  }
+
+  /** Counts a request that has reached the rule, and returns whether the rule hits it. */
+  synchronized boolean hits(Choice choice) {
+    RequestRule rule = choice.rule();
+    Counter counter = counter(rule);
+    counter.matched += choice.matches() ? 1 : 0;
     boolean hit =
-        counter.matched > rule.getAfter()
-            && (rule.getCount() == 0 || counter.hits < rule.getCount())
-            && counter.random.nextDouble() < rule.getRate();
+        choice.chosen()
+            && counter.matched > rule.getAfter()
+            && (rule.getCount() == 0 || counter.hits < rule.getCount());
     counter.hits += hit ? 1 : 0;
     return hit;
+  }
+
+  /** The rules that have affected no request, oldest first. It includes healed rules. */
+  public synchronized List<RequestRule> neverHit() {
+    return counters.values().stream()
+        .filter(counter -> counter.hits == 0)
+        .map(counter -> counter.rule)
+        .toList();
   }
 
   synchronized long hitsSoFar(RequestRule rule) {

@@ -4,6 +4,7 @@ package sandstore.lab.serve.metrics;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,8 @@ import sandstore.wire.standalone.Hellos;
  * Answers a scrape of {@code lab gateway}. It has no events, so it lacks the metrics that come from
  * them.
  */
-public record GatewayMetrics(ClusterConnection cluster, RequestMetrics requests) {
+public record GatewayMetrics(
+    ClusterConnection cluster, RequestMetrics requests, Instant certificateExpiry) {
   /** A node that does not answer in this time is not up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -60,6 +62,17 @@ public record GatewayMetrics(ClusterConnection cluster, RequestMetrics requests)
         "has_leader",
         "1 if a node that answers believes that it leads.",
         Hellos.leader(hellos).isPresent() ? 1 : 0);
+    MetricsResponse leader =
+        MetricsPage.await(
+            Hellos.leader(hellos).map(hello -> answers.get(hello.getKey())).orElse(null));
+    if (leader != null && leader.hasReplication()) {
+      MetricsPage.addUnderReplicated(leader.getReplication().getUnderReplicated(), page);
+      MetricsPage.addDataHealth(leader.getReplication(), page);
+    }
+    page.gauge(
+        "gateway_certificate_expiry_seconds",
+        "When the first certificate of the gateway expires, since 1970.",
+        (double) certificateExpiry.getEpochSecond());
     requests.addTo(page);
     MetricsPage.send(exchange, page);
   }

@@ -25,6 +25,8 @@ import sandstore.lab.view.SiteState;
 import sandstore.proto.Metric;
 import sandstore.proto.MetricTag;
 import sandstore.proto.MetricsResponse;
+import sandstore.proto.RepairBlocked;
+import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
 
 /** Answers a scrape with the metrics of the whole cluster. */
@@ -79,15 +81,41 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
         "New leaders since the cluster started.",
         (double) cluster.resource(LeaderChanges.class, LeaderChanges::new).count());
     if (StatusDocument.of(view).get("underReplicated") instanceof Number chunks) {
-      page.gauge(
-          "under_replicated_chunks",
-          "Chunks with too few replicas, as the leader counts.",
-          chunks.doubleValue());
+      addUnderReplicated(chunks.longValue(), page);
+    }
+    MetricsResponse leader = await(view.leader().map(node -> answers.get(node.id())).orElse(null));
+    if (leader != null && leader.hasReplication()) {
+      addDataHealth(leader.getReplication(), page);
     }
     if (!view.sites().isEmpty()) {
       addSites(view.siteState(), led, page);
     }
     return led;
+  }
+
+  static void addUnderReplicated(long chunks, MetricFamilies page) {
+    page.gauge(
+        "under_replicated_chunks",
+        "Chunks with too few replicas, as the leader counts.",
+        (double) chunks);
+  }
+
+  static void addDataHealth(ReplicationCounted count, MetricFamilies page) {
+    RepairBlocked blocked = count.getBlocked();
+    page.gauge(
+        "unavailable_chunks",
+        "Chunks that the live nodes cannot provide.",
+        (double) blocked.getNoSource());
+    page.gauge(
+        "repair_blocked_chunks",
+        "Chunks whose repair has no target, or fails repeatedly.",
+        (double) (blocked.getNoTarget() + blocked.getFailing()));
+    if (count.hasTolerance()) {
+      page.gauge(
+          "tolerated_node_losses",
+          "How many more nodes may be lost without losing a chunk.",
+          count.getTolerance().getNodes());
+    }
   }
 
   private static void addSites(SiteState sites, boolean led, MetricFamilies page) {
@@ -143,6 +171,11 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
         "is_leader",
         "1 if the node believes that it leads.",
         leads ? 1 : 0,
+        labels(node, List.of()));
+    page.gauge(
+        "disk_full",
+        "1 if the real disk has no room for another chunk.",
+        answer.getDiskFull() ? 1 : 0,
         labels(node, List.of()));
     answer.getHistogramsList().forEach(h -> page.histogram(h, labels(node, h.getTagsList())));
     for (Metric metric : answer.getMetricsList()) {

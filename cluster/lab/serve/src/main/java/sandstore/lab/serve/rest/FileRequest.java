@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.function.ObjLongConsumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.RequestIds;
+import sandstore.gateway.protocol.S3Exception;
 import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
@@ -34,6 +35,9 @@ record FileRequest(FileResource file, ObjLongConsumer<RequestServed> reporter) {
     } catch (IllegalArgumentException malformed) {
       event.setStatus(400);
       throw malformed;
+    } catch (S3Exception noMemory) {
+      event.setStatus(noMemory.status()).setReason(noMemory.sentence());
+      RestApi.refuse(exchange, noMemory.status(), noMemory.sentence());
     } catch (StoreException e) {
       event.setStatus(FileResource.status(e)).setUnknown(e instanceof UnknownOutcome);
       event.addProblems(e.failure().getMessage());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.client.BufferReservation;
 import sandstore.client.Call;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectClient;
@@ -37,12 +38,16 @@ record FileResource(
     S3Access access, StoreClient store, ObjectClient objects, Exchange exchange, String path) {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
 
-  static FileResource of(Lab lab, Exchange exchange, String path) {
+  static FileResource of(Lab lab, Exchange exchange, String path, BufferReservation memory) {
     String bare = CharMatcher.is('/').trimTrailingFrom(path);
     S3Access access = lab.lifecycle().requireCluster().s3();
     StoreClient store = access.client();
     return new FileResource(
-        access, store, store.objects(CALL.timeout()), exchange, bare.isEmpty() ? "/" : bare);
+        access,
+        store,
+        store.objects(CALL.timeout()).limitedBy(memory),
+        exchange,
+        bare.isEmpty() ? "/" : bare);
   }
 
   static int status(StoreException e) {

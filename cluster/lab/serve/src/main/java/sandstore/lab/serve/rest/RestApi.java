@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.ObjLongConsumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
+import sandstore.gateway.s3.RequestMemory;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.condition.StatusDocument;
@@ -81,8 +82,11 @@ public final class RestApi {
       if (readOnly && !exchange.onlyReads()) {
         refuse(exchange, 403, "this key is read-only");
       } else {
-        FileResource file = FileResource.of(lab, exchange, path.substring("/files".length()));
-        new FileRequest(file, reporter).handle();
+        try (var memory = RequestMemory.OF_PROCESS.newShare()) {
+          FileResource file =
+              FileResource.of(lab, exchange, path.substring("/files".length()), memory);
+          new FileRequest(file, reporter).handle();
+        }
       }
       return;
     }

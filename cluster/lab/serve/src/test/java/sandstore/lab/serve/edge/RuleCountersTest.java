@@ -51,7 +51,9 @@ class RuleCountersTest {
     RuleCounters counters = new RuleCounters();
     RequestRule rule = counters.add(draft, seed);
     return IntStream.range(0, 1000)
-        .filter(i -> counters.hits(rule, i % 2 == 0 ? "PutObject" : "GetObject", "b/k"))
+        .filter(
+            i ->
+                counters.hits(counters.choose(rule, i % 2 == 0 ? "PutObject" : "GetObject", "b/k")))
         .boxed()
         .toList();
   }
