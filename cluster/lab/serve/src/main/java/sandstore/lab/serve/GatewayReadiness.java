@@ -29,6 +29,13 @@ final class GatewayReadiness {
     answers.forEach(
         (node, hello) ->
             nodeExpiries.put(node, Instant.ofEpochMilli(hello.getCertificateExpiryMillis())));
+    Hellos.leader(answers)
+        .ifPresent(
+            leader ->
+                leader
+                    .getValue()
+                    .getRemovedList()
+                    .forEach(name -> nodeExpiries.remove(new NodeId(name))));
     boolean led = Hellos.leader(answers).isPresent();
     if (led && answers.values().stream().filter(HelloResponse::getReady).count() >= neededNodes) {
       return Optional.empty();

@@ -30,4 +30,22 @@ final class GatewayReadinessTest {
     assertThat(readiness.problem(Map.of(), OWN_EXPIRY.plusSeconds(1)).orElseThrow())
         .startsWith("the certificate of gateway expired at 2031");
   }
+
+  @Test
+  void theCertificateOfARemovedNodeIsNotBlamed() {
+    GatewayReadiness readiness = new GatewayReadiness(OWN_EXPIRY, 1);
+    var removed =
+        HelloResponse.newBuilder().setCertificateExpiryMillis(NODE_EXPIRY.toEpochMilli()).build();
+    var leader =
+        HelloResponse.newBuilder()
+            .setLeads(true)
+            .setReady(true)
+            .addRemoved("node2")
+            .setCertificateExpiryMillis(OWN_EXPIRY.toEpochMilli())
+            .build();
+    assertThat(
+            readiness.problem(Map.of(NodeId.of(1), leader, NodeId.of(2), removed), Instant.EPOCH))
+        .isEmpty();
+    assertThat(readiness.expired(NODE_EXPIRY.plusSeconds(1))).isEmpty();
+  }
 }
