@@ -25,7 +25,7 @@ class RunModeTest {
         "curl is not installed");
     Files.writeString(
         folder.resolve("f.lab"),
-        "up basic\nmkdir /demo\ninject drop-answer --count 1\nwait files > 9 within 5m\nkill node1\n");
+        "up basic\ns3 mb s3://demo\ninject drop-answer --count 1\nwait files > 9 within 5m\nkill node1\n");
     String put =
         "curl -s --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 -u $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY -H x-amz-content-sha256:UNSIGNED-PAYLOAD -T f.lab $AWS_ENDPOINT_URL/demo/k";
     LabProcess.Answer answer =
@@ -44,7 +44,7 @@ class RunModeTest {
         .contains(
             "2 requests: 1 met an injected fault, 1 failed, 1 retry",
             "1 write took effect",
-            "r1 PutObject demo/k",
+            "r2 PutObject demo/k",
             "not played from f.lab:4");
     assertThat(Path.of(answer.out().strip())).doesNotExist();
     Path kept = folder.resolve(answer.err().replaceFirst("(?s).*(sandstore-run-[0-9]+).*", "$1"));

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import sandstore.lab.attach.AttachServer;
 import sandstore.lab.command.network.FaultSeed;
 import sandstore.lab.reply.Style;
+import sandstore.lab.serve.RunningServer;
 import sandstore.lab.serve.S3Endpoint;
 import sandstore.lab.serve.testing.TemporaryLab;
 import sandstore.lab.syntax.Statement;
@@ -54,8 +55,10 @@ final class ProgramTrial {
       FaultScript script = new FaultScript(lab, setup.scriptName(), lines, report, signals.first);
       if (script.startCluster()) {
         FaultSeed.of(lab.lab().lifecycle().requireCluster()).set(seed);
-        S3Endpoint endpoint = lab.serve();
+        // The script may use S3 to prepare the store, and the report must not count those requests.
+        var unused = RunningServer.startS3(lab.lab());
         if (script.prepare()) {
+          S3Endpoint endpoint = lab.serve();
           new AttachServer(lab.lab()).open();
           return test(lab, script, command(endpoint, lab.lab().home()), seed);
         }

@@ -80,7 +80,7 @@ public final class TemporaryLab implements AutoCloseable {
   }
 
   /**
-   * Starts the S3 server, and logs its requests. Call it once.
+   * Starts the S3 server unless it runs, and logs its requests from now on. Call it once.
    *
    * @throws sandstore.lab.syntax.UsageException if the server cannot start
    */
