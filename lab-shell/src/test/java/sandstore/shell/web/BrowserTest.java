@@ -24,6 +24,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.interactions.Actions;
 import sandstore.OnProcesses;
+import sandstore.TestNodes;
 import sandstore.gateway.http.HttpListener;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -44,7 +45,7 @@ final class BrowserTest {
   @Test
   void aUserBreaksTheClusterLooksBackAndSendsTheReplay() throws IOException {
     try (Browser browser = new Browser();
-        WebLab web = new WebLab(folder)) {
+        WebLab web = new WebLab(TestNodes.withoutElections(folder))) {
       browser.open(web.acting);
       browser.awaitText("#picture", "No cluster is up");
       assertThat(browser.driver.getCurrentUrl()).endsWith("/web");
@@ -72,11 +73,14 @@ final class BrowserTest {
   }
 
   private static void killAndCut(Browser browser, WebLab web) {
+    web.ok("wait node('node2').lastIndex == node('node1').lastIndex"); // or node3 would refuse its
+    // vote
     browser.awaitText("#status", "node1 leads");
     browser.find("#node1").click();
     browser.click("kill node1");
     browser.awaitText("#node1", "dead");
-    eventually(() -> assertThat(browser.text("#status")).containsPattern("node[23] leads"));
+    web.ok("elect node2");
+    browser.awaitText("#status", "node2 leads");
     browser.awaitText("#votes", "won by", "2 of 3 votes");
     web.ok("note '</script> the new leader'");
     new Actions(browser.driver)
