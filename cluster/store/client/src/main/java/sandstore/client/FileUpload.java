@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +164,7 @@ record FileUpload(
   }
 
   /**
-   * Rewrites the last chunk with the new bytes, unless it is full. The other chunks stay. A
+   * Rewrites the last chunk with the new bytes, unless it is full. See {@link AppendLayout}. A
    * compare-and-set on the etag prevents a lost update between two appends.
    */
   Written append(InputStream from) throws InterruptedException {
@@ -206,25 +207,36 @@ record FileUpload(
     if (info.getFolder()) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, path + " is a folder");
     }
-    List<ChunkRef> chunks = new ArrayList<>(manifest.getChunksList());
+    AppendLayout layout = AppendLayout.choose(info, source, this::keepsVersions);
+    call.deadline().progressed();
+    List<ChunkRef> chunks =
+        new ArrayList<>(manifest.getChunksList().subList(0, layout.keptChunks()));
     Stopwatch chunkTime = Stopwatch.createStarted();
-    InputStream all = source;
-    int last = chunks.size() - 1;
-    if (last >= 0 && ChunkRefs.plainLength(chunks.get(last)) < info.getChunkSize()) {
-      all = new SequenceInputStream(readChunk(chunks.remove(last), last), source);
+    List<InputStream> parts = new ArrayList<>();
+    for (int i = chunks.size(); i < manifest.getChunksCount(); i++) {
+      parts.add(readChunk(manifest.getChunks(i), i));
     }
+    parts.add(layout.addition());
+    InputStream all = new SequenceInputStream(Collections.enumeration(parts));
     long kept = chunks.stream().mapToLong(ChunkRefs::plainLength).sum();
     // The new chunks are stored as the old ones, whatever folder the file is in now.
     Policy changes =
-        last < 0 ? Policy.getDefaultInstance() : StoragePolicy.of(info.getPolicy()).toProto();
+        manifest.getChunksCount() == 0
+            ? Policy.getDefaultInstance()
+            : StoragePolicy.of(info.getPolicy()).toProto();
     ChunkedUpload upload = new ChunkedUpload(client, call, path, changes);
-    var stored = upload.store(all, -1, chunks.size(), info.getChunkSize(), progress);
+    var stored = upload.store(all, -1, chunks.size(), layout.chunkSize(), progress);
     chunks.addAll(stored.chunks());
     ByteString sha256 = kept == 0 ? stored.sha256() : ByteString.EMPTY;
     var whole =
         new ChunkedUpload.Stored(
             chunks, kept + stored.length(), stored.chunkSize(), sha256, stored.policy());
     return commit(whole.toCommit().setIfEtag(info.getEtag()), chunkTime.elapsed());
+  }
+
+  private boolean keepsVersions() throws InterruptedException {
+    String folder = path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    return new MetadataReads(client.loop()).stat(folder, call).getPolicy().getVersions() > 0;
   }
 
   private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {

@@ -29,8 +29,8 @@ record ModelVersion(
     return new ModelVersion(newId, newNumber, false, bytes, form, chunkSize, chunks, hashed);
   }
 
-  ModelVersion with(List<Chunk> others, boolean hasHash) {
-    return new ModelVersion(id, number, false, bytes, form, chunkSize, others, hasHash);
+  ModelVersion withChunksOf(ModelVersion other, boolean hasHash) {
+    return new ModelVersion(id, number, false, bytes, form, other.chunkSize, other.chunks, hasHash);
   }
 
   static ModelVersion marker(long step, long number) {

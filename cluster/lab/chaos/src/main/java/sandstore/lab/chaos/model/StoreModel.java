@@ -120,12 +120,12 @@ final class StoreModel {
 
   /** Completes the last step with the store's choice. */
   void share(String path, ModelVersion equal) {
-    state.files.put(path, file(path).with(equal.chunks(), file(path).hashed() && equal.hashed()));
+    state.files.put(path, file(path).withChunksOf(equal, file(path).hashed() && equal.hashed()));
   }
 
   /** Completes an upload whose parts the store has not joined, but stored again. */
   void addHash(String path) {
-    state.files.put(path, file(path).with(file(path).chunks(), true));
+    state.files.put(path, file(path).withChunksOf(file(path), true));
   }
 
   private void dispatch(ModelStep step, String path) {
@@ -221,7 +221,15 @@ final class StoreModel {
 
   private ModelVersion stored(
       ModelBytes bytes, StoragePolicy policy, List<ModelVersion.Chunk> kept) {
-    int size = policy.chunkSize() == 0 ? defaultChunkSize : policy.chunkSize();
+    return stored(bytes, policy, kept, chunkSize(policy));
+  }
+
+  private int chunkSize(StoragePolicy policy) {
+    return policy.chunkSize() == 0 ? defaultChunkSize : policy.chunkSize();
+  }
+
+  private ModelVersion stored(
+      ModelBytes bytes, StoragePolicy policy, List<ModelVersion.Chunk> kept, int size) {
     List<ModelVersion.Chunk> all = new ArrayList<>(kept);
     for (int at = all.size() * size; at < bytes.length(); at += size) {
       all.add(new ModelVersion.Chunk(++chunks, Math.min(size, bytes.length() - at)));
@@ -243,14 +251,25 @@ final class StoreModel {
       written.add(path);
     }
     StoragePolicy form = old.chunks().isEmpty() ? state.policy(path) : old.form();
-    write(path, stored(old.bytes().plus(ModelBytes.of(now, length)), form, full), limit(path));
+    int small = StoragePolicy.MIN_CHUNK_SIZE; // no file of the model outgrows the small chunks
+    boolean shrinks =
+        full.isEmpty()
+            && form.chunkSize() == 0
+            && old.bytes().length() >= small
+            && length <= small
+            && limit(path) > 0;
+    int size = old.chunks().isEmpty() ? chunkSize(form) : old.chunkSize();
+    write(
+        path,
+        stored(old.bytes().plus(ModelBytes.of(now, length)), form, full, shrinks ? small : size),
+        limit(path));
   }
 
   private void convert(String path, ModelVersion old) {
     written.add(path);
     if (!old.form().equals(state.policy(path).withoutVersions())) {
       ModelVersion again = stored(old.bytes(), state.policy(path), List.of());
-      state.files.put(path, again.with(again.chunks(), old.hashed()).as(old.id(), old.number()));
+      state.files.put(path, again.withChunksOf(again, old.hashed()).as(old.id(), old.number()));
     }
   }
 
@@ -499,7 +518,7 @@ final class StoreModel {
   private void upload(String path, int length) {
     put(path, length);
     boolean joined = file(path).chunks().size() > 1 && state.dedupFolder(path).isEmpty();
-    state.files.put(path, file(path).with(file(path).chunks(), !joined));
+    state.files.put(path, file(path).withChunksOf(file(path), !joined));
   }
 
   private void copyObject(String from, String to) {

@@ -15,6 +15,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -26,9 +27,17 @@ import sandstore.wire.DefiniteFailure;
     name = "append",
     headerHeading = "Files",
     description = "Appends data to a file of the store, which creates a new version of the file.",
-    footer = {"  append --text more /notes", "  append part2.log /all.log"})
+    footer = {
+      "Chunks never change, so an append stores the last chunk again, and each kept version has its",
+      "own last chunk. To limit that cost, a small file with versions changes to chunks of 64 KiB until",
+      "it reaches 8 MiB. For a larger log with versions, choose small chunks: put --chunk-size 64KiB.",
+      "",
+      "  append --text more /notes",
+      "  append part2.log /all.log"
+    })
 public final class Append implements LabCommand {
   private static final int MAX_ATTEMPTS = 3;
+  private static final long COSTLY_REWRITE_BYTES = 1 << 20;
 
   @Parameters(
       index = "0",
@@ -76,6 +85,12 @@ public final class Append implements LabCommand {
     for (int attempt = 1; ; attempt++) {
       try {
         FileInfo info = client.append(source.stream(), path, call, report);
+        long rewritten = report.uploadedBytes() - source.length();
+        if (rewritten > Math.max(COSTLY_REWRITE_BYTES, source.length())) {
+          context.note(
+              ByteSizes.of(rewritten)
+                  + " of the file were stored again; if the folder keeps versions, that costs disk space (help append)");
+        }
         report.uploaded("append", info, source.remark());
         return;
       } catch (DefiniteFailure e) {

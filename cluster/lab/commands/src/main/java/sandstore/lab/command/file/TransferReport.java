@@ -187,6 +187,11 @@ final class TransferReport implements Progress {
     return ChunkRefs.nodes(chunk).size() - Redundancy.of(chunk).needed();
   }
 
+  /** The bytes of the file that the new chunks hold. */
+  synchronized long uploadedBytes() {
+    return chunks.stream().mapToLong(ChunkRefs::plainLength).sum();
+  }
+
   double seconds() {
     return (System.nanoTime() - started) / 1e9;
   }
