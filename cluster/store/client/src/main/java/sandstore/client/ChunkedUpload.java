@@ -82,6 +82,9 @@ record ChunkedUpload(
   Stored store(InputStream from, long length, int firstChunk, int chunkSize, Progress progress)
       throws InterruptedException {
     UploadPlan plan = new UploadPlan(client.loop(), path, upload, changes, call);
+    if (length >= 0) {
+      plan.limitTo(length);
+    }
     StoragePolicy policy = plan.policy(firstChunk);
     int configured = plan.chunkSize(firstChunk);
     int size = chunkSize > 0 ? chunkSize : chunkSizeFor(configured, length);

@@ -29,6 +29,7 @@ final class UploadPlan {
   private final Set<String> avoid = new LinkedHashSet<>();
   private @Nullable PlanUploadResponse window;
   private int windowStart;
+  private int windowSize = WINDOW;
   private Policy changes;
 
   /**
@@ -40,6 +41,11 @@ final class UploadPlan {
     this.path = path;
     this.upload = upload;
     this.call = call;
+  }
+
+  /** Requests no more chains than a file of this many bytes can need. */
+  synchronized void limitTo(long length) {
+    windowSize = (int) Math.min(WINDOW, length / StoragePolicy.MIN_CHUNK_SIZE + 1);
   }
 
   String path() {
@@ -126,7 +132,7 @@ final class UploadPlan {
             .setPolicy(changes)
             .setSeenIndex(call.trace().seenIndex())
             .setFirstChunk(chunk)
-            .setCount(WINDOW)
+            .setCount(windowSize)
             .addAllAvoid(avoid)
             .build();
     return loop.read(FileServiceGrpc.getPlanUploadMethod(), request, call);

@@ -48,6 +48,11 @@ final class EventLogLine {
         String version = file.getPath() + " version " + file.getVersion();
         yield version + ": " + file.getLength() + " bytes, at entry " + file.getIndex();
       }
+      case GARBAGE_MARKED ->
+          "chunks marked as garbage: "
+              + e.getGarbageMarked().getChunks()
+              + ", at entry "
+              + e.getGarbageMarked().getIndex();
       case FILE_REMOVED ->
           "removed " + e.getFileRemoved().getPath() + ", at entry " + e.getFileRemoved().getIndex();
       case FILE_RENAMED -> {

@@ -32,6 +32,17 @@ final class EventSubscriber implements Closeable {
   /** Too short to notice on a screen; under load it collects dozens of events. */
   private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /**
+   * Under sustained load, the deliveries would cost a fifth of all processor time. So they are
+   * rarer then.
+   */
+  private static final long LOADED_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
+
+  /** So many applied changes in quick succession count as sustained load. */
+  private static final int LOAD_CHANGES = 20;
+
+  private static final long LOAD_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
   private final EventPublisher publisher;
   private final EventOutput out;
   private final @Nullable ServerCallStreamObserver<?> call;
@@ -48,6 +59,8 @@ final class EventSubscriber implements Closeable {
   private boolean lingering;
 
   private boolean deferrable;
+  private int recentChanges;
+  private long lastChangeNanos;
 
   /** Idle events wait until this time, in {@link System#nanoTime}. */
   private long deferredUntil = System.nanoTime();
@@ -87,6 +100,7 @@ final class EventSubscriber implements Closeable {
       queue.clear();
     } else {
       queue.add(event);
+      trackLoad(event);
       if (!IdleEvents.includes(event)) {
         deferredUntil = event.getNanos();
       }
@@ -97,8 +111,33 @@ final class EventSubscriber implements Closeable {
     notifyAll();
   }
 
+  /**
+   * An election ends the load at once, because the order of its events across the nodes matters.
+   */
+  private void trackLoad(Event event) {
+    if (event.getNanos() - lastChangeNanos > LOAD_GAP_NANOS) {
+      endLoad();
+    }
+    switch (event.getKindCase()) {
+      case FILE_COMMITTED, REPLICAS_REPLACED -> {
+        recentChanges = Math.min(LOAD_CHANGES, recentChanges + 1);
+        lastChangeNanos = event.getNanos();
+      }
+      case PRE_VOTE_STARTED, TERM_ADVANCED, ROLE_CHANGED -> endLoad();
+      default -> {}
+    }
+  }
+
+  private void endLoad() {
+    if (recentChanges == LOAD_CHANGES) {
+      notifyAll();
+    }
+    recentChanges = 0;
+  }
+
   /** Sends the queued events, and defers later idle events for this time. */
   synchronized void flushAndDefer(long millis) {
+    endLoad();
     if (deferrable) {
       deferredUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       notifyAll();
@@ -238,13 +277,17 @@ final class EventSubscriber implements Closeable {
   private synchronized void linger() throws InterruptedException {
     sentSinceLinger = false;
     lingering = true;
-    long until = System.nanoTime() + LINGER_NANOS;
-    for (long left = LINGER_NANOS;
+    long began = System.nanoTime();
+    for (long left = lingerNanos();
         left > 0 && !closed && !overflowed && !ending && queue.size() < limit / 2;
-        left = until - System.nanoTime()) {
+        left = began + lingerNanos() - System.nanoTime()) {
       TimeUnit.NANOSECONDS.timedWait(this, left);
     }
     lingering = false;
+  }
+
+  private long lingerNanos() {
+    return recentChanges == LOAD_CHANGES ? LOADED_LINGER_NANOS : LINGER_NANOS;
   }
 
   private synchronized @Nullable Event poll(long upto) {

@@ -14,8 +14,8 @@ import sandstore.proto.Event;
  * Writes each event as a line into the node's log. The name of the logger is the subject of the
  * event. The level depends on the subject: info for {@code elections}, {@code files}, {@code
  * members}, {@code repair} and {@code disk}; debug for {@code entries}, {@code chunks} and {@code
- * sessions}; trace for {@code calls}. Under load it writes only some lines about files, with the
- * number of skipped ones. Thread-safe.
+ * sessions}; trace for {@code calls}. Under load it writes only some lines about files and copied
+ * chunks, with the number of skipped ones. Thread-safe.
  */
 public final class EventTextLog implements EventReporter {
   private static final int FILE_LINES_PER_SECOND = 50;
@@ -81,7 +81,10 @@ public final class EventTextLog implements EventReporter {
       return;
     }
     int skipped = 0;
-    if (subject == Subject.FILES) {
+    if (subject == Subject.FILES
+        || event.hasRepairQueued()
+        || event.hasRepairDone()
+        || event.hasReplicasReplaced()) {
       skipped = sampler.admit(subject, FILE_LINES_PER_SECOND, System.nanoTime());
     }
     if (skipped >= 0) {

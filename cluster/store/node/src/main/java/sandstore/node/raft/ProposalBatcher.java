@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>With few operations in flight, an operation does not wait.
  *   <li>Otherwise operations collect until the batches in flight have finished (group commit).
- *   <li>An operation waits at most 1 ms, even if earlier ones never finish. It must reach the log
+ *   <li>An operation waits at most 10 ms, even if earlier ones never finish. It must reach the log
  *       on a partitioned leader, too.
  * </ul>
  *
@@ -24,7 +24,7 @@ final class ProposalBatcher<T> {
   /** Batching begins at this number of operations in flight. */
   private static final int MIN_BATCH = 4;
 
-  private static final long MAX_WAIT_NANOS = 1_000_000;
+  private static final long MAX_WAIT_NANOS = 10_000_000;
 
   private final ScheduledExecutorService timer;
   private final Consumer<List<T>> log;

@@ -22,6 +22,7 @@ import sandstore.proto.PlanUploadResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -41,7 +42,7 @@ public record UploadPlanner(
   private static final int MAX_PLAN = 256;
 
   PlanUploadResponse plan(PlanUploadRequest request, Namespace namespace, NodeId caller) {
-    if (!request.getUpload().matches("[0-9a-f]{16}")) {
+    if (!ChunkKey.isUploadId(request.getUpload())) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "an upload id is 16 hexadecimal digits");
     }
 

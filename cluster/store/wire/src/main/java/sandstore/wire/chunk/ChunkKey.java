@@ -19,7 +19,7 @@ public record ChunkKey(String upload, int index, int attempt, int fragment)
   /** The maximum number of chunks in a file. */
   public static final int MAX_CHUNKS = 65_536;
 
-  private static final Pattern UPLOAD = Pattern.compile("[0-9a-f]{16}");
+  private static final int UPLOAD_DIGITS = 16;
   private static final Pattern FILE_NAME =
       Pattern.compile("([0-9a-f]{16})-([0-9]{1,5})-([0-9]{1,5})(?:\\.([0-9]{1,2}))?");
 
@@ -30,7 +30,7 @@ public record ChunkKey(String upload, int index, int attempt, int fragment)
    * @throws IllegalArgumentException if a part is out of range; the parts come from the network
    */
   public ChunkKey {
-    if (!UPLOAD.matcher(upload).matches()) {
+    if (!isUploadId(upload)) {
       throw new IllegalArgumentException("an upload id is 16 hexadecimal digits");
     }
     if (index < 0 || index >= MAX_CHUNKS || attempt < 0 || attempt > 99_999) {
@@ -44,6 +44,17 @@ public record ChunkKey(String upload, int index, int attempt, int fragment)
   /** The key of a whole chunk. */
   public ChunkKey(String upload, int index, int attempt) {
     this(upload, index, attempt, 0);
+  }
+
+  /** Whether the text has exactly 16 hexadecimal digits, in lower case. */
+  public static boolean isUploadId(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if ((c < '0' || c > '9') && (c < 'a' || c > 'f')) {
+        return false;
+      }
+    }
+    return text.length() == UPLOAD_DIGITS;
   }
 
   /** A fragment of the same chunk; for 0, the whole chunk. */
