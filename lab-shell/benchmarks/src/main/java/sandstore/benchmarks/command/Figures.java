@@ -48,6 +48,13 @@ public final class Figures implements LabCommand {
       description = "run only this suite: ${COMPLETION-CANDIDATES}")
   private @Nullable String only;
 
+  @Option(
+      names = "--files",
+      paramLabel = "N",
+      description =
+          "the most files or chunks in the suites scale and repair-small (${DEFAULT-VALUE})")
+  private int files = 20_000;
+
   /** For completion. */
   static final class SuiteNames implements Iterable<String> {
     @Override
@@ -68,7 +75,7 @@ public final class Figures implements LabCommand {
           "one of " + String.join(", ", new SuiteNames()));
     }
     LabSettings settings = settings(context, "figures");
-    TestBed bed = new TestBed(settings, Math.max(1, times), context::note);
+    TestBed bed = new TestBed(settings, Math.max(1, times), Math.max(1, files), context::note);
     List<MeasuredFigure> figures = new ArrayList<>();
     for (BenchmarkSuite suite : suites) {
       try {

@@ -24,7 +24,7 @@ import sandstore.lab.syntax.UsageException;
  */
 @AutoService(BenchmarkSuite.class)
 public final class OtherLabSuite implements BenchmarkSuite {
-  private static final String VARIABLE = "SANDSTORE_OTHER_LAB";
+  static final String VARIABLE = "SANDSTORE_OTHER_LAB";
   private static final Duration SETTLE = Duration.ofSeconds(45);
   private static final Duration IDLE = Duration.ofSeconds(15);
 

@@ -18,6 +18,8 @@ final class PromptProcess implements AutoCloseable {
   /** The prompt sends this just before it reads a line. */
   private static final String BRACKETED_PASTE_ON = "\u001b[?2004h";
 
+  private static final int MAX_MATCH_CHARS = 4096;
+
   private final Process process;
 
   private PromptProcess(Process process) {
@@ -85,6 +87,20 @@ final class PromptProcess implements AutoCloseable {
     return Double.parseDouble(result.group(1));
   }
 
+  /**
+   * Types a line that ends with its only {@code wait}, and returns the seconds until that is true.
+   * The lab needs {@code --json}.
+   */
+  double secondsUntilTrue(String line) throws IOException {
+    long began = System.nanoTime();
+    type(line);
+    Matcher result = await("(\"condition\":)|\"kind\":\"failure\".*\r");
+    if (result.group(1) == null) {
+      throw new IOException(line + " failed: " + result.group().strip());
+    }
+    return TestBed.secondsSince(began);
+  }
+
   /** Starts a Raft cluster, and waits until it is up. The lab must run without {@code --json}. */
   void up(int nodes) throws IOException {
     String line = "up raft --nodes " + nodes;
@@ -114,6 +130,7 @@ final class PromptProcess implements AutoCloseable {
       if (n < 0) {
         throw new EOFException("the measured lab has ended");
       }
+      seen.delete(0, Math.max(0, seen.length() - MAX_MATCH_CHARS));
       seen.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
     }
     return matcher;

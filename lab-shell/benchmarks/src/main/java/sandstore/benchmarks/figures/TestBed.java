@@ -21,9 +21,10 @@ import sandstore.wire.settings.TopologyKind;
  *
  * @param settings their home must hold nothing else, because its cluster is removed
  * @param times how often a suite repeats a measurement
+ * @param files the size of a suite that stores many small files
  * @param progress receives a line for each step
  */
-public record TestBed(LabSettings settings, int times, Consumer<String> progress) {
+public record TestBed(LabSettings settings, int times, int files, Consumer<String> progress) {
   /** Code that runs on a cluster. */
   public interface Body<T> {
     T on(Lab lab, Cluster cluster) throws IOException, InterruptedException;
