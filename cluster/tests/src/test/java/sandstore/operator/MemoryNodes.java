@@ -108,7 +108,30 @@ final class MemoryNodes implements RepairPeers {
   @Override
   public CompletableFuture<FetchResponse> fetch(
       NodeId node, long limitMillis, FetchRequest request) {
-    return CompletableFuture.supplyAsync(() -> fetch(node, request), later);
+    return CompletableFuture.supplyAsync(
+        () -> request.getBatchCount() > 0 ? fetchBatch(node, request) : fetch(node, request),
+        later);
+  }
+
+  /** The model has few chunks, and must use both kinds of calls. */
+  @Override
+  public int minChunksForBatches() {
+    return 3;
+  }
+
+  private FetchResponse fetchBatch(NodeId node, FetchRequest request) {
+    FetchResponse.Builder response = FetchResponse.newBuilder();
+    for (FetchRequest one : request.getBatchList()) {
+      try {
+        var unused = fetch(node, one.toBuilder().clearFrom().addFrom(one.getFrom(0)).build());
+        response.addStored(one.getChunk().getId());
+      } catch (DefiniteFailure e) {
+        if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS) {
+          throw e;
+        }
+      }
+    }
+    return response.build();
   }
 
   private FetchResponse fetch(NodeId node, FetchRequest request) {

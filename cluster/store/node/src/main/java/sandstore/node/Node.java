@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.chunk.ChunkStore;
@@ -178,9 +177,8 @@ public final class Node implements AutoCloseable {
     ExecutorService handlers = Executors.newCachedThreadPool(new DaemonThreads("handler"));
     parts.addOutput(handlers::shutdownNow);
     DataConnectionListener dataListener =
-        network.tls().isEnabled() // then all data is sent in gRPC frames
-            ? null
-            : parts.addOutput(DataConnectionListener.open(settings.node(), network.token()));
+        parts.addOutput(
+            DataConnectionListener.open(settings.node(), network.token(), network.tls()));
     port =
         new NodeServer(settings, network, handlers, dataListener, operator.allowsOtherPort())
             .start(journal, operator.services(services(dataListener)), parts);
@@ -200,7 +198,7 @@ public final class Node implements AutoCloseable {
     LOG.info("{} listens on {}, incarnation {}", settings.node(), port, incarnation());
   }
 
-  private List<ServerServiceDefinition> services(@Nullable DataConnectionListener dataListener)
+  private List<ServerServiceDefinition> services(DataConnectionListener dataListener)
       throws IOException {
     NodeId self = settings.node();
     Channels channels = network.channels();
@@ -240,7 +238,9 @@ public final class Node implements AutoCloseable {
             new FaultEndpoint(
                 sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
-            new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), health, this::state)));
+            new AdminEndpoint(
+                new Metrics(
+                    self, meter, nodeDisk.timedDisk(), health, this::state, chunks::diskBytes)));
     return Stream.concat(
             journal.services().stream(), services.stream().map(BindableService::bindService))
         .map(service -> ServerInterceptors.intercept(service, meter))

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
@@ -24,7 +23,6 @@ import sandstore.wire.settings.NodeSettings;
  * The gRPC server of a node.
  *
  * @param handlers runs the services; they can block
- * @param dataListener null under TLS
  * @param allowsOtherPort whether the system may choose another port if that of the settings is in
  *     use
  */
@@ -32,7 +30,7 @@ record NodeServer(
     NodeSettings settings,
     NodeNetwork network,
     ExecutorService handlers,
-    @Nullable DataConnectionListener dataListener,
+    DataConnectionListener dataListener,
     boolean allowsOtherPort) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
   private static final long DRAIN_MILLIS = 300;
@@ -53,7 +51,7 @@ record NodeServer(
             handlers,
             nonBlocking,
             services,
-            dataListener);
+            network.tls().isEnabled() ? null : dataListener); // under TLS, small calls stay on gRPC
     List<ServerServiceDefinition> all = new ArrayList<>(services);
     all.add(multiplex.definition());
     Server server = listen(nonBlocking, all);
@@ -96,15 +94,17 @@ record NodeServer(
 
   private Server listen(int port, Set<String> nonBlocking, List<ServerServiceDefinition> services)
       throws IOException {
-    return GrpcServers.open(
-            settings.node(),
-            settings.listenAddress().at(port),
-            network.tls(),
-            network.token(),
-            network.linkGate(),
-            network.rpcTap(),
-            handlers,
-            nonBlocking)
+    return dataListener
+        .share(
+            GrpcServers.open(
+                settings.node(),
+                settings.listenAddress().at(port),
+                network.tls(),
+                network.token(),
+                network.linkGate(),
+                network.rpcTap(),
+                handlers,
+                nonBlocking))
         .addServices(services)
         .build()
         .start();

@@ -173,11 +173,14 @@ public final class Channels implements AutoCloseable {
   /**
    * Borrows a data connection for one call. Release it after the call.
    *
-   * @return null if none is available, and always under TLS. The gRPC frames then carry the data
+   * @return null if none is available. The gRPC frames then carry the data
    */
   public @Nullable DataConnection conduit(NodeId peer) {
-    Connection c = tls.isEnabled() ? null : connection(peer);
-    return c == null ? null : c.pool().borrow();
+    Connection c = connection(peer);
+    // A host that is gone refuses nothing, so an attempt to connect would delay the call.
+    return c == null || (tls.isEnabled() && c.channel().getState(false) != ConnectivityState.READY)
+        ? null
+        : c.pool().borrow();
   }
 
   /** Makes an empty call. Its reply flushes the headers that the peer has buffered. */
@@ -266,9 +269,11 @@ public final class Channels implements AutoCloseable {
             .flowControlWindow(2 << 20)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .build();
-    watch(peer, channel);
     var handshake = new DataConnectionHandshake(token.hex(), peer.name(), self.name());
-    var pool = new DataConnectionPool(handshake, address.getHost(), free(peer));
+    var pool =
+        new DataConnectionPool(
+            handshake, at, tls.isEnabled() ? () -> tls.newClientEngine(peer) : null, free(peer));
+    watch(peer, channel, pool);
     Channel multiplexed =
         new MultiplexedChannel(
             channel,
@@ -283,15 +288,18 @@ public final class Channels implements AutoCloseable {
   }
 
   /** Follows the state of a connection. */
-  private void watch(NodeId peer, ManagedChannel channel) {
+  private void watch(NodeId peer, ManagedChannel channel, DataConnectionPool pool) {
     ConnectivityState state = channel.getState(false);
+    if (tls.isEnabled()) {
+      pool.reset();
+    }
     if (state == ConnectivityState.READY) {
       connectListener.accept(peer);
     } else if (state == ConnectivityState.TRANSIENT_FAILURE) {
       backoffResets.wake();
     }
     if (state != ConnectivityState.SHUTDOWN) {
-      channel.notifyWhenStateChanged(state, () -> watch(peer, channel));
+      channel.notifyWhenStateChanged(state, () -> watch(peer, channel, pool));
     }
   }
 

@@ -3,6 +3,7 @@ package sandstore.wire;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -10,7 +11,10 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.File;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,5 +85,20 @@ public final class Tls {
     return client == null
         ? channel.usePlaintext()
         : channel.sslContext(client).overrideAuthority(peer.name());
+  }
+
+  /** Returns an engine for an incoming data connection; null without TLS. */
+  public @Nullable SSLEngine newServerEngine() {
+    return server == null ? null : server.newEngine(ByteBufAllocator.DEFAULT);
+  }
+
+  /** Returns an engine for a data connection whose server must prove that it is {@code peer}. */
+  SSLEngine newClientEngine(NodeId peer) {
+    SSLEngine engine =
+        Objects.requireNonNull(client).newEngine(ByteBufAllocator.DEFAULT, peer.name(), -1);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    engine.setSSLParameters(parameters);
+    return engine;
   }
 }

@@ -113,7 +113,7 @@ class MultiplexedWriteTest {
 
     @Override
     public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> to) {
-      to.onNext(ConduitResponse.newBuilder().setPort(dataListener.port()).build());
+      to.onNext(dataListener.offer());
       to.onCompleted();
     }
 

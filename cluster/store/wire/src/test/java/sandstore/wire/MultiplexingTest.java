@@ -93,7 +93,7 @@ class MultiplexingTest {
     public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> to) {
       to.onNext(
           ConduitResponse.newBuilder()
-              .setPort(dataListener == null ? 0 : dataListener.port())
+              .setPort(dataListener == null ? 0 : dataListener.offer().getPort())
               .build());
       to.onCompleted();
     }

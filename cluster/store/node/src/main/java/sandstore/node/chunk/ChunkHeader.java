@@ -27,6 +27,7 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
   private static final int ATTEMPT_BITS = 24;
   private static final int FIXED_BYTES = 8 + 4 + 8 + 4 + 4 + 8 + 4 + 4;
   private static final int PAGE_BYTES = 4096;
+  private static final byte[] PADDING = new byte[PAGE_BYTES];
 
   static int blockCount(long length) {
     return (int) ((length + BLOCK_BYTES - 1) / BLOCK_BYTES);
@@ -36,6 +37,11 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
   static int dataStart(long length) {
     int bytes = FIXED_BYTES + Integer.BYTES * blockCount(length);
     return (bytes + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+  }
+
+  /** The bytes of the disk blocks that the file of such a chunk occupies, if a block has 4 KiB. */
+  static long diskBytes(long length) {
+    return dataStart(length) + (length + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
   }
 
   /** The length of the chunk in a file of this size; -1 if no chunk has such a file. */
@@ -69,9 +75,7 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
       to.putInt(crc);
     }
     to.putInt(Crc32c.of(to.duplicate().flip()));
-    while (to.hasRemaining()) {
-      to.put((byte) 0);
-    }
+    to.put(PADDING, 0, to.remaining());
     to.flip();
   }
 

@@ -20,6 +20,7 @@ final class ChunkInventory {
   // guarded by this
   private long count;
   private long bytes;
+  private long diskBytes;
   private long corrupt;
 
   ChunkInventory(EventReporter reporter) {
@@ -135,6 +136,10 @@ final class ChunkInventory {
     state.setChunks(count).setChunkBytes(bytes).setCorruptChunks(corrupt);
   }
 
+  synchronized long diskBytes() {
+    return diskBytes;
+  }
+
   private ChunkCounts counts() {
     return ChunkCounts.newBuilder().setChunks(count).setBytes(bytes).setCorrupt(corrupt).build();
   }
@@ -143,6 +148,7 @@ final class ChunkInventory {
     chunks.put(chunk.key(), chunk);
     count++;
     bytes += chunk.length();
+    diskBytes += ChunkHeader.diskBytes(chunk.length());
   }
 
   private boolean remove(StoredChunk chunk) {
@@ -151,6 +157,7 @@ final class ChunkInventory {
     }
     count--;
     bytes -= chunk.length();
+    diskBytes -= ChunkHeader.diskBytes(chunk.length());
     return true;
   }
 }

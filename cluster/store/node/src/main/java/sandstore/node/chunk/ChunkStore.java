@@ -5,8 +5,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -185,28 +187,50 @@ public final class ChunkStore {
         Failure.Code.ALREADY_EXISTS, key + " is stored here with other bytes");
   }
 
-  /** Renames a complete and forced file to its final name, and forces the folder. */
-  void place(Path temporary, StoredChunk chunk) {
-    Path path = files.path(chunk.key());
+  /**
+   * Renames complete and forced files to their final names, and forces the folder. If a rename
+   * fails, the earlier files are still stored.
+   */
+  void place(Map<Path, StoredChunk> byTemporary) {
+    List<StoredChunk> renamed = new ArrayList<>();
+    try {
+      byTemporary.forEach(
+          (temporary, chunk) -> {
+            rename(temporary, chunk);
+            renamed.add(chunk);
+          });
+    } finally {
+      if (!renamed.isEmpty()) {
+        forceNames(renamed);
+        renamed.forEach(inventory::stored);
+      }
+    }
+  }
+
+  private void rename(Path temporary, StoredChunk chunk) {
     try {
       synchronized (files.names) {
-        files.disk.rename(temporary, path);
+        files.disk.rename(temporary, files.path(chunk.key()));
       }
     } catch (IOException e) {
       throw failures.failed(temporary, "rename", e);
     }
+  }
+
+  private void forceNames(List<StoredChunk> renamed) {
     try {
       files.disk.forceFolder(files.folder);
     } catch (IOException e) {
       DefiniteFailure failure = failures.forceFailed(files.folder, e);
-      try {
-        abandoned.delete(path); // no write follows a failed force
-      } catch (IOException notDeleted) {
-        failure.addSuppressed(notDeleted);
+      for (StoredChunk chunk : renamed) {
+        try {
+          abandoned.delete(files.path(chunk.key())); // no write follows a failed force
+        } catch (IOException notDeleted) {
+          failure.addSuppressed(notDeleted);
+        }
       }
       throw failure;
     }
-    inventory.stored(chunk);
   }
 
   /**
@@ -393,6 +417,11 @@ public final class ChunkStore {
   /** Fills in chunks, chunk_bytes and corrupt_chunks. */
   public void describe(NodeState.Builder state) {
     inventory.describe(state);
+  }
+
+  /** The size of the stored chunk files with their headers, each rounded up to blocks of 4 KiB. */
+  public long diskBytes() {
+    return inventory.diskBytes();
   }
 
   /** Bytes that chunks can still use, without the space that is kept free for the log. */

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
@@ -166,27 +169,48 @@ public final class ChunkWriter implements Closeable {
    * @throws DefiniteFailure this node does not have the chunk
    */
   public Stored finish() {
-    try {
-      check(!closed, "the chunk is closed");
-      store.failures.refuseAfterFailedForce();
-      check(position() == length, "only " + position() + " of " + length + " bytes came");
-      if (target == null) {
-        store.compare(key, length, checksums.chunkChecksum());
-      } else {
-        store.writeQueue.awaitTurn();
-        place(target);
-      }
-    } catch (DefiniteFailure e) {
-      close();
-      throw e;
-    }
-    closed = true;
-    releaseSpace();
-    store.finished(key);
+    finishAll(List.of(this));
     return new Stored(key, length, checksums.chunkChecksum());
   }
 
-  private void place(OpenFile to) {
+  /**
+   * Makes several chunks of one store durable, with one force of their folder.
+   *
+   * @throws DefiniteFailure at least one chunk is not stored, and all writers are closed
+   */
+  public static void finishAll(List<ChunkWriter> writers) {
+    try {
+      Map<Path, StoredChunk> forced = new LinkedHashMap<>();
+      writers.forEach(writer -> writer.prepare(forced));
+      if (!forced.isEmpty()) {
+        writers.get(0).store.place(forced);
+      }
+    } catch (DefiniteFailure e) {
+      writers.forEach(ChunkWriter::close);
+      throw e;
+    }
+    for (ChunkWriter writer : writers) {
+      writer.closed = true;
+      writer.releaseSpace();
+      writer.store.finished(writer.key);
+    }
+  }
+
+  /** Forces the temporary file and adds it to the map, unless the chunk is already stored. */
+  private void prepare(Map<Path, StoredChunk> forced) {
+    check(!closed, "the chunk is closed");
+    store.failures.refuseAfterFailedForce();
+    check(position() == length, "only " + position() + " of " + length + " bytes came");
+    if (target == null) {
+      store.compare(key, length, checksums.chunkChecksum());
+    } else {
+      store.writeQueue.awaitTurn();
+      force(target);
+      forced.put(target.path(), new StoredChunk(key, length).learnCrc(checksums.chunkChecksum()));
+    }
+  }
+
+  private void force(OpenFile to) {
     ChunkHeader header =
         new ChunkHeader(key, length, checksums.chunkChecksum(), checksums.blocks());
     try (DirectBuffers.Loan loan = store.directBuffers.borrow()) {
@@ -205,7 +229,6 @@ public final class ChunkWriter implements Closeable {
     } catch (IOException e) {
       throw store.failures.failed(to.path(), "close", e);
     }
-    store.place(to.path(), new StoredChunk(key, length).learnCrc(checksums.chunkChecksum()));
   }
 
   /** Ends the reservation of the header, and of bytes that were not written. */

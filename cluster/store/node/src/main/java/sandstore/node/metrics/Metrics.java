@@ -3,6 +3,7 @@ package sandstore.node.metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import sandstore.proto.Member;
@@ -14,7 +15,12 @@ import sandstore.wire.NodeId;
 
 /** The metrics of this node, for the command {@code metrics}. Thread-safe. */
 public record Metrics(
-    NodeId self, CallMeter meter, TimedDisk disk, NodeHealth health, Supplier<NodeState> state) {
+    NodeId self,
+    CallMeter meter,
+    TimedDisk disk,
+    NodeHealth health,
+    Supplier<NodeState> state,
+    LongSupplier chunkDiskBytes) {
   private static final double[] QUANTILES = {0.5, 0.99, 0.999};
 
   /** All metrics as of now, sorted by name and tags. */
@@ -56,6 +62,7 @@ public record Metrics(
         metric("chunks.stored", "", now.getChunks()).build(),
         metric("chunks.corrupt", "", now.getCorruptChunks()).build(),
         metric("chunks.bytes", "bytes", now.getChunkBytes()).build(),
+        metric("chunks.disk", "bytes", chunkDiskBytes.getAsLong()).build(),
         metric("raft.term", "", now.getTerm()).build(),
         metric("raft.log.entries", "", now.getLastIndex() - now.getFirstIndex() + 1).build(),
         metric("raft.commit.backlog", "", now.getLastIndex() - now.getCommitIndex()).build(),

@@ -28,6 +28,10 @@ public record RepairExecutor(
   public FetchResponse fetch(FetchRequest request) {
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
     fencing.passInTerm(fence);
+    if (request.getBatchCount() > 0) {
+      var fetcher = new BatchFetcher(store, channels, () -> fencing.checkTerm(fence));
+      return FetchResponse.newBuilder().addAllStored(fetcher.fetch(request.getBatchList())).build();
+    }
     List<NodeId> from = request.getFromList().stream().map(NodeId::new).toList();
     if (request.getFragment() != 0) {
       return new FragmentFetcher(self, store, channels)

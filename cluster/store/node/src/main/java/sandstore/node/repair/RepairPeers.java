@@ -62,6 +62,11 @@ public interface RepairPeers {
     return sound;
   }
 
+  /** With fewer chunks to repair, each copy has its own call, so that a learner can follow it. */
+  default int minChunksForBatches() {
+    return 64;
+  }
+
   /** Where the nodes are. */
   SiteMap sites();
 }

@@ -4,7 +4,6 @@ import com.google.common.collect.SetMultimap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -97,9 +96,7 @@ public final class RepairScheduler implements AutoCloseable {
     replicaReporter =
         new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
     scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
-    proposals =
-        new LeaderProposals(
-            journal, System::currentTimeMillis, channels::sites, ForkJoinPool.commonPool());
+    proposals = new LeaderProposals(journal, System::currentTimeMillis, channels::sites, thread);
     var inputs =
         new RepairLeader.Inputs(membership::members, copies, repairSettings, System::nanoTime);
     leader =

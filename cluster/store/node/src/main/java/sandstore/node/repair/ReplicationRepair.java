@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +71,10 @@ final class ReplicationRepair {
   private final Map<PlacedChunk, NodeId> removable = new LinkedHashMap<>();
   private final Map<NodeId, Long> avoidUntil = new HashMap<>();
   private final Set<ChunkKey> lost = new HashSet<>();
+
+  /** Chunks that a batch has skipped. Their next copy has its own call. */
+  private final Set<ChunkKey> skipped = new HashSet<>();
+
   private final TokenBucket bucket = new TokenBucket(0);
   private final TaskProgress repair = new TaskProgress("repair", this::reportProgress);
   private final TaskProgress rebalance = new TaskProgress("rebalance", this::reportProgress);
@@ -123,6 +128,7 @@ final class ReplicationRepair {
     moves.clear();
     removable.clear();
     lost.clear();
+    skipped.clear();
 
     repair.abandon();
     rebalance.abandon();
@@ -133,7 +139,11 @@ final class ReplicationRepair {
 
   void tick(Round now) {
     survey(now);
-    startCopies(now);
+    try {
+      startCopies(now);
+    } finally {
+      copies.batches().send();
+    }
     excessReplicas.drop(now, reported, removable, copies);
     removable.clear();
 
@@ -180,7 +190,10 @@ final class ReplicationRepair {
     List<PlacedChunk> postponed = new ArrayList<>();
     Deque<PlacedChunk> onLinks = new ArrayDeque<>();
     boolean rateReached = false;
-    while (!rateReached && copies.size() < COPIES && postponed.size() + onLinks.size() < COPIES) {
+    boolean manyChunks = queue.size() + copies.batches().size() >= peers.minChunksForBatches();
+    while (!rateReached
+        && copies.singles() < COPIES
+        && postponed.size() + onLinks.size() < COPIES) {
       PlacedChunk next = queue.poll();
       if (next == null) {
         break;
@@ -192,7 +205,8 @@ final class ReplicationRepair {
       }
       RepairAction action = planner(chunk, now).plan();
       if (action instanceof RepairAction.Copy copy) {
-        boolean hasRoom = hasRoom(copy);
+        boolean batched = manyChunks && FetchBatches.accepts(chunk, copy) && !skipped.contains(key);
+        boolean hasRoom = batched ? copies.batches().hasRoom() : hasRoom(copy);
         if (hasRoom && !hasBandwidth(chunk, copy, now)) {
           onLinks.push(chunk);
           continue;
@@ -202,7 +216,7 @@ final class ReplicationRepair {
           postponed.add(chunk);
         } else {
           repair.begin(now.nowNanos());
-          copy(chunk, copy, now, repair);
+          copy(chunk, copy, now, repair, batched);
         }
       } else {
         note(chunk, action, now.cluster());
@@ -223,7 +237,7 @@ final class ReplicationRepair {
   private void retry(List<ChunkKey> due, Round now) {
     int postponed = 0;
     for (ChunkKey key : due) {
-      if (copies.size() >= COPIES || postponed >= COPIES) {
+      if (copies.singles() >= COPIES || postponed >= COPIES) {
         return;
       }
       if (copies.contains(key)) {
@@ -237,7 +251,7 @@ final class ReplicationRepair {
       RepairAction action = planner(chunk, now).planRetry(failed.targets(key));
       if (action instanceof RepairAction.Copy copy) {
         if (hasRoom(copy) && hasBandwidth(chunk, copy, now) && takeTokens(chunk, now)) {
-          copy(chunk, copy, now, repair);
+          copy(chunk, copy, now, repair, false);
         } else {
           postponed++;
         }
@@ -303,8 +317,14 @@ final class ReplicationRepair {
         && copy.from().stream().anyMatch(n -> copies.load(n) < COPIES_PER_NODE);
   }
 
-  private void copy(PlacedChunk chunk, RepairAction.Copy copy, Round now, TaskProgress progress) {
-    if (progress == repair && !failed.contains(chunk.name().toKey())) {
+  private void copy(
+      PlacedChunk chunk,
+      RepairAction.Copy copy,
+      Round now,
+      TaskProgress progress,
+      boolean batched) {
+    ChunkKey key = chunk.name().toKey();
+    if (!skipped.remove(key) && progress == repair && !failed.contains(key)) {
       Event.Builder event = Event.newBuilder();
       event
           .getRepairQueuedBuilder()
@@ -316,8 +336,21 @@ final class ReplicationRepair {
 
     var unused =
         copies
-            .begin(chunk, copy, sources(copy, now), now.fence())
-            .whenComplete((done, problem) -> ended(chunk, copy, problem, progress));
+            .begin(chunk, copy, sources(copy, now), now.fence(), batched)
+            .whenComplete(
+                (done, problem) -> {
+                  if (batched
+                      && problem != null
+                      && problem.getCause() instanceof CancellationException) {
+                    skipped.add(key);
+                    queue.addFirst(chunk, planner(chunk, now).margin());
+                  } else {
+                    ended(chunk, copy, problem, progress);
+                  }
+                  if (!batched || copies.batches().hasRoom()) {
+                    copyEnded.run();
+                  }
+                });
   }
 
   private void ended(
@@ -353,12 +386,11 @@ final class ReplicationRepair {
         avoidUntil.put(to, nanoTime.getAsLong() + AVOID_NANOS);
       }
     }
-    copyEnded.run();
   }
 
   /** Starts planned moves. Called when no chunk needs repair. */
   private void startMoves(Round now) {
-    for (int tried = 0; tried < COPIES && copies.size() < COPIES && !moves.isEmpty(); tried++) {
+    for (int tried = 0; tried < COPIES && copies.singles() < COPIES && !moves.isEmpty(); tried++) {
       RebalancePlan.Move move = moves.element();
       PlacedChunk chunk = now.namespace().chunk(move.chunk().name().toProto());
       if (chunk == null
@@ -382,7 +414,7 @@ final class ReplicationRepair {
         return;
       }
       moves.remove();
-      copy(chunk, copy, now, rebalance);
+      copy(chunk, copy, now, rebalance, false);
     }
   }
 

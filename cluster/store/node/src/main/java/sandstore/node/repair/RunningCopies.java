@@ -27,6 +27,7 @@ final class RunningCopies {
   private static final long LIMIT_MILLIS = 5000;
 
   private final RepairPeers peers;
+  private final FetchBatches batches;
   private final LeaderProposals proposals;
   private final Executor thread;
   private final EventReporter reporter;
@@ -36,6 +37,7 @@ final class RunningCopies {
   RunningCopies(
       RepairPeers peers, LeaderProposals proposals, Executor thread, EventReporter reporter) {
     this.peers = peers;
+    this.batches = new FetchBatches(peers);
     this.proposals = proposals;
     this.thread = thread;
     this.reporter = reporter;
@@ -49,6 +51,15 @@ final class RunningCopies {
     return running.size();
   }
 
+  /** The copies that have a call of their own. */
+  int singles() {
+    return running.size() - batches.size();
+  }
+
+  FetchBatches batches() {
+    return batches;
+  }
+
   /** How many of the chunks that are being copied satisfy the condition. */
   long count(Predicate<ChunkKey> condition) {
     return running.keySet().stream().filter(condition).count();
@@ -59,7 +70,7 @@ final class RunningCopies {
     return running.values().stream().mapToLong(PlacedChunk::bytesOnNode).sum();
   }
 
-  /** The number of copies in which a node takes part. */
+  /** The number of single copies in which a node takes part. */
   int load(NodeId node) {
     return load.getOrDefault(node, 0);
   }
@@ -68,15 +79,20 @@ final class RunningCopies {
    * Starts a copy.
    *
    * @param from the sources, tried in this order
+   * @param batched whether the copy waits for {@link FetchBatches#send}
    * @return completes on the repair thread
    */
   CompletableFuture<?> begin(
-      PlacedChunk chunk, RepairAction.Copy copy, List<NodeId> from, FencingIndex.Point fence) {
+      PlacedChunk chunk,
+      RepairAction.Copy copy,
+      List<NodeId> from,
+      FencingIndex.Point fence,
+      boolean batched) {
     ChunkKey key = chunk.name().toKey();
     NodeId source = from.get(0);
     running.put(key, chunk);
-    load.merge(source, 1, Integer::sum);
-    load.merge(copy.to(), 1, Integer::sum);
+    List<NodeId> busy = batched ? List.of() : List.of(source, copy.to());
+    busy.forEach(node -> load.merge(node, 1, Integer::sum));
     FetchRequest request =
         FetchRequest.newBuilder()
             .setFence(fence.toProto())
@@ -85,14 +101,15 @@ final class RunningCopies {
             .addAllFrom(from.stream().map(NodeId::name).toList())
             .build();
     long limit = LIMIT_MILLIS + from.size() * ReplicaFetcher.limitMillis(chunk.length());
-    return peers
-        .fetch(copy.to(), limit, request)
+    return (batched ? batches.add(copy.to(), request) : peers.fetch(copy.to(), limit, request))
         .thenCompose(fetched -> replaceNodes(chunk, copy, fence).thenApply(done -> fetched))
         .whenCompleteAsync(
             (fetched, problem) -> {
               running.remove(key);
-              load.merge(source, -1, Integer::sum);
-              load.merge(copy.to(), -1, Integer::sum);
+              busy.forEach(node -> load.merge(node, -1, Integer::sum));
+              if (batched) {
+                batches.onEnded();
+              }
               if (problem == null) {
                 reportDone(chunk, copy, fetched);
               }

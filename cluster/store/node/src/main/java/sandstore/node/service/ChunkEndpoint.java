@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -30,6 +31,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.server.CallerId;
 import sandstore.wire.server.DataConnectionListener;
@@ -75,8 +77,9 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
 
   @Override
   public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> caller) {
-    int port = dataListener == null ? 0 : dataListener.port();
-    UnaryReply.with(caller, () -> ConduitResponse.newBuilder().setPort(port).build());
+    UnaryReply.with(
+        caller,
+        () -> dataListener == null ? ConduitResponse.getDefaultInstance() : dataListener.offer());
   }
 
   @Override
@@ -89,7 +92,10 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
           boolean complete = false;
           try {
             data.use(request.getConduit());
-            complete = send(request, data, reply);
+            complete =
+                request.getBatchCount() > 0
+                    ? sendBatch(request.getBatchList(), reply)
+                    : send(request, data, reply);
           } finally {
             data.release(complete);
           }
@@ -125,7 +131,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
         long sent;
         if (!data.isUsed()) {
           sent = sendInFrame(chunk, at, end - at, reply);
-        } else if (request.getUnread() && crc32c.isPresent()) {
+        } else if (request.getUnread() && data.isZeroCopy() && crc32c.isPresent()) {
           sent = sendUnchecked(chunk, at, size, crc32c.getAsInt(), data, reply);
         } else {
           sent = sendChecked(chunk, at, size, crc32c, data, reply);
@@ -137,6 +143,33 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       }
       channels.reportTransfer(self, CallerId.current(), at - from);
       return at == end;
+    }
+  }
+
+  private boolean sendBatch(List<ChunkId> ids, FlowControlledReply<DataFrame> reply)
+      throws InterruptedException {
+    long bytes = 0;
+    for (ChunkId id : ids) {
+      if (!reply.awaitReady()) {
+        return false;
+      }
+      DataFrame frame = readSmall(id);
+      reply.send(frame);
+      bytes += frame.getData().size();
+    }
+    channels.reportTransfer(self, CallerId.current(), bytes);
+    return true;
+  }
+
+  /**
+   * The frame is empty after a failure. The caller then reads that chunk alone, and learns the
+   * cause.
+   */
+  private DataFrame readSmall(ChunkId id) {
+    try (ChunkReader chunk = store.open(key(id))) {
+      return chunk.read(0, ChunkRefs.SMALL_BYTES);
+    } catch (DefiniteFailure unreadable) {
+      return DataFrame.getDefaultInstance();
     }
   }
 

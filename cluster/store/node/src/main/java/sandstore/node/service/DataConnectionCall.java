@@ -46,6 +46,10 @@ final class DataConnectionCall {
     }
   }
 
+  boolean isZeroCopy() {
+    return connection != null && connection.isZeroCopy();
+  }
+
   boolean isUsed() {
     return connection != null;
   }

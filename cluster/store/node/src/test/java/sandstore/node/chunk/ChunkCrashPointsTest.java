@@ -7,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,38 @@ final class ChunkCrashPointsTest {
                 Map.<ChunkKey, Integer>of(), this::work, ChunkCrashPointsTest::goOn, this::check)
             .all("chunks");
     assertThat(failed).isGreaterThan(20);
+  }
+
+  @Test
+  void eachChunkOfABatchIsWholeOrAbsent() throws Exception {
+    assertThat(
+            CrashPoints.all("batch", Map.<ChunkKey, Integer>of(), this::storeBatch, this::check)
+                .points())
+        .isGreaterThan(15);
+    assertThat(
+            new FailedForces<>(
+                    Map.<ChunkKey, Integer>of(),
+                    this::storeBatch,
+                    ChunkCrashPointsTest::goOn,
+                    this::check)
+                .all("batch"))
+        .isGreaterThan(3);
+  }
+
+  private void storeBatch(CrashDisk disk, CrashPoints.Promises<Map<ChunkKey, Integer>> promises)
+      throws IOException {
+    ChunkStore store = open(disk);
+    Map<ChunkKey, Integer> stored = new TreeMap<>();
+    List<ChunkWriter> writers = new ArrayList<>();
+    for (int i = 1; i <= 3; i++) {
+      byte[] bytes = Bench.bytes(length(i), i);
+      ChunkWriter writer = store.begin(key(i), bytes.length);
+      writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(bytes));
+      writers.add(writer);
+      stored.put(key(i), bytes.length);
+    }
+    ChunkWriter.finishAll(writers);
+    promises.made(Map.copyOf(stored));
   }
 
   private static void goOn(CrashDisk disk, CrashPoints.Promises<Map<ChunkKey, Integer>> promises)

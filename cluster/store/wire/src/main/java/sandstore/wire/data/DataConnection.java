@@ -1,20 +1,25 @@
 package sandstore.wire.data;
 
+import com.google.common.base.Preconditions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
+import java.time.Duration;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plain TCP connection that carries chunk bytes. A gRPC call controls it: a {@code DataFrame}
- * without data announces how many bytes follow here. The receiver reads only announced bytes, so a
- * link rule that stops the announcement also stops the bytes.
+ * A TCP connection that carries chunk bytes, with mutual TLS if the cluster uses TLS. A gRPC call
+ * controls it: a {@code DataFrame} without data announces how many bytes follow here. The receiver
+ * reads only announced bytes, so a link rule that stops the announcement also stops the bytes.
  *
  * <p>It serves one call at a time. If a call leaves announced bytes unread, the start of the next
  * call is unknown, and the connection is closed.
@@ -30,24 +35,52 @@ public final class DataConnection implements Closeable {
   private static final int SLICE_BYTES = 128 << 10;
 
   private final SocketChannel socket;
-  private final String peer;
-  private final long id;
+  private final @Nullable TlsSocket tls;
+  private final ByteChannel channel;
+  private String peer = "";
+  private long id;
+  private volatile long idleSinceNanos = System.nanoTime();
   private final Consumer<DataConnection> pool;
   private @Nullable Selector selector;
 
   /**
+   * Creates a connection whose {@link DataConnectionHandshake} is still to come.
+   *
    * @param socket a connected socket, which this object now owns
-   * @param peer the name of the other end
-   * @param id the id that the server assigned
+   * @param engine null for a plain connection
    * @param pool takes the connection back after a call
    */
-  public DataConnection(SocketChannel socket, String peer, long id, Consumer<DataConnection> pool)
+  public DataConnection(
+      SocketChannel socket, @Nullable SSLEngine engine, Consumer<DataConnection> pool)
       throws IOException {
     this.pool = pool;
     this.socket = socket;
-    this.peer = peer;
-    this.id = id;
+    this.tls = engine == null ? null : new TlsSocket(socket, engine);
+    this.channel = tls == null ? socket : tls;
     socket.configureBlocking(false);
+    socket.socket().setTcpNoDelay(true);
+  }
+
+  /**
+   * Records the result of the handshake: the name of the other end, and the id that the server
+   * assigned.
+   */
+  public void identify(String peerName, long assignedId) {
+    peer = peerName;
+    id = assignedId;
+  }
+
+  /** Returns null for a plain connection. */
+  public @Nullable SSLSession tlsSession() {
+    return tls == null ? null : tls.session();
+  }
+
+  /**
+   * Whether the kernel can send a file directly. Under TLS, write buffers instead of a {@link
+   * Source}.
+   */
+  public boolean isZeroCopy() {
+    return tls == null;
   }
 
   /** Decides whether a stalled transfer keeps waiting. */
@@ -58,6 +91,15 @@ public final class DataConnection implements Closeable {
      * @param idleNanos the time since the last byte moved
      */
     boolean keepWaiting(long idleNanos);
+
+    /**
+     * Returns a policy that waits until this time from now has passed, or the thread is
+     * interrupted.
+     */
+    static StallPolicy within(Duration limit) {
+      long end = System.nanoTime() + limit.toNanos();
+      return idle -> System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted();
+    }
   }
 
   /** Returns the id that the server assigned; never 0. */
@@ -76,7 +118,7 @@ public final class DataConnection implements Closeable {
    * @throws IOException if the connection is broken
    */
   public boolean read(ByteBuffer to, StallPolicy policy) throws IOException {
-    Source step = (done, left, channel) -> socket.read(to);
+    Source step = (done, left, unused) -> channel.read(to);
     return transfer(step, to.remaining(), SelectionKey.OP_READ, policy);
   }
 
@@ -87,7 +129,8 @@ public final class DataConnection implements Closeable {
    * @throws IOException if the connection is broken
    */
   public boolean write(ByteBuffer from, StallPolicy policy) throws IOException {
-    Source step = (done, left, to) -> from.isDirect() ? to.write(from) : writeSlice(from);
+    Source step =
+        (done, left, to) -> from.isDirect() || tls != null ? to.write(from) : writeSlice(from);
     return write(step, from.remaining(), policy);
   }
 
@@ -120,7 +163,11 @@ public final class DataConnection implements Closeable {
    * @throws IOException if the connection is broken
    */
   public boolean write(Source source, long length, StallPolicy policy) throws IOException {
-    return transfer(source, length, SelectionKey.OP_WRITE, policy);
+    TlsSocket secure = tls;
+    return transfer(source, length, SelectionKey.OP_WRITE, policy)
+        && (secure == null
+            || transfer(
+                (done, left, to) -> secure.flush() ? 1 : 0, 1, SelectionKey.OP_WRITE, policy));
   }
 
   /** Repeats a read or a write. A negative result of a step means end of stream. */
@@ -128,7 +175,7 @@ public final class DataConnection implements Closeable {
       throws IOException {
     long last = System.nanoTime();
     for (long done = 0; done < length; ) {
-      long n = step.send(done, length - done, socket);
+      long n = step.send(done, length - done, channel);
       if (n < 0) {
         throw new ClosedChannelException();
       }
@@ -138,7 +185,7 @@ public final class DataConnection implements Closeable {
       } else if (!policy.keepWaiting(System.nanoTime() - last)) {
         return false;
       } else {
-        await(operation);
+        await(tls == null ? operation : tls.blockedOn(operation));
       }
     }
     return true;
@@ -164,9 +211,22 @@ public final class DataConnection implements Closeable {
   /** Checks an idle connection: it is open, and no unannounced bytes have arrived. */
   public boolean isReusable() {
     try {
-      return socket.read(ByteBuffer.allocate(1)) == 0;
+      return channel.read(ByteBuffer.allocate(1)) == 0;
     } catch (IOException broken) {
       return false;
+    } finally {
+      trim();
+    }
+  }
+
+  /** Whether the last call ended more than this time ago. */
+  public boolean hasBeenIdleFor(Duration time) {
+    return System.nanoTime() - idleSinceNanos > time.toNanos();
+  }
+
+  private void trim() {
+    if (tls != null) {
+      tls.trim();
     }
   }
 
@@ -178,6 +238,8 @@ public final class DataConnection implements Closeable {
    */
   public void release(boolean clean) {
     if (clean) {
+      trim();
+      idleSinceNanos = System.nanoTime();
       pool.accept(this);
     } else {
       close();
@@ -189,6 +251,7 @@ public final class DataConnection implements Closeable {
    * used again.
    */
   public SocketChannel detach() {
+    Preconditions.checkState(tls == null, "an encrypted connection cannot be detached");
     if (selector != null) {
       closeQuietly(selector);
     }
@@ -206,7 +269,7 @@ public final class DataConnection implements Closeable {
   @Override
   public void close() {
     try (Selector s = selector) {
-      socket.close();
+      channel.close();
     } catch (IOException alreadyBroken) {
       // The connection is unusable either way.
     }

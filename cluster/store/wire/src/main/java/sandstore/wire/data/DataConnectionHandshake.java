@@ -1,12 +1,12 @@
 package sandstore.wire.data;
 
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import sandstore.wire.data.DataConnection.StallPolicy;
 
 /**
  * The first message on a data connection: {@link #MAGIC}, the token, the server's name and the
@@ -16,17 +16,23 @@ import java.nio.charset.StandardCharsets;
  * @param token 64 hexadecimal digits
  */
 public record DataConnectionHandshake(String token, String to, String from) {
+  /** The byte before the TLS handshake of a data connection. No TLS record begins with it. */
+  public static final byte TLS_MARK = 'S';
+
   private static final int MAGIC = 0x53_4C_43_31; // SLC1
   private static final int TOKEN_BYTES = 64;
   private static final int MAX_NAME_BYTES = 255;
 
-  void send(OutputStream stream) throws IOException {
-    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+  /** Performs the caller's side of the handshake. */
+  void send(DataConnection connection, StallPolicy limit) throws IOException {
+    var message = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(message);
     out.writeInt(MAGIC);
     out.write(token.getBytes(StandardCharsets.US_ASCII));
     writeName(out, to);
     writeName(out, from);
-    out.flush();
+    requireInTime(connection.write(ByteBuffer.wrap(message.toByteArray()), limit));
+    connection.identify(to, read(connection, Long.BYTES, limit).getLong());
   }
 
   private static void writeName(DataOutputStream out, String name) throws IOException {
@@ -39,21 +45,35 @@ public record DataConnectionHandshake(String token, String to, String from) {
   }
 
   /**
-   * @throws IOException if the stream does not start with a handshake
+   * Reads the caller's message.
+   *
+   * @throws IOException if the connection does not start with a handshake in time
    */
-  public static DataConnectionHandshake receive(InputStream stream) throws IOException {
-    DataInputStream in = new DataInputStream(stream);
-    if (in.readInt() != MAGIC) {
+  public static DataConnectionHandshake receive(DataConnection connection, StallPolicy limit)
+      throws IOException {
+    if (read(connection, Integer.BYTES, limit).getInt() != MAGIC) {
       throw new IOException("not a data connection");
     }
-    String token = readText(in, TOKEN_BYTES);
-    String to = readText(in, in.readUnsignedByte());
-    return new DataConnectionHandshake(token, to, readText(in, in.readUnsignedByte()));
+    String token = StandardCharsets.UTF_8.decode(read(connection, TOKEN_BYTES, limit)).toString();
+    return new DataConnectionHandshake(
+        token, readName(connection, limit), readName(connection, limit));
   }
 
-  private static String readText(DataInputStream in, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    in.readFully(bytes);
-    return new String(bytes, StandardCharsets.UTF_8);
+  private static String readName(DataConnection connection, StallPolicy limit) throws IOException {
+    int length = Byte.toUnsignedInt(read(connection, 1, limit).get());
+    return StandardCharsets.UTF_8.decode(read(connection, length, limit)).toString();
+  }
+
+  private static ByteBuffer read(DataConnection connection, int length, StallPolicy limit)
+      throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(length);
+    requireInTime(connection.read(bytes, limit));
+    return bytes.flip();
+  }
+
+  private static void requireInTime(boolean inTime) throws IOException {
+    if (!inTime) {
+      throw new SocketTimeoutException("the handshake took too long");
+    }
   }
 }

@@ -4,16 +4,20 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ConduitRequest;
+import sandstore.proto.ConduitResponse;
 
 /**
  * The data connections of one process to one peer at one address. The pool asks the peer for its
@@ -21,6 +25,17 @@ import sandstore.proto.ConduitRequest;
  * instead.
  */
 public final class DataConnectionPool implements Closeable {
+  /**
+   * A caller does not reuse a connection after this time, because a NAT may have dropped it
+   * silently.
+   */
+  public static final Duration MAX_IDLE_TIME = Duration.ofSeconds(30);
+
+  /**
+   * The pause after a failed TLS connection. A proxy that allows only gRPC would delay every chunk.
+   */
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
+
   private static final int NOT_ASKED = -1;
   private static final int NONE = 0;
   private static final int TIMEOUT_MILLIS = 1_000;
@@ -29,30 +44,49 @@ public final class DataConnectionPool implements Closeable {
   private static final int MAX_IDLE = 8;
 
   private final DataConnectionHandshake handshake;
-  private final String host;
+  private final InetSocketAddress address;
+  private final @Nullable Supplier<SSLEngine> engines;
   private final Channel channel;
   private final Deque<DataConnection> idle = new ConcurrentLinkedDeque<>();
   private volatile int port = NOT_ASKED;
+  private volatile long notBeforeNanos = System.nanoTime();
   private volatile boolean closed;
 
   /**
+   * Creates an empty pool.
+   *
+   * @param address of the peer's gRPC server
+   * @param engines creates engines that verify the peer's name; null without TLS
    * @param channel a channel to the peer that no link rule affects
    */
-  public DataConnectionPool(DataConnectionHandshake handshake, String host, Channel channel) {
+  public DataConnectionPool(
+      DataConnectionHandshake handshake,
+      InetSocketAddress address,
+      @Nullable Supplier<SSLEngine> engines,
+      Channel channel) {
     this.handshake = handshake;
-    this.host = host;
+    this.address = address;
+    this.engines = engines;
     this.channel = channel;
   }
 
   /** Returns a connection for one call, or null if none is available. */
   public @Nullable DataConnection borrow() {
     for (DataConnection pooled = idle.poll(); pooled != null; pooled = idle.poll()) {
-      if (pooled.isReusable()) {
+      if ((engines == null || !pooled.hasBeenIdleFor(MAX_IDLE_TIME)) && pooled.isReusable()) {
         return pooled;
       }
       pooled.close();
     }
-    return closed || !hasDataPort() ? null : connect();
+    if (closed || System.nanoTime() - notBeforeNanos < 0) {
+      return null;
+    }
+    int dataPort = dataPort();
+    DataConnection fresh = dataPort > NONE ? connect(dataPort) : null;
+    if (fresh == null && engines != null && !Thread.currentThread().isInterrupted()) {
+      notBeforeNanos = System.nanoTime() + RETRY_PAUSE.toNanos();
+    }
+    return fresh;
   }
 
   private void recycle(DataConnection connection) {
@@ -63,48 +97,59 @@ public final class DataConnectionPool implements Closeable {
     }
   }
 
-  private boolean hasDataPort() {
+  private int dataPort() {
     if (port == NOT_ASKED) {
       try {
-        port =
+        ConduitResponse offer =
             ChunkServiceGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .conduit(ConduitRequest.getDefaultInstance())
-                .getPort();
+                .conduit(ConduitRequest.getDefaultInstance());
+        int tlsPort = offer.getTls() ? address.getPort() : NONE;
+        port = engines == null ? offer.getPort() : tlsPort;
       } catch (StatusRuntimeException e) {
         if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
           port = NONE;
         }
       }
     }
-    return port > NONE;
+    return port;
   }
 
-  private @Nullable DataConnection connect() {
-    SocketChannel socket = null;
-    boolean connected = false;
+  private @Nullable DataConnection connect(int dataPort) {
+    Closeable opened = () -> {};
     try {
-      socket = SocketChannel.open();
-      socket.socket().connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-      socket.socket().setTcpNoDelay(true);
-      socket.socket().setSoTimeout(TIMEOUT_MILLIS);
-      handshake.send(socket.socket().getOutputStream());
-      long id = new DataInputStream(socket.socket().getInputStream()).readLong();
-      DataConnection connection = new DataConnection(socket, handshake.to(), id, this::recycle);
-      connected = true;
+      SocketChannel socket = SocketChannel.open();
+      opened = socket;
+      socket
+          .socket()
+          .connect(new InetSocketAddress(address.getHostString(), dataPort), TIMEOUT_MILLIS);
+      if (engines != null) {
+        socket.write(ByteBuffer.wrap(new byte[] {DataConnectionHandshake.TLS_MARK}));
+      }
+      var connection =
+          new DataConnection(socket, engines == null ? null : engines.get(), this::recycle);
+      opened = connection;
+      handshake.send(
+          connection, DataConnection.StallPolicy.within(Duration.ofMillis(TIMEOUT_MILLIS)));
       return connection;
     } catch (IOException refused) {
+      DataConnection.closeQuietly(opened);
       return null;
-    } finally {
-      if (socket != null && !connected) {
-        DataConnection.closeQuietly(socket);
-      }
     }
   }
 
   @Override
   public void close() {
     closed = true;
+    reset();
+  }
+
+  /**
+   * Closes the idle connections and forgets the peer's port, because the peer may have restarted.
+   */
+  public void reset() {
+    port = NOT_ASKED;
+    notBeforeNanos = System.nanoTime();
     for (DataConnection pooled = idle.poll(); pooled != null; pooled = idle.poll()) {
       pooled.close();
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 import sandstore.wire.transport.Headers;
 
@@ -30,16 +31,18 @@ final class CertificateNameCheck implements ServerInterceptor {
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     String name = headers.get(Headers.FROM);
-    if (session == null
-        || name == null
-        || !needsCertificate(name)
-        || hasCertificate(session, name::equals)) {
+    if (name == null || allows(session, name)) {
       return next.startCall(call, headers);
     }
     call.close(
         Status.UNAUTHENTICATED.withDescription("the certificate does not name the caller"),
         new Metadata());
     return new ServerCall.Listener<A>() {};
+  }
+
+  /** Whether a caller may use this name. The session is null without TLS. */
+  static boolean allows(@Nullable SSLSession session, String name) {
+    return session == null || !needsCertificate(name) || hasCertificate(session, name::equals);
   }
 
   static boolean needsCertificate(String name) {

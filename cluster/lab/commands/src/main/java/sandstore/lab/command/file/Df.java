@@ -2,6 +2,8 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -32,7 +34,15 @@ import sandstore.wire.NodeId;
     name = "df",
     headerHeading = "Files",
     description = "Shows the space that chunks use on each node, and the free space.",
-    footer = {"  df", "", "Related words: space, usage, capacity, storage, free."})
+    footer = {
+      "\"Used\" counts the bytes of the chunks. \"On disk\" adds the header of each chunk file, and rounds",
+      "each file up to blocks of 4 KiB, so a small chunk takes 8 KiB. Neither includes the trash or the",
+      "logs. Quotas count only the bytes of files.",
+      "",
+      "  df",
+      "",
+      "Related words: space, usage, capacity, storage, free."
+    })
 public final class Df implements LabCommand {
   @Option(
       names = {"-h", "--human-readable"},
@@ -42,30 +52,41 @@ public final class Df implements LabCommand {
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
     boolean joined = context.cluster().joined().isPresent();
-    Map<NodeId, Long> freeOnHosts = joined ? askFreeBytes(context.cluster()) : Map.of();
+    Table<String, NodeId, Long> metrics = askMetrics(context.cluster());
+    Map<NodeId, Long> freeOnHosts = joined ? metrics.row("disk.free") : Map.of();
+    Map<NodeId, Long> onDisk = metrics.row("chunks.disk");
     ClusterView view = context.cluster().view();
-    List<String> text = new ArrayList<>(List.of(Style.DIM.of("node      chunks        used")));
+    List<String> text =
+        new ArrayList<>(List.of(Style.DIM.of("node      chunks        used     on disk")));
     List<Map<String, Object>> nodes = new ArrayList<>();
     for (NodeView node : view.nodes().values()) {
       boolean full = view.nodeFault(node.id()).filter(NodeRule::getDiskFull).isPresent();
       text.add(
-          "%-7s %8s %11s".formatted(node.id(), node.chunks(), ByteSizes.of(node.chunkBytes()))
+          "%-7s %8s %11s %11s"
+                  .formatted(
+                      node.id(),
+                      node.chunks(),
+                      ByteSizes.of(node.chunkBytes()),
+                      Optional.ofNullable(onDisk.get(node.id())).map(ByteSizes::of).orElse("?"))
               + Optional.ofNullable(freeOnHosts.get(node.id()))
                   .map(bytes -> "  " + ByteSizes.of(bytes) + " free")
                   .orElse("")
               + (node.diskFull() ? Style.BAD.of("  too full for new chunks") : "")
               + (node.alive() ? "" : Style.DIM.of("  when it last ran"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
-      nodes.add(
-          Map.of(
-              "id",
-              node.id().name(),
-              "chunks",
-              node.chunks(),
-              "bytes",
-              node.chunkBytes(),
-              "limited",
-              full));
+      Map<String, Object> fields =
+          new HashMap<>(
+              Map.of(
+                  "id",
+                  node.id().name(),
+                  "chunks",
+                  node.chunks(),
+                  "bytes",
+                  node.chunkBytes(),
+                  "limited",
+                  full));
+      Optional.ofNullable(onDisk.get(node.id())).ifPresent(bytes -> fields.put("diskBytes", bytes));
+      nodes.add(fields);
     }
     long used = view.nodes().values().stream().mapToLong(NodeView::chunkBytes).sum();
     long free =
@@ -77,11 +98,19 @@ public final class Df implements LabCommand {
             ? ByteSizes.of(used) + " in all"
             : "%s in all; the nodes share one real disk, with %s free"
                 .formatted(ByteSizes.of(used), ByteSizes.of(free)));
+    long blocks = onDisk.values().stream().mapToLong(Long::longValue).sum();
+    if (blocks > used) {
+      text.add(
+          "with headers and whole disk blocks, the chunks take "
+              + (onDisk.size() < nodes.size() ? "at least " : "")
+              + ByteSizes.of(blocks));
+    }
     context.result("df", Map.of("nodes", nodes, "usedBytes", used, "freeBytes", free), text);
   }
 
-  /** The result lacks the nodes that do not answer. */
-  private static Map<NodeId, Long> askFreeBytes(Cluster cluster) throws InterruptedException {
+  /** Returns the metrics by name and node. The result lacks the nodes that do not answer. */
+  private static Table<String, NodeId, Long> askMetrics(Cluster cluster)
+      throws InterruptedException {
     Map<NodeId, Future<MetricsResponse>> answers = new HashMap<>();
     cluster
         .view()
@@ -89,16 +118,19 @@ public final class Df implements LabCommand {
         .forEach(
             node ->
                 answers.put(node.id(), cluster.calls().metrics(node.id(), Duration.ofSeconds(5))));
-    Map<NodeId, Long> free = new HashMap<>();
+    Table<String, NodeId, Long> metrics = HashBasedTable.create();
     for (var answer : answers.entrySet()) {
       try {
-        answer.getValue().get().getMetricsList().stream()
-            .filter(metric -> metric.getName().equals("disk.free"))
-            .forEach(metric -> free.put(answer.getKey(), (long) metric.getValue()));
+        answer
+            .getValue()
+            .get()
+            .getMetricsList()
+            .forEach(
+                metric -> metrics.put(metric.getName(), answer.getKey(), (long) metric.getValue()));
       } catch (ExecutionException silent) {
-        // Its line shows no free space.
+        // Its line shows only what the events have reported.
       }
     }
-    return free;
+    return metrics;
   }
 }
