@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ final class TlsDataConnectionTest {
       try (var pool =
               new DataConnectionPool(
                   new DataConnectionHandshake(token, NODE.name(), name),
-                  new InetSocketAddress("127.0.0.1", port),
+                  new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                   () -> context.newEngine(ByteBufAllocator.DEFAULT, NODE.name(), port),
                   node);
           DataConnection connection = pool.borrow()) {

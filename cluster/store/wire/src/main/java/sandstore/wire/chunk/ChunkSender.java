@@ -207,7 +207,7 @@ public final class ChunkSender {
       sent =
           !broken
               && !isOver()
-              && (source == null || !connection.isZeroCopy()
+              && ((source == null || !connection.isZeroCopy())
                   ? connection.write(data.duplicate(), policy)
                   : connection.write(source, data.remaining(), policy));
     } catch (IOException e) {

@@ -125,7 +125,7 @@ final class TlsSocket implements ByteChannel {
         to.put(rest.slice(rest.position(), count));
         rest.position(rest.position() + count);
       } else {
-        more = to.isDirect() && to.remaining() >= RECORD_BYTES ? decrypt(to) : decryptAhead();
+        more = (to.isDirect() && to.remaining() >= RECORD_BYTES) ? decrypt(to) : decryptAhead();
       }
     }
     return to.position() - start;
