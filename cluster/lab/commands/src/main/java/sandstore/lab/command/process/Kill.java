@@ -32,6 +32,7 @@ public final class Kill implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     ProcessControl processes = context.cluster().processes();
     List<NodeId> running = targets.passing(context, processes::requireRunning);
-    NodeTargets.each(context, "kill", running, processes::kill, "killed");
+    processes.kill(running, node -> context.changed("kill", node));
+    NodeTargets.reply(context, "kill", running, "killed");
   }
 }

@@ -108,6 +108,12 @@ public final class NodeTargets {
       change.apply(node);
       context.changed(verb, node);
     }
+    reply(context, verb, nodes, state);
+  }
+
+  /** Reports that the nodes now have this state. */
+  static void reply(CommandContext context, String verb, List<NodeId> nodes, String state)
+      throws InterruptedException {
     context.result(
         verb,
         Map.of("nodes", NodeId.names(nodes)),

@@ -2,7 +2,9 @@ package sandstore.lab.cluster.hosts;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
@@ -60,6 +62,28 @@ public final class ProcessControl implements NodeControl {
     NodeHandle process = require(node);
     signal(process::kill);
     awaitExit(process);
+  }
+
+  /**
+   * Sends SIGKILL to all nodes before it waits for any exit, so that none of them can win an
+   * election meanwhile.
+   *
+   * @param killed gets each node that has exited, also if the signal to a later one fails
+   */
+  public void kill(List<NodeId> nodes, Consumer<NodeId> killed) throws InterruptedException {
+    List<NodeHandle> signalled = new ArrayList<>();
+    try {
+      for (NodeId node : nodes) {
+        NodeHandle process = require(node);
+        signal(process::kill);
+        signalled.add(process);
+      }
+    } finally {
+      for (NodeHandle process : signalled) {
+        awaitExit(process);
+        killed.accept(process.node());
+      }
+    }
   }
 
   /** Kills those of the nodes that run, all at once. */
