@@ -45,6 +45,12 @@ final class FileDownload {
   private @Nullable MessageDigest sha;
   private long written;
 
+  /**
+   * Whether the caller gets the SHA-256, for a history. Otherwise it is useful only for a
+   * comparison.
+   */
+  private boolean returnsHash = true;
+
   FileDownload(ClientResources client, Range range, OutputStream to, CallContext call) {
     this.client = client;
     this.range = range;
@@ -107,6 +113,7 @@ final class FileDownload {
    * MetadataReads#relocate} does.
    */
   void get(Manifest version) throws InterruptedException {
+    returnsHash = false;
     PieceReader reader = new PieceReader(client, MetadataReads.requestFor(version), call);
     for (Manifest tried = version; ; ) {
       try {
@@ -189,6 +196,9 @@ final class FileDownload {
   }
 
   private boolean isHashed(FileInfo info) {
+    if (!returnsHash && info.getSha256().isEmpty()) {
+      return false; // after a multipart upload or an append
+    }
     return call.hashed()
         || !client.verifyChecksums().get()
         || info.getLength() <= HASHED_BYTES
