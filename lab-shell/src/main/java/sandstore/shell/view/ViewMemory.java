@@ -1,5 +1,6 @@
 package sandstore.shell.view;
 
+import java.lang.ref.WeakReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,7 +17,10 @@ public final class ViewMemory<S> {
 
   private final Supplier<S> start;
   private final BiConsumer<S, LabEvent> fold;
-  private @Nullable EventTimeline timeline;
+
+  /** Weak, because a view outlives its cluster, whose events take about 50 MB. */
+  private WeakReference<EventTimeline> timeline = new WeakReference<>(null);
+
   private @Nullable S state;
   private long order;
   private long originNanos;
@@ -35,12 +39,12 @@ public final class ViewMemory<S> {
     S now = state;
     EventTimeline events = moment.timeline();
     if (now == null
-        || timeline != events
+        || !timeline.refersTo(events)
         || originNanos != events.originNanos()
         || moment.order() < order
         || order + 1 < events.first()) {
       now = start.get();
-      timeline = events;
+      timeline = new WeakReference<>(events);
       originNanos = events.originNanos();
       order = Math.max(events.first() - 1, moment.order() - REACH);
     }
