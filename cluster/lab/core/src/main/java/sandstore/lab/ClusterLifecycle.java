@@ -26,8 +26,8 @@ import sandstore.wire.standalone.ClusterFile;
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
 public final class ClusterLifecycle {
   /**
-   * Under TLS, chunks travel in gRPC frames. Netty then gets its memory in pieces of 8 MiB. It
-   * would free and clear pieces of 2 MiB all the time: a tenth of the cost of a put.
+   * Under TLS, older peers send chunks in gRPC frames. Netty then gets its memory in pieces of 8
+   * MiB. It would free and clear pieces of 2 MiB all the time: a tenth of the cost of a put.
    */
   public static final String LARGE_NETTY_BUFFERS =
       "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=10";
