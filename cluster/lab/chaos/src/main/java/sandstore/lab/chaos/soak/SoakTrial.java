@@ -25,6 +25,7 @@ import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
 import sandstore.lab.record.RecordingWriter;
+import sandstore.lab.syntax.CommandLineParser;
 
 /** One trial. It creates its own cluster, and removes it afterwards. An instance runs once. */
 public final class SoakTrial {
@@ -34,6 +35,9 @@ public final class SoakTrial {
   private static final double WARM_UP_SECONDS = 2;
   private static final double TIMEOUT_SECONDS = 30;
   private static final int POLL_MILLIS = 100;
+
+  /** Enough for the largest cluster, and for the nodes that join it. */
+  private static final int CERTIFICATES = 100;
 
   private final Lab lab;
   private final TrialPlan plan;
@@ -77,7 +81,9 @@ public final class SoakTrial {
               + plan.schedule().nodes()
               + " "
               + plan.layout()
-              + " --chunk-size 64KiB");
+              + " --chunk-size "
+              + plan.chunkSize()
+              + tlsOption());
       lab.runOrThrow("repair --grace 2s");
       return runOn(lab.cluster().orElseThrow());
     } finally {
@@ -223,5 +229,14 @@ public final class SoakTrial {
     try (Writer out = Files.newBufferedWriter(file)) {
       HistoryWriter.jsonLines(history, out);
     }
+  }
+
+  private String tlsOption() {
+    if (!plan.usesTls()) {
+      return "";
+    }
+    String keys = CommandLineParser.quoted(lab.home().resolve("soak-keys").toString());
+    lab.runOrThrow("certs " + keys + " --nodes " + CERTIFICATES + " --days 3650");
+    return " --tls " + keys;
   }
 }

@@ -53,6 +53,19 @@ public record TrialPlan(String name, Schedule schedule, String layout, double ra
         slack);
   }
 
+  /** Whether the nodes use TLS, as deployed nodes do. */
+  boolean usesTls() {
+    return Math.floorMod(schedule.seed(), 4) == 3;
+  }
+
+  /**
+   * Small chunks give most files several chunks. Only with larger ones can an append change a
+   * file's chunk size.
+   */
+  String chunkSize() {
+    return schedule.seed() % 2 == 0 ? "128KiB" : "64KiB";
+  }
+
   /** Three sites. With five nodes, every second seed has a witness. */
   private static String sites(long seed, int nodes) {
     return "--sites %s+%s+%s --rtt 10ms%s"
