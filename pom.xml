@@ -36,6 +36,8 @@
   <modules>
     <module>proto</module>
     <module>cluster</module>
+    <module>lessons/own-raft/core</module>
+    <module>lessons/own-raft/node</module>
     <module>lessons</module>
     <module>lab-shell</module>
     <module>lab-shell/benchmarks</module>
@@ -217,6 +219,16 @@
       <dependency>
         <groupId>org.sandstore</groupId>
         <artifactId>sandstore-powerloss</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-own-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-own-raft-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -7,4 +7,6 @@ export default [
   js.configs.recommended,
   {files: ['**/web/*.js'], languageOptions: {sourceType: 'script', globals: globals.browser}},
   {files: ['**/*.mjs'], languageOptions: {globals: globals.node}},
+  // The learner fills in the functions of this skeleton.
+  {files: ['**/own-raft/raft.mjs'], rules: {'no-unused-vars': ['error', {args: 'none'}]}},
 ];

@@ -31,6 +31,16 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-lab</artifactId>
     </dependency>
+    <!-- the exercise raft; only nodes load the second module -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-own-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-own-raft-node</artifactId>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- a lesson is Markdown, with tables -->
     <dependency>

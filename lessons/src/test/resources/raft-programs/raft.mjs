@@ -42,6 +42,7 @@ class Step {
     this.peers = line.nodes.filter((name) => name !== line.node);
     this.majority = Math.floor(line.nodes.length / 2) + 1;
     this.saved = line.saved;
+    /** @type {Follower | Candidate | Leader} */
     this.memory = line.memory;
     /** @type {(Payload & {to: string, term: number})[]} */
     this.messages = [];

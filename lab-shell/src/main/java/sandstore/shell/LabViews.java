@@ -21,6 +21,7 @@ import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.command.WatchCommand;
+import sandstore.shell.view.ownraft.ExerciseViews;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.CommandBar;
 import sandstore.shell.view.terminal.LessonFollower;
@@ -57,7 +58,8 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public boolean wants(Reply.Result result) {
-    return result.kind().equals("watch") && !Boolean.TRUE.equals(result.fields().get("once"));
+    return ExerciseViews.shows(result)
+        || (result.kind().equals("watch") && !Boolean.TRUE.equals(result.fields().get("once")));
   }
 
   @Override
@@ -69,6 +71,10 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public void show(Reply.Result asked, Host host) {
+    if (ExerciseViews.shows(asked)) {
+      ExerciseViews.show(asked, host.terminal()).forEach(host.scrollback());
+      return;
+    }
     var fields = asked.fields();
     boolean returnsToLesson =
         Boolean.FALSE.equals(fields.get("named"))

@@ -56,6 +56,8 @@ public record ViewOptions(
     ROUTINE,
     /** A recording is shown, so there are no actions. */
     REPLAY,
+    /** The run is computed in memory, so it has no clock, no client and no chunks. */
+    IN_MEMORY,
     /** A walk through an election explains the picture, in place of the details and actions. */
     GUIDED
   }
@@ -78,7 +80,8 @@ public record ViewOptions(
 
   /** Changes to another view, at its newest row and its first pane. */
   public ViewOptions withView(String view) {
-    Set<Flag> kept = Set.copyOf(Sets.intersection(flags, Set.of(Flag.ROUTINE, Flag.REPLAY)));
+    Set<Flag> kept =
+        Set.copyOf(Sets.intersection(flags, Set.of(Flag.ROUTINE, Flag.REPLAY, Flag.IN_MEMORY)));
     return new ViewOptions(view, mode, frozenAt, 0, filter, kept, paneUp, as, theme, interaction);
   }
 

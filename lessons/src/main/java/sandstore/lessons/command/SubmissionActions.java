@@ -23,7 +23,7 @@ import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.work.StoredPasses;
 
 /** The actions {@code lesson submit} and {@code lesson grade}. */
-final class SubmissionActions {
+public final class SubmissionActions {
   private static final String SUBMIT = "lesson submit anna.zip";
 
   private static final String GRADE =
@@ -85,13 +85,27 @@ final class SubmissionActions {
     if (words.isEmpty()) {
       throw new UsageException("name the files to grade", GRADE);
     }
-    Path to = report == null ? null : TeacherActions.grades(context, report);
+    Path to = reportFile(context, report);
     List<Path> files = new ArrayList<>();
     for (String word : words) {
       files.addAll(named(context, word));
     }
     ClassReport grades =
         grading.all(files, done -> context.progress("grade", done, files.size(), "files", ""));
+    report(context, grades, to);
+  }
+
+  /**
+   * The file for a report; null if none is named. Throws a usage error if it cannot be written
+   * there.
+   */
+  public static @Nullable Path reportFile(CommandContext context, @Nullable String named) {
+    return named == null ? null : TeacherActions.grades(context, named);
+  }
+
+  /** Shows the grades, or writes them to a file. Fails afterwards if a submission has remarks. */
+  public static void report(CommandContext context, ClassReport grades, @Nullable Path to)
+      throws IOException {
     List<String> lines = grades.lines();
     if (to == null) {
       String page = String.join("\n", lines);

@@ -2,6 +2,8 @@
 package sandstore.lessons.exercise;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +14,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -23,6 +27,12 @@ import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.ownraft.MissingRuleExercise;
+import sandstore.lessons.ownraft.RaftExercise;
+import sandstore.lessons.ownraft.RaftFolder;
+import sandstore.lessons.ownraft.RaftOptions;
+import sandstore.lessons.ownraft.SaveWatcher;
+import sandstore.ownraft.puzzle.MissingRule;
 
 /** It runs local code, so neither a lesson nor a network interface can use it. */
 @AutoService(LabCommand.class)
@@ -30,35 +40,53 @@ import sandstore.lab.text.TextFile;
 @Command(
     name = "exercise",
     headerHeading = "Lessons",
-    description = "Exercises: fix a bug in a rule of the real node, in Java.",
+    description = "Exercises: write your own Raft, break one, or fix a rule of the real node.",
     footer = {
-      "The action start writes one small class of the node, with one bug, into your working",
-      "folder. The action run compiles your file, starts a separate cluster with it, injects a",
-      "fixed sequence of faults, and checks the cluster's answers. Your own cluster is not",
-      "affected. You need a JDK, and your code runs with your user's permissions.",
-      "Without NAME, the command uses the exercise whose file you saved last.",
+      "Your code runs with your user's permissions. Your own cluster is not affected. Without",
+      "NAME, the command uses the exercise whose file you saved last.",
+      "",
+      "raft: start writes a skeleton, and task and hint describe the present stage. The action",
+      "  run searches in memory for a short run that breaks your Raft, and saves that run. Then",
+      "  walk shows it in the live views, and replay plays it on real processes. A teacher tests a",
+      "  folder of programs with grade. To store files with your Raft, use up --rules.",
+      "",
+      "no-vote-limit and four more: a Raft lacks one rule, and you break it with keys or clicks.",
+      "",
+      "ack, fencing, read, retry: start writes one small Java class of the node, with one bug. The",
+      "  action run compiles it, starts a separate cluster with it, injects a fixed sequence of",
+      "  faults, and checks the cluster's answers. You need a JDK.",
       "",
       "  exercise list",
       "  exercise start read",
       "  exercise run",
       "  exercise run --watch",
-      "  exercise hint; exercise solution"
+      "  exercise hint; exercise solution",
+      "  exercise start raft --language python",
+      "  exercise run raft --stage commit --steps 200000",
+      "  exercise walk; exercise replay",
+      "  exercise grade downloads --report grades.csv",
+      "  exercise start no-vote-limit"
     })
 public final class ExerciseCommand implements LabCommand {
   private static final int MAX_BYTES = 1 << 20;
-  private static final long POLL_MILLIS = 300;
 
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("list", "start", "run", "hint", "solution").iterator();
+      return Iterables.concat(
+              List.of("list", "start", "run", "hint", "solution"), RaftExercise.OWN_ACTIONS)
+          .iterator();
     }
   }
 
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Exercise.CATALOG.names().iterator();
+      return Iterables.concat(
+              Exercise.CATALOG.names(),
+              List.of(RaftExercise.NAME),
+              Stream.of(MissingRule.values()).map(String::valueOf).toList())
+          .iterator();
     }
   }
 
@@ -67,7 +95,8 @@ public final class ExerciseCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "ACTION",
       completionCandidates = Actions.class,
-      description = "list (the default), start, run, hint or solution")
+      description =
+          "list (the default), start, run, hint, solution; for raft also task, walk, replay, grade")
   private String action = "list";
 
   @Parameters(
@@ -75,7 +104,7 @@ public final class ExerciseCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "the name of the exercise")
+      description = "the name of the exercise; for grade, a folder or zip file")
   private @Nullable String name;
 
   @Option(
@@ -83,14 +112,52 @@ public final class ExerciseCommand implements LabCommand {
       description = "run: repeat whenever you save the file, until it passes or you press Ctrl-C")
   private boolean watch;
 
+  @Mixin private RaftOptions raftOptions = new RaftOptions();
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     if (!context.isTrusted()) {
       throw new UsageException(
           "a lesson cannot run an exercise", "type this line at the lab's prompt");
     }
+    if (!Iterables.contains(new Actions(), action)) {
+      throw new UsageException(
+          "exercise does not know " + Style.sanitize(action),
+          "the actions are " + String.join(", ", new Actions()));
+    }
+    Optional<MissingRule> puzzle = Optional.ofNullable(name).flatMap(MissingRule::named);
+    if (action.equals("list")) {
+      list(context);
+    } else if (meansRaft(context)) {
+      new RaftExercise(context, raftOptions).run(action, watch, name);
+    } else if (name != null && !Iterables.contains(new Names(), name)) {
+      throw new UsageException(
+          "there is no exercise " + Style.sanitize(name),
+          "there are " + String.join(", ", new Names()));
+    } else if (RaftExercise.OWN_ACTIONS.contains(action)
+        || (raftOptions.isUsed() && puzzle.isEmpty())) {
+      throw new UsageException("only the exercise raft has this action or option", "help exercise");
+    } else if (puzzle.isPresent()) {
+      new MissingRuleExercise(context, puzzle.get()).run(action, raftOptions);
+    } else {
+      runOnNodeRule(context);
+    }
+  }
+
+  private boolean meansRaft(CommandContext context) {
+    if (name != null) {
+      return name.equals(RaftExercise.NAME) || action.equals("grade");
+    }
+    long saved = new RaftFolder(context.local(".")).savedAt();
+    return raftOptions.isUsed()
+        || RaftExercise.OWN_ACTIONS.contains(action)
+        || (!action.equals("start")
+            && Exercise.CATALOG.all().stream()
+                .allMatch(other -> savedAt(file(context, other)) < saved));
+  }
+
+  private void runOnNodeRule(CommandContext context) throws IOException, InterruptedException {
     switch (action) {
-      case "list" -> list(context);
       case "start" -> start(context);
       case "run" -> test(context, chosen(context));
       case "hint" -> {
@@ -105,22 +172,30 @@ public final class ExerciseCommand implements LabCommand {
             "the mistake:  " + mistake.wrong(),
             "the node has: " + mistake.right());
       }
-      default ->
-          throw new UsageException(
-              "exercise does not know " + Style.sanitize(action),
-              "the actions are " + String.join(", ", new Actions()));
+      default -> throw new IllegalArgumentException(action);
     }
   }
 
   private static void list(CommandContext context) {
     List<Exercise> all = Exercise.CATALOG.all();
-    List<String> text = new ArrayList<>();
+    List<String> text = new ArrayList<>(List.of("Fix one rule of the real node, in Java:"));
     all.forEach(
         e ->
             text.add(
                 Style.STRONG.of("%-9s".formatted(e.name()))
                     + "%-30s".formatted(e.description())
                     + Style.DIM.of("after the lesson " + e.lesson())));
+    text.addAll(List.of("", "Break a Raft that lacks one rule, without code:"));
+    for (MissingRule rule : MissingRule.values()) {
+      text.add(Style.STRONG.of("%-25s".formatted(rule)) + rule.subject());
+    }
+    text.addAll(
+        List.of(
+            "",
+            "Write Raft yourself, in any language:",
+            Style.STRONG.of("%-9s".formatted(RaftExercise.NAME))
+                + "Four stages; then your Raft runs the store.",
+            ""));
     text.add("begin with: " + Style.NODE.of("exercise start read"));
     var fields =
         all.stream()
@@ -135,7 +210,10 @@ public final class ExerciseCommand implements LabCommand {
                         e.fileName(),
                         "lesson",
                         e.lesson()));
-    context.result("exercises", Map.of("exercises", fields.toList()), text);
+    context.result(
+        "exercises",
+        Map.of("exercises", fields.toList(), "names", Lists.newArrayList(new Names())),
+        text);
   }
 
   private void start(CommandContext context) throws IOException {
@@ -186,7 +264,7 @@ public final class ExerciseCommand implements LabCommand {
           "this folder has no file " + exercise.fileName(), "exercise start " + exercise.name());
     }
     while (true) {
-      long saved = savedAt(file);
+      SaveWatcher saves = new SaveWatcher(List.of(file));
       context.note("compiling " + exercise.fileName());
       Optional<String> problem =
           new ExerciseRun(context, exercise).judge(TextFile.read(file, MAX_BYTES).text());
@@ -208,25 +286,13 @@ public final class ExerciseCommand implements LabCommand {
           Map.of("name", exercise.name(), "passed", false),
           Style.BAD.of("not yet: ") + problem.get(),
           "waiting until you save " + exercise.fileName() + "; Ctrl-C ends this");
-      awaitSave(file, saved);
+      saves.await();
     }
   }
 
-  /** 0 while the file is missing, as it is for a moment when some editors save. */
+  /** 0 if the file is missing. */
   private static long savedAt(Path file) {
     return file.toFile().lastModified();
-  }
-
-  /**
-   * Polls, because shared folders and WSL report no changes. Returns when a new version has stopped
-   * changing.
-   */
-  private static void awaitSave(Path file, long tested) throws InterruptedException {
-    long seen;
-    do {
-      seen = savedAt(file);
-      Thread.sleep(POLL_MILLIS);
-    } while (seen == tested || seen == 0 || seen != savedAt(file));
   }
 
   /** The first exercise whose file is not in the working folder, or else the puzzles. */

@@ -20,10 +20,21 @@ public final class ClassReport {
   static final String NO_PROOF =
       "This shows honest work. It proves nothing: anyone can write such a file by hand.";
 
+  private static final String ONLY_A_SEARCH =
+      "A task is a stage in which a search in memory found no failure. That is no proof.";
+
   private final List<Lesson> lessons;
   private final List<GradedSubmission> all;
 
+  /** The tasks of a programming exercise; 0 in a report about lessons. */
+  private final int stages;
+
   ClassReport(List<Lesson> lessons, List<GradedSubmission> all) {
+    this(lessons, all, 0);
+  }
+
+  ClassReport(List<Lesson> lessons, List<GradedSubmission> all, int stages) {
+    this.stages = stages;
     this.lessons = lessons.stream().map(LessonTexts::withoutRun).toList();
     this.all = List.copyOf(all);
   }
@@ -109,7 +120,11 @@ public final class ClassReport {
       page.append("\n## Predictions that most learners missed\n\n");
       missed.forEach(m -> page.append(line(m)));
     }
-    return page.append("\n").append(NO_PROOF).toString().lines().toList();
+    return page.append("\n")
+        .append(stages == 0 ? NO_PROOF : ONLY_A_SEARCH)
+        .toString()
+        .lines()
+        .toList();
   }
 
   private static String line(Missed m) {
@@ -169,10 +184,11 @@ public final class ClassReport {
   }
 
   private long tasksOf(List<String> ids) {
-    return lessons.stream()
-        .filter(l -> ids.contains(l.id()))
-        .mapToLong(l -> l.tasks().filter(t -> !t.guidance().unaided()).count())
-        .sum();
+    return stages
+        + lessons.stream()
+            .filter(l -> ids.contains(l.id()))
+            .mapToLong(l -> l.tasks().filter(t -> !t.guidance().unaided()).count())
+            .sum();
   }
 
   private List<String> remarks(GradedSubmission submission) {

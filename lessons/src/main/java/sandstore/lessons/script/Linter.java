@@ -158,6 +158,11 @@ public final class Linter {
     if (PLAYING.contains(words[0]) && !list) {
       wrong(line.line(), quoted + "a lesson does not play itself");
     }
+    if (line.text()
+        .replaceAll("['\"\\\\]", "")
+        .matches("(?s).*(\\s\\p{Pd}{1,2}rules(\\s|=)|;\\s*exercise\\b).*")) {
+      wrong(line.line(), quoted + "a lesson must not start a program");
+    }
     mistakeIn
         .apply(line.text())
         .map(e -> quoted + e.message() + (e.hint().isEmpty() ? "" : "; " + e.hint()))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.cluster.joined.JoinedCluster;
@@ -21,6 +22,7 @@ import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.standalone.ClusterFile;
 
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
@@ -80,8 +82,8 @@ public final class ClusterLifecycle {
   /** Advice for a lab without a running cluster. It names the stored cluster, if there is one. */
   public String howToStart() {
     try {
-      return stored()
-          .map(spec -> "start it again: " + spec.restartLine())
+      return storedCluster()
+          .map(stored -> "start it again: " + stored.restartLine())
           .orElse("start one: up raft --nodes 3");
     } catch (UsageException damaged) {
       return String.valueOf(damaged.getMessage()); // advice must not make its command fail
@@ -118,7 +120,13 @@ public final class ClusterLifecycle {
 
   /** Starts a cluster on loopback, with the default compiler flags. */
   public Cluster up(ClusterSpec spec, StartupListener progress) throws InterruptedException {
-    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.DEFAULT, false, progress);
+    return up(
+        spec,
+        NodeEndpoints.LOOPBACK,
+        CompilerFlags.DEFAULT,
+        StartMode.SERVING,
+        Optional.empty(),
+        progress);
   }
 
   /**
@@ -133,24 +141,29 @@ public final class ClusterLifecycle {
       ClusterSpec spec,
       NodeEndpoints endpoints,
       CompilerFlags compiler,
-      boolean onlySurvivors,
+      StartMode mode,
+      Optional<OwnRaftSettings> ownRaft,
       StartupListener progress)
       throws InterruptedException {
     requireDown();
     Optional<StoredCluster> before = storedCluster();
+    before.ifPresent(other -> other.requireRaft(ownRaft.isPresent(), settings.home()));
     before.ifPresent(other -> other.requireCompatible(spec, settings.home()));
     StoredCluster stored =
         before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec).upgraded();
     List<String> flags = new ArrayList<>(compiler.addTo(settings.nodeFlags(), spec.nodes()));
     flags.add("-D" + NodeSettings.LAB_ELECTS_FIRST + "=true");
+    if (ownRaft.isPresent()) {
+      stored = stored.forOwnRaft();
+      flags.add(ownRaft.get().flag());
+    }
     if (endpoints.certificates().isPresent()) {
       flags.add(LARGE_NETTY_BUFFERS);
     }
     List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
     try {
       return start(
-          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command, onlySurvivors),
-          progress);
+          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command, mode), progress);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -155,6 +155,18 @@ public final class CommandContext {
     return source.access() == CommandSource.Access.FULL;
   }
 
+  /**
+   * Throws a usage error unless the user has typed the line outside a lesson, which could have
+   * suggested it.
+   */
+  public void requireRightToRunPrograms() {
+    if (!isTrusted() || isInLesson()) {
+      throw new UsageException(
+          "this line would start a program, so it is refused in a lesson and over the network",
+          "type it at the lab's prompt, after lesson quit");
+    }
+  }
+
   /** Whether the line came over the network. */
   public boolean isRemote() {
     return source.access().isRemote();

@@ -3,11 +3,10 @@ package sandstore.node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import sandstore.node.disk.SystemDisk;
-import sandstore.node.journal.BackupRpcDescriber;
 import sandstore.node.membership.PeerActivity;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.RpcReporter;
-import sandstore.node.raft.RaftRpcDescriber;
+import sandstore.node.topology.Topology;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
 import sandstore.wire.RpcTap;
@@ -36,7 +35,7 @@ record NodeNetwork(
     LinkGate linkGate = new LinkGate();
     PeerActivity peerActivity = new PeerActivity();
     RpcReporter rpcReporter =
-        parts.add(new RpcReporter(reporter, new RaftRpcDescriber().or(new BackupRpcDescriber())));
+        parts.add(new RpcReporter(reporter, Topology.named(settings.topology()).describer()));
     RpcTap rpcTap = rpcReporter.and(peerActivity);
     Channels channels =
         parts.addOutput(new Channels(settings.node(), token, linkGate, rpcTap, tls));

@@ -15,6 +15,7 @@ import sandstore.proto.Role;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.HeartbeatAges;
@@ -40,7 +41,9 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     if (focused) {
       canvas.text(0, top - 1, "▶ Nodes ", Ink.CURSOR);
     }
-    client(canvas.part(0, top, columns.label - 1, height));
+    if (!content.options().has(ViewOptions.Flag.IN_MEMORY)) {
+      client(canvas.part(0, top, columns.label - 1, height));
+    }
     HeartbeatAges ages = HeartbeatAges.in(content.moment());
     view.nodes()
         .forEach(

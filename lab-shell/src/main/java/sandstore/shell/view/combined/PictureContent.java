@@ -41,7 +41,10 @@ record PictureContent(
       new ViewMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
-    List<MessageRow> held = MessageRows.held(moment.view());
+    List<MessageRow> held =
+        options.has(ViewOptions.Flag.IN_MEMORY)
+            ? MessageRows.heldWithTerms(moment.view())
+            : MessageRows.held(moment.view());
     List<EntryRow> entries = EntryRows.at(moment);
     List<MessageRow> recent =
         MessageRows.recent(

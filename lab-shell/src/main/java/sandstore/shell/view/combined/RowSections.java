@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.SidePanel;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.MessageRow;
@@ -31,6 +32,10 @@ record RowSections(PictureContent content, NodeColumns columns) {
   void draw(Canvas canvas) {
     SidePanel.Focus focus = content.options().interaction().focus();
     int rows = canvas.height();
+    if (content.options().has(ViewOptions.Flag.IN_MEMORY)) {
+      drawWithoutChunks(canvas);
+      return;
+    }
     boolean headings = rows >= WITH_HEADINGS;
     int small = Math.max(1, rows / 4);
     int messages = focus == SidePanel.Focus.MESSAGES ? rows - 2 * small : small;
@@ -111,6 +116,20 @@ record RowSections(PictureContent content, NodeColumns columns) {
     canvas.row(0, '─', focused ? Ink.TITLE : Ink.FRAME);
     canvas.text(0, 0, (focused ? "▶ " : " ") + title + " ", focused ? Ink.CURSOR : Ink.TITLE);
     canvas.textTo(canvas.width(), 0, note.isEmpty() ? "" : " " + note + " ", Ink.DIM);
+  }
+
+  private void drawWithoutChunks(Canvas canvas) {
+    int logs = canvas.height() * 2 / 5;
+    int messages = canvas.height() - logs;
+    int held = content.view().heldMessages().held().size();
+    messages(
+        section(
+            canvas.rows(0, messages),
+            "Messages",
+            held < messages ? "" : held + " are held; the arrow keys scroll",
+            true,
+            false));
+    logs(section(canvas.rows(messages, logs), "Logs", logLegend(logs - 1), true, false));
   }
 
   private void messages(Canvas canvas) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -44,6 +45,28 @@ public final class MessageRows {
 
   /** The held messages, oldest first. */
   public static List<MessageRow> held(ClusterView view) {
+    return held(view, message -> "held");
+  }
+
+  /**
+   * The same for a run in memory, which holds messages of many terms. Each arrow has its term and
+   * answer.
+   */
+  public static List<MessageRow> heldWithTerms(ClusterView view) {
+    return held(
+        view,
+        message -> {
+          RpcDetail detail = message.getDetail();
+          return "t"
+              + detail.getTerm()
+              + (!message.getReply()
+                  ? ""
+                  : detail.getGranted() || detail.getSuccess() ? " yes" : " no")
+              + ", held";
+        });
+  }
+
+  private static List<MessageRow> held(ClusterView view, Function<RpcHeld, String> arrow) {
     List<MessageRow> rows = new ArrayList<>();
     for (Held held : view.heldMessages().held()) {
       RpcHeld message = held.message();
@@ -57,7 +80,7 @@ public final class MessageRows {
               "‖ " + label,
               Ink.WARN,
               held.from(),
-              Map.of(held.to(), "held"),
+              Map.of(held.to(), arrow.apply(message)),
               held.id()
                   + " is held: "
                   + HeldMessageSentences.message(message)

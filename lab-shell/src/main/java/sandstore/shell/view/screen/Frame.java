@@ -117,7 +117,7 @@ public final class Frame {
         x = left.text(x + 2, 0, unsafe, Ink.BAR_BAD);
       }
       String faults = FaultSummary.of(view);
-      if (faults.isEmpty() && unsafe.isEmpty()) {
+      if (faults.isEmpty() && unsafe.isEmpty() && !options.has(Flag.IN_MEMORY)) {
         left.text(x + 2, 0, "no faults", Ink.BAR);
       } else if (!faults.isEmpty()) {
         left.fitted(x + 2, 0, "! " + faults, room - x - 3, Ink.BAR_WARN);
@@ -156,6 +156,9 @@ public final class Frame {
 
   private static String state(Moment moment, ViewOptions options) {
     String as = options.as().isEmpty() ? "" : "as " + options.as() + "  ";
+    if (options.has(Flag.IN_MEMORY)) {
+      return "in memory ";
+    }
     if (!options.frozen()) {
       return as + (moment.live() ? "● live " : played(moment));
     }

@@ -63,7 +63,8 @@ final class ViewSession {
     this.source = source;
     this.bar = bar;
     transcript = bar == null ? null : bar.transcript();
-    options = first.with(Flag.REPLAY, bar == null);
+    options =
+        first.with(Flag.REPLAY, bar == null).with(Flag.IN_MEMORY, source instanceof SteppedSource);
     if (transcript != null) {
       change(options.with(Mode.COMMANDING));
     }
@@ -122,7 +123,9 @@ final class ViewSession {
           Frame.draw(
               size,
               moment,
-              options.showing(notice, lesson.panel().focus()).with(Flag.GUIDED, past.isGuiding()),
+              options
+                  .showing(notice, lesson.panel().focus())
+                  .with(Flag.GUIDED, past.isGuiding() || options.has(Flag.IN_MEMORY)),
               bottom.height(),
               sidePanel());
     } catch (RuntimeException e) {
@@ -147,6 +150,9 @@ final class ViewSession {
     Canvas none = new Canvas(size.columns(), 0);
     if (options.help() || options.mode() == Mode.FILTERING) {
       return none;
+    }
+    if (source instanceof SteppedSource stepped) {
+      return stepped.pane(size.columns(), options);
     }
     Optional<Canvas> step = past.draw(size.columns(), moment);
     if (bar == null || step.isPresent()) {
@@ -231,6 +237,12 @@ final class ViewSession {
       transcript.turnPage(key.is('[') ? -1 : 1);
     } else if (looking && key.is('M')) {
       mouse = !mouse;
+    } else if (looking && source instanceof SteppedSource stepped) {
+      change(
+          stepped
+              .handle(key, options)
+              .orElseGet(() -> KeyActions.press(options, key, moment()))
+              .frozenAt(0));
     } else if (looking
         && bar != null
         && transcript == null

@@ -130,6 +130,9 @@ public final class NemesisCommand implements LabCommand {
     TopologyKind topology = cluster.spec().topology();
     int nodes = cluster.nodes().size();
     for (String name : names) {
+      if (Nemesis.CATALOG.named(name).changesMembers()) {
+        cluster.refuseOwnRaft("the nemesis " + name);
+      }
       if (Nemesis.CATALOG.named(name).needsSites() && cluster.spec().sites().isEmpty()) {
         throw new UsageException(
             "this cluster has no sites", "a new one can have them: up raft --sites 2+2+1");

@@ -92,7 +92,6 @@ public final class Cluster implements AutoCloseable {
    *
    * @param fresh whether the home has no data yet
    * @param nodeCommand the program and arguments that start a node
-   * @param onlySurvivors start the nodes that can start, and wait for no leader
    */
   public record Config(
       LabHome home,
@@ -100,7 +99,7 @@ public final class Cluster implements AutoCloseable {
       boolean fresh,
       NodeEndpoints endpoints,
       List<String> nodeCommand,
-      boolean onlySurvivors) {}
+      StartMode start) {}
 
   private final ClusterStateFile stateFile;
   private final ScheduledExecutorService timer;
@@ -198,7 +197,7 @@ public final class Cluster implements AutoCloseable {
     Function<ClusterParts, ClusterMode> local =
         parts -> {
           var spawner = new NodeSpawner(home, config.nodeCommand(), parts.watchdog(), reaper);
-          return new LocalMode(home, config.endpoints(), spawner, config.onlySurvivors(), parts);
+          return new LocalMode(home, config.endpoints(), spawner, config.start(), parts);
         };
     return new Cluster(config, token, stateFile, local, listeners, unknownOutcomes).open(progress);
   }
@@ -217,7 +216,8 @@ public final class Cluster implements AutoCloseable {
     ResolvedAddresses.shortenDnsCache();
     var endpoints = new NodeEndpoints(NodeEndpoints.LOOPBACK.host(), Optional.of(file.keys()));
     var unused = endpoints.tls(); // refuses a bad certificate before a thread starts
-    Config config = new Config(home, StoredCluster.of(file), false, endpoints, List.of(), false);
+    Config config =
+        new Config(home, StoredCluster.of(file), false, endpoints, List.of(), StartMode.SERVING);
     new OrphanReaper(home).reap();
     var stateFile = new ClusterStateFile(null, config.stored());
     return new Cluster(
@@ -251,16 +251,27 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Throws a usage error in a joined cluster.
+   * Throws a usage error in a joined cluster, and with a learner's Raft.
    *
    * @param what such as {@code a lesson}
    */
   public void requireLocal(String what) {
+    refuseOwnRaft(what);
     if (joined().isPresent()) {
       throw new UsageException(
           what + " needs the lab's own cluster, and this one is joined",
           "down leaves it, and it goes on running");
     }
+  }
+
+  /** Whether a learner's program is the Raft of this cluster. */
+  public boolean hasOwnRaft() {
+    return stateFile.hasOwnRaft();
+  }
+
+  /** See {@link ClusterStateFile#refuseOwnRaft}. */
+  public void refuseOwnRaft(String what) {
+    stateFile.refuseOwnRaft(what);
   }
 
   private void applyFaults(Orders config) {

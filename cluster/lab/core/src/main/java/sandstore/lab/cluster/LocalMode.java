@@ -49,18 +49,18 @@ final class LocalMode implements ClusterMode {
   private final NodeProcesses processes;
   private final AddressPublisher addresses;
   private final NodeCalls calls;
-  private final boolean onlySurvivors;
+  private final StartMode start;
 
   LocalMode(
       LabHome home,
       NodeEndpoints endpoints,
       NodeSpawner spawner,
-      boolean onlySurvivors,
+      StartMode start,
       ClusterParts lab) {
     stateFile = lab.stateFile();
     feed = lab.feed();
     faults = lab.faults();
-    this.onlySurvivors = onlySurvivors;
+    this.start = start;
     calls = new NodeCalls(lab.channels());
     addresses = new AddressPublisher(home, endpoints.certificates());
 
@@ -86,10 +86,11 @@ final class LocalMode implements ClusterMode {
   public void open(Controls cluster, StartupListener progress)
       throws IOException, InterruptedException {
     cluster.recovery().publish();
-    if (onlySurvivors) {
-      startSurvivors(cluster, progress);
-    } else {
-      startNodes(cluster, progress);
+    switch (start) {
+      case SERVING -> startNodes(cluster, progress);
+      case SURVIVORS -> startSurvivors(cluster, progress);
+      case SCRIPTED ->
+          new ClusterStartup(stateFile, processes, feed, progress).runWithoutElection();
     }
   }
 

@@ -105,7 +105,12 @@ public interface Journal extends AutoCloseable {
   /** Makes a Raft node raise its term at each election timeout ({@code unsafe prevote off}). */
   default void disablePreVote(boolean disabled) {}
 
-  /** Empty if the topology has no voters. */
+  /** Whether a majority agrees on each entry, so that no later leader discards it. */
+  default boolean hasConsensus() {
+    return group().isPresent();
+  }
+
+  /** Empty unless the voters can change. */
   default Optional<VotingGroup> group() {
     return Optional.empty();
   }

@@ -144,4 +144,9 @@ public final class UnsafeJournal implements Journal {
   public void close() {
     journal.close();
   }
+
+  @Override
+  public boolean hasConsensus() {
+    return journal.hasConsensus();
+  }
 }

@@ -23,21 +23,4 @@ public interface RpcDescriber {
   default @Nullable RpcDetail detail(Object message) {
     return null;
   }
-
-  /** Asks the other describer about messages that this one does not know. */
-  default RpcDescriber or(RpcDescriber other) {
-    RpcDescriber first = this;
-    return new RpcDescriber() {
-      @Override
-      public String kind(String method, @Nullable Object request) {
-        return other.kind(first.kind(method, request), request);
-      }
-
-      @Override
-      public @Nullable RpcDetail detail(Object message) {
-        RpcDetail detail = first.detail(message);
-        return detail != null ? detail : other.detail(message);
-      }
-    };
-  }
 }

@@ -27,14 +27,14 @@ import sandstore.wire.checksum.Crc32c;
  *   <li>With no valid slot, the file is damaged.
  * </ul>
  */
-final class MetaFile implements Closeable {
+public final class MetaFile implements Closeable {
   /**
    * @param version counts the changes
    * @param vote the peer that got this node's vote in this term; empty for none
    */
-  record HardState(long version, long term, String vote) {
+  public record HardState(long version, long term, String vote) {
     /** The state of a new peer. */
-    static final HardState NONE = new HardState(1, 0, "");
+    public static final HardState NONE = new HardState(1, 0, "");
   }
 
   private static final long MAGIC = 0x53414e444d455441L; // SANDMETA
@@ -51,7 +51,7 @@ final class MetaFile implements Closeable {
   }
 
   /** The result may come from the page cache, and need not be durable: see {@link #write}. */
-  static HardState read(Disk disk, Path path) throws IOException {
+  public static HardState read(Disk disk, Path path) throws IOException {
     try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
       HardState first = read(file, 0);
       HardState second = read(file, 1);
@@ -70,7 +70,7 @@ final class MetaFile implements Closeable {
    * <p>Call this before you rely on the result of {@link #read}. After a failed force, the
    * operating system returns bytes that are not on disk, and never writes them.
    */
-  static MetaFile write(Disk disk, Path path, HardState state) throws IOException {
+  public static MetaFile write(Disk disk, Path path, HardState state) throws IOException {
     ByteBuffer both = ByteBuffer.allocate(2 * SLOT_BYTES);
     both.put(0, encode(state).array());
     both.put(SLOT_BYTES, encode(state).array());
@@ -107,12 +107,12 @@ final class MetaFile implements Closeable {
     return bytes.putInt(crc).clear();
   }
 
-  HardState state() {
+  public HardState state() {
     return state;
   }
 
   /** Both slots are durable on return. After a failure, the node must halt. */
-  HardState save(long term, String vote) throws IOException {
+  public HardState save(long term, String vote) throws IOException {
     HardState next = new HardState(state.version() + 1, term, Objects.requireNonNull(vote));
     for (int slot = 0; slot < 2; slot++) {
       file.writeFully(encode(next), (long) slot * SLOT_BYTES);

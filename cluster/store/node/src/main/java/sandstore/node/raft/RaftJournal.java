@@ -40,6 +40,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.IdleEvents;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -181,6 +182,9 @@ public final class RaftJournal implements Journal {
 
   @Override
   public void start() throws IOException {
+    if (context.disk().exists(settings.folder().resolve(OwnRaftSettings.FOLDER))) {
+      throw new IOException("a learner's Raft wrote this folder, and SOFAJRaft does not open it");
+    }
     Path folder = settings.folder().resolve(FOLDER);
     EventReporter reporter = this::report;
     RaftFiles files =

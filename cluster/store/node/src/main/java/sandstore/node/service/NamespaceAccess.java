@@ -126,7 +126,7 @@ public record NamespaceAccess(
   }
 
   boolean allowsDedup() {
-    return format.getAsInt() >= StoragePolicy.SITES_AND_DEDUP_FORMAT && journal.group().isPresent();
+    return format.getAsInt() >= StoragePolicy.SITES_AND_DEDUP_FORMAT && journal.hasConsensus();
   }
 
   void requirePolicyFormat() {
@@ -139,7 +139,7 @@ public record NamespaceAccess(
 
   /** Without consensus, two primaries could give one fragment's position to different nodes. */
   void requireSupported(Redundancy redundancy) {
-    if (redundancy.isCoded() && journal.group().isEmpty()) {
+    if (redundancy.isCoded() && !journal.hasConsensus()) {
       throw new DefiniteFailure(Failure.Code.UNSUPPORTED, "erasure coding needs the topology raft");
     }
   }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import sandstore.wire.error.Failures;
 
 /** Answers a unary gRPC call, with a value or with the exception that was thrown. */
-final class UnaryReply {
+public final class UnaryReply {
   private UnaryReply() {}
 
   static <T> void with(StreamObserver<T> to, Supplier<T> value) {
@@ -24,7 +24,8 @@ final class UnaryReply {
     to.onCompleted();
   }
 
-  static <T> void replyAsync(StreamObserver<T> to, Supplier<CompletableFuture<T>> value) {
+  /** Answers when the future completes. */
+  public static <T> void replyAsync(StreamObserver<T> to, Supplier<CompletableFuture<T>> value) {
     CompletableFuture<T> future;
     try {
       future = value.get();

@@ -5,9 +5,12 @@ import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
+import sandstore.node.observe.RpcDescriber;
 import sandstore.node.raft.RaftJournal;
+import sandstore.node.raft.RaftRpcDescriber;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 
 /** A Raft group agrees on the log; a majority keeps it. */
@@ -30,5 +33,15 @@ public final class RaftTopology implements Topology {
   @Override
   public Journal journal(JournalContext context, Channels channels, Membership membership) {
     return new RaftJournal(context, channels);
+  }
+
+  @Override
+  public boolean isEnabled() {
+    return OwnRaftSettings.ofThisProcess().isEmpty();
+  }
+
+  @Override
+  public RpcDescriber describer() {
+    return new RaftRpcDescriber();
   }
 }

@@ -2,11 +2,13 @@ package sandstore.node.topology;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
+import sandstore.node.journal.BackupRpcDescriber;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.PrimaryBackupJournal;
 import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
+import sandstore.node.observe.RpcDescriber;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.TopologyKind;
@@ -30,5 +32,10 @@ public final class ReplicatedTopology implements Topology {
   @Override
   public Journal journal(JournalContext context, Channels channels, Membership membership) {
     return new PrimaryBackupJournal(context, channels, membership);
+  }
+
+  @Override
+  public RpcDescriber describer() {
+    return new BackupRpcDescriber();
   }
 }

@@ -16,9 +16,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sandstore.node.journal.BackupRpcDescriber;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.BackupEntry;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
@@ -27,10 +27,11 @@ import sandstore.wire.rpc.MessageFields;
 
 /** What a {@code where} may ask about a message is what the message is seen to say. */
 class MessageFieldsTest {
-  private static final RpcDescriber DESCRIBED = new RaftRpcDescriber().or(new BackupRpcDescriber());
 
   private static List<String> said(MessageLite message) {
-    RpcDetail detail = DESCRIBED.detail(message);
+    RpcDetail detail =
+        Optional.ofNullable(new RaftRpcDescriber().detail(message))
+            .orElse(new BackupRpcDescriber().detail(message));
     assertThat(detail).as("%s", message).isNotNull();
     List<String> said = new ArrayList<>();
     if (detail.getLastIndex() > 0) {

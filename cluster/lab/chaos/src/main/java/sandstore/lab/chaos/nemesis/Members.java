@@ -14,6 +14,11 @@ public final class Members extends Nemesis {
   }
 
   @Override
+  public boolean changesMembers() {
+    return true;
+  }
+
+  @Override
   public boolean fits(TopologyKind topology, int nodes) {
     return topology == TopologyKind.RAFT && nodes >= 3;
   }

@@ -48,6 +48,11 @@ public final class MetadataDamage extends Nemesis {
   }
 
   @Override
+  public boolean changesMembers() {
+    return true;
+  }
+
+  @Override
   public boolean fits(TopologyKind topology, int nodes) {
     return topology == TopologyKind.RAFT && nodes >= 3;
   }

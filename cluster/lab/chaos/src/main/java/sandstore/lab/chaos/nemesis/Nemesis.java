@@ -47,6 +47,11 @@ public abstract class Nemesis extends CatalogEntry {
     return nodes >= 3;
   }
 
+  /** Whether nodes must be able to join, which a learner's Raft does not allow. */
+  public boolean changesMembers() {
+    return false;
+  }
+
   /** Whether it applies only to a cluster with sites. */
   public boolean needsSites() {
     return false;

@@ -23,6 +23,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.SiteLayout;
@@ -37,6 +38,8 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteText;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.Voters;
+import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
@@ -72,6 +75,7 @@ import sandstore.wire.settings.TopologyKind;
       "  up raft --nodes 6 --zones 3 --replicas 2 --placement random",
       "  up raft --sites 2+2+1 --witness site3 --rtt 30ms",
       "  up raft --lasting",
+      "  up raft --rules 'python3 raft.py'",
       "  up raft --on host1,host2,host3",
       "  up raft --bind 0.0.0.0 --tls certs",
       "",
@@ -176,8 +180,16 @@ public final class Up implements LabCommand {
       description = "copy the lab to these hosts over ssh, start a node on each, and join them")
   private List<String> hosts = List.of();
 
+  @Option(
+      names = "--rules",
+      paramLabel = "COMMAND",
+      description = "run your own Raft in place of SOFAJRaft; see help exercise")
+  private @Nullable String rules;
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
+    Optional<OwnRaftSettings> ownRaft =
+        Optional.ofNullable(rules).map(command -> ownRaft(context, command));
     if (!hosts.isEmpty()) {
       new UpOnHosts(context, hosts).run(onHosts(context.lab().lifecycle()));
       return;
@@ -191,7 +203,8 @@ public final class Up implements LabCommand {
         spec,
         new NodeEndpoints(bind, Optional.ofNullable(certificates).map(context::local)),
         lasting ? CompilerFlags.BOTH : CompilerFlags.DEFAULT,
-        onlySurvivors,
+        onlySurvivors ? StartMode.SURVIVORS : StartMode.SERVING,
+        ownRaft,
         (done, total, what) -> {
           if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
             MachineMemory memory = MachineMemory.read();
@@ -215,6 +228,9 @@ public final class Up implements LabCommand {
     if (onlySurvivors) {
       MissingQuorum.of(view)
           .ifPresent(quorum -> text.add(quorum.problem() + "; recover says what can be saved"));
+    }
+    if (ownRaft.isPresent()) {
+      text.add(NodeText.OWN_RAFT);
     }
     if (upgrades) {
       context.note("the home has format 4 now; older versions of the lab cannot open it");
@@ -244,6 +260,24 @@ public final class Up implements LabCommand {
     fields.put("seconds", seconds);
     fields.put("unheard", NodeId.names(view.unheard()));
     context.result("up", fields, text);
+  }
+
+  private OwnRaftSettings ownRaft(CommandContext context, String command) {
+    context.requireRightToRunPrograms();
+    ClusterSpec spec = spec(context.lab().lifecycle());
+    boolean fits =
+        spec.isRaft()
+            && spec.nodes() >= 3
+            && spec.nodes() <= Voters.MAX_VOTERS
+            && spec.sites().isEmpty()
+            && hosts.isEmpty()
+            && !onlySurvivors;
+    if (!fits || command.isBlank()) {
+      throw new UsageException(
+          "--rules needs a command and raft with 3 to 5 nodes, without --sites, --on or --survivors",
+          "up raft --rules 'python3 raft.py'");
+    }
+    return new OwnRaftSettings(command, context.local(".").toAbsolutePath(), false);
   }
 
   private ClusterSpec onHosts(ClusterLifecycle lifecycle) {

@@ -109,6 +109,9 @@ public final class Corrupt implements LabCommand {
       throw new UsageException(
           "--how forge and --fragment are for chunks", "corrupt " + node + " " + what);
     }
+    if (Set.of("log", "meta", "snapshot").contains(what)) {
+      context.cluster().refuseOwnRaft("corrupt " + what);
+    }
     DiskDamage damage;
     switch (what) {
       case "log" -> damage = DiskDamage.log();

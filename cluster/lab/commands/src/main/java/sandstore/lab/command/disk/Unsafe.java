@@ -13,6 +13,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.network.FaultReply;
+import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -100,6 +101,9 @@ public final class Unsafe implements LabCommand {
     boolean off = state.equals("off");
     if (off) {
       requireEffect(setting, view);
+      if (setting == SafetySetting.PREVOTE || setting == SafetySetting.IDENTITY) {
+        context.cluster().refuseOwnRaft("the switch " + word);
+      }
     }
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
     String text = off ? describe(setting) : word + " is on again";
@@ -133,7 +137,10 @@ public final class Unsafe implements LabCommand {
     List<String> text = new ArrayList<>();
     off.forEach(s -> text.add(describe(s) + Style.DIM.of("   unsafe " + s.word() + " on")));
     if (off.isEmpty()) {
-      text.add("everything is on: acknowledged data is safe");
+      text.add(
+          context.cluster().hasOwnRaft()
+              ? "everything is on, but " + NodeText.OWN_RAFT
+              : "everything is on: acknowledged data is safe");
     }
     context.result("unsafe", Map.of("off", off.stream().map(SafetySetting::word).toList()), text);
   }

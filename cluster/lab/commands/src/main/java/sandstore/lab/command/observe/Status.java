@@ -96,6 +96,9 @@ public final class Status implements LabCommand {
                 text.addAll(JoinedText.status(joined));
                 fields.put("joined", JoinedText.fields(joined));
               });
+      if (context.cluster().hasOwnRaft()) {
+        text.add(NodeText.OWN_RAFT);
+      }
       if (context.cluster().recovery().isUnconfirmed()) {
         text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
       }

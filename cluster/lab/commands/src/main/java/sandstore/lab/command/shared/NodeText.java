@@ -5,11 +5,16 @@ import static sandstore.wire.NodeId.names;
 import java.util.Collection;
 import java.util.List;
 import sandstore.lab.CommandContext;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 
 /** Names of nodes in replies. */
 public final class NodeText {
+  /** The warning for a cluster that was started with {@code --rules}. */
+  public static final String OWN_RAFT =
+      Style.WARN.of("your own Raft runs the metadata") + ": files are only as safe as your program";
+
   private NodeText() {}
 
   /** For users: {@code node1, node2}. */

@@ -21,6 +21,7 @@ import sandstore.proto.MetricsRequest;
 import sandstore.proto.MetricsResponse;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceBlockingStub;
+import sandstore.proto.OwnRaftServiceGrpc;
 import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
@@ -60,6 +61,11 @@ public final class NodeCalls {
     } catch (StatusRuntimeException noAddress) {
       return CompletableFuture.failedFuture(noAddress);
     }
+  }
+
+  /** The learner's Raft on the node. */
+  public OwnRaftServiceGrpc.OwnRaftServiceFutureStub ownRaft(NodeId node, Duration timeout) {
+    return withTimeout(OwnRaftServiceGrpc.newFutureStub(channels.free(node)), timeout);
   }
 
   /** Its chunk store. */

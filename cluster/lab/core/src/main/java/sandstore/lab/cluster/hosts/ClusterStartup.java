@@ -53,7 +53,10 @@ public final class ClusterStartup {
    */
   private static final int PARALLEL_STARTS = Runtime.getRuntime().availableProcessors() + 1;
 
+  private static final Duration OWN_RAFT_TIMEOUT = Duration.ofSeconds(25);
+
   private final ClusterSpec spec;
+  private final boolean ownRaft;
   private final List<NodeId> nodes;
   private final int quorum;
   private final long intactVoters;
@@ -70,6 +73,7 @@ public final class ClusterStartup {
       StartupListener progress) {
     NodeList nodeList = stateFile.nodeList();
     this.spec = stateFile.spec();
+    this.ownRaft = stateFile.hasOwnRaft();
     this.nodes = votersFirst(nodeList);
     this.intactVoters =
         nodeList.voters().stream().filter(n -> !nodeList.wiped().contains(n)).count();
@@ -100,6 +104,34 @@ public final class ClusterStartup {
       awaitHeartbeats();
     } finally {
       electing.interrupt();
+    }
+  }
+
+  /** Returns when all nodes have reported their state. */
+  public void runWithoutElection() throws IOException, InterruptedException {
+    processes.reservePorts();
+    spawn(nodes.size());
+    feed.awaitOrFail(
+        view -> anyExited(view) || up(view) == nodes.size(),
+        TIMEOUT.multipliedBy(2),
+        "the nodes did not start");
+    requireNoneExited(feed.view());
+  }
+
+  /**
+   * A learner's Raft may never elect a leader or commit, so the lab does not wait for a whole
+   * minute.
+   */
+  private void awaitOwnRaft() throws InterruptedException {
+    progress.onProgress(nodes.size(), nodes.size(), "waiting for your Raft's first commit");
+    if (!feed.await(view -> anyExited(view) || FirstElection.settled(view), OWN_RAFT_TIMEOUT)) {
+      throw new DefiniteFailure(
+          Failure.Code.TIMEOUT,
+          "the cluster did not start: your Raft "
+              + (feed.view().leader().isEmpty() ? "elected no leader" : "committed no entry")
+              + " in "
+              + OWN_RAFT_TIMEOUT.toSeconds()
+              + " s; exercise run raft shows why");
     }
   }
 
@@ -150,6 +182,10 @@ public final class ClusterStartup {
       }
       if (up == nodes.size() && settled) {
         return;
+      }
+      if (up == nodes.size() && ownRaft) {
+        awaitOwnRaft();
+        continue;
       }
       Duration left = Duration.ofNanos((restMayStart ? deadline : restAt) - System.nanoTime());
       boolean needsLeader = !restMayStart || up == nodes.size();

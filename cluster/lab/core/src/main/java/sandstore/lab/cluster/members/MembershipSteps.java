@@ -43,6 +43,7 @@ record MembershipSteps(
   private static final int TRANSFER_ATTEMPTS = 5;
 
   void requireRaft() {
+    stateFile.refuseOwnRaft("a command for members, transfers or snapshots");
     if (!stateFile.spec().isRaft()) {
       throw new UsageException(
           "the nodes of " + stateFile.spec().topology() + " are always the same ones",

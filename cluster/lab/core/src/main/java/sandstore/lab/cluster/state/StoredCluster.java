@@ -21,6 +21,7 @@ import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.object.ObjectKeys;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -86,7 +87,7 @@ public record StoredCluster(
     try {
       p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
       int format = number(p, "format");
-      if (format < 1 || format > NEWEST_FORMAT) {
+      if (format < 1 || (format > NEWEST_FORMAT && format != OwnRaftSettings.FORMAT)) {
         throw new IllegalArgumentException(
             "format " + format + ", which this version does not know");
       }
@@ -204,5 +205,29 @@ public record StoredCluster(
   /** What the nodes get as the number of copies, and as the minimum for a commit. */
   CopyCounts copyCounts() {
     return CopyCounts.newBuilder().setWanted(copies).setMinimum(spec.minReplicas()).build();
+  }
+
+  /** Whether a learner's program is the Raft of this cluster. */
+  public boolean hasOwnRaft() {
+    return format == OwnRaftSettings.FORMAT;
+  }
+
+  /** This new cluster, for a learner's Raft. */
+  public StoredCluster forOwnRaft() {
+    return new StoredCluster(cluster, spec, nodeList, OwnRaftSettings.FORMAT, copies);
+  }
+
+  /** The command that restarts this cluster. The home does not know a learner's program. */
+  public String restartLine() {
+    return spec.restartLine() + (hasOwnRaft() ? " --rules 'COMMAND'" : "");
+  }
+
+  /** Throws a usage error unless this kind of Raft wrote the data. */
+  public void requireRaft(boolean own, Path home) {
+    if (own != hasOwnRaft()) {
+      throw new UsageException(
+          home + " holds the data of a cluster " + (own ? "without" : "with") + " your own Raft",
+          restartLine() + " starts it again; reset removes it");
+    }
   }
 }

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import sandstore.ownraft.puzzle.MissingRule;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.ownraft.FailureWalk;
+import sandstore.shell.view.ownraft.PuzzleBoard;
+
+/** Runs in memory, as a learner sees them in a terminal of 80 by 24. */
+class SteppedSourceTest {
+  private static ViewSession open(SteppedSource source) {
+    return new ViewSession(source, null, ViewOptions.of(ViewCatalog.FIRST, Theme.DARK));
+  }
+
+  private static List<String> screen(ViewSession session) {
+    return session.draw(new FrameSize(80, 24), session.advance()).lines(false);
+  }
+
+  private static String press(ViewSession session, String keys) {
+    keys.chars()
+        .forEach(key -> session.accept(new TerminalInput.Keystroke(KeyPress.of((char) key), "")));
+    return String.join("\n", screen(session));
+  }
+
+  /** Clicks each text, at its first place below the two status lines. */
+  private static void click(ViewSession session, String... texts) {
+    for (String text : texts) {
+      List<String> lines = screen(session);
+      int y =
+          IntStream.range(2, lines.size())
+              .filter(row -> lines.get(row).contains(text))
+              .findFirst()
+              .orElseThrow(() -> new AssertionError(text + " in\n" + String.join("\n", lines)));
+      for (TerminalInput.Gesture gesture :
+          List.of(TerminalInput.Gesture.PRESS, TerminalInput.Gesture.RELEASE)) {
+        session.accept(new TerminalInput.Mouse(gesture, lines.get(y).indexOf(text), y));
+      }
+    }
+  }
+
+  @Test
+  void aPuzzleIsSolvedByClicksAndUndone() {
+    PuzzleBoard board = new PuzzleBoard(MissingRule.NO_VOTE_LIMIT);
+    ViewSession session = open(board);
+    click(
+        session,
+        "node1",
+        "t time out",
+        "node2",
+        "t time out",
+        "vote for me?",
+        "d deliver",
+        "d deliver");
+    click(session, "vote for me?", "x drop", "d deliver", "d deliver");
+    assertThat(press(session, ""))
+        .contains("in memory", "Solved in 6 steps (par 6)")
+        .doesNotContain("Chunks", "no faults");
+    assertThat(board.summary()).anyMatch(line -> line.contains("no-saved-vote"));
+    assertThat(press(session, "u")).contains("5 steps, par 6").doesNotContain("Solved");
+  }
+
+  @Test
+  void aWalkGoesForwardAndBackInEveryView() {
+    PuzzleBoard board = new PuzzleBoard(MissingRule.NO_SAVED_VOTE);
+    press(open(board), "ntmddwr");
+    ViewSession session = open(new FailureWalk(board.newest().timeline()));
+    assertThat(press(session, ",")).contains("step 0 of 5", "no leader");
+    assertThat(press(session, "....")).contains("step 4 of 5", "★ node1", "1 write 1");
+    assertThat(press(session, ">")).contains("crashes and restarts", "no leader", "append entry 1");
+    assertThat(press(session, ",,,"))
+        .contains("step 2 of 5", "grants its vote", "the logs are empty");
+    for (int view = 0; view < ViewCatalog.ALL.size(); view++) {
+      assertThat(press(session, view + "."))
+          .contains("in memory")
+          .doesNotContain("cannot be drawn");
+    }
+  }
+}

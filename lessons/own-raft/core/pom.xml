@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.sandstore</groupId>
+    <artifactId>sandstore-cluster</artifactId>
+    <version>1.0.0</version>
+    <relativePath>../../../cluster/pom.xml</relativePath>
+  </parent>
+
+  <artifactId>sandstore-own-raft</artifactId>
+  <name>Sandstore Raft exercise</name>
+  <description>The contract for a learner's Raft, the search for its failures, and puzzles about missing rules</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.contract;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import sandstore.rules.LogPosition;
+import sandstore.rules.PeerRole;
+
+/**
+ * Reads and validates the JSON of the contract. Each method throws a {@link ProgramException} that
+ * names the wrong field.
+ *
+ * @param node the node that has computed the answer, or gets the input
+ */
+public record ContractReader(String node, List<String> nodes) {
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final int MAX_MESSAGES = 1_000;
+  static final String OUTPUT_ADVICE =
+      "; print debug output to standard error, and the answer on one line";
+
+  /** JavaScript has no larger exact integers. */
+  private static final long MAX_NUMBER = 1L << 53;
+
+  /** Reads a line of the program. */
+  public RaftProgram.Answer answer(String line) {
+    return answer(parse(line));
+  }
+
+  /** Reads an answer that is already parsed. */
+  public RaftProgram.Answer answer(JsonNode answer) {
+    JsonNode saved = answer.path("saved");
+    require(saved.isObject(), "saved", saved, "an object");
+    long term = number(saved, "saved", "term");
+    JsonNode vote = saved.path("votedFor");
+    require(
+        vote.isNull() || nodes.contains(vote.asText()),
+        "saved.votedFor",
+        vote,
+        "null or the name of a node");
+    var state =
+        new ProgramState(
+            term,
+            vote.isNull() ? "" : vote.asText(),
+            entries(saved.path("log"), "saved.log"),
+            memory(answer.path("memory")));
+    require(
+        saved.size() == 3,
+        "saved",
+        saved,
+        "only term, votedFor and log; other fields belong in memory");
+    JsonNode messages = answer.path("messages");
+    require(
+        messages.isArray() && messages.size() <= MAX_MESSAGES,
+        "messages",
+        messages,
+        "a list of at most " + MAX_MESSAGES + " messages");
+    List<ProgramMessage> sent = new ArrayList<>();
+    messages.forEach(message -> sent.add(message(message, node)));
+    return new RaftProgram.Answer(state, List.copyOf(sent));
+  }
+
+  /** Reads what {@link ContractWriter#input} wrote. */
+  public ProgramInput input(String json) {
+    JsonNode input = parse(json);
+    return switch (input.path("type").asText()) {
+      case "timeout" -> ProgramInput.TIMEOUT;
+      case "heartbeat" -> ProgramInput.HEARTBEAT;
+      case "proposal" -> ProgramInput.proposal(number(input, "input", "id"));
+      default -> ProgramInput.of(message(input, input.path("from").asText()));
+    };
+  }
+
+  /** Parses one JSON object. */
+  public static ObjectNode parse(String line) {
+    String place = "";
+    try {
+      if (JSON.readTree(line) instanceof ObjectNode object) {
+        return object;
+      }
+    } catch (JsonProcessingException e) {
+      if (line.startsWith("{") && e.getLocation() != null) {
+        place = " (the error is at column " + e.getLocation().getColumnNr() + ")";
+      }
+    }
+    throw new ProgramException(
+        "the program wrote a line that is not a JSON object" + place + OUTPUT_ADVICE, List.of());
+  }
+
+  private ProgramState.Memory memory(JsonNode memory) {
+    require(memory.isObject(), "memory", memory, "an object");
+    PeerRole role =
+        switch (memory.path("role").asText()) {
+          case "follower" -> PeerRole.FOLLOWER;
+          case "candidate" -> PeerRole.CANDIDATE;
+          case "leader" -> PeerRole.LEADER;
+          default ->
+              throw wrong(
+                  "memory.role", memory.path("role"), "\"follower\", \"candidate\" or \"leader\"");
+        };
+    return new ProgramState.Memory(
+        role,
+        number(memory, "memory", "commitIndex"),
+        byFollower(memory.path("nextIndex")),
+        byFollower(memory.path("matchIndex")),
+        memory.toString());
+  }
+
+  private Map<String, Long> byFollower(JsonNode indexes) {
+    Map<String, Long> found = new TreeMap<>();
+    for (String peer : nodes) {
+      if (!peer.equals(node) && isNumber(indexes.path(peer))) {
+        found.put(peer, indexes.path(peer).asLong());
+      }
+    }
+    return found;
+  }
+
+  private ProgramMessage message(JsonNode message, String from) {
+    require(message.isObject(), "a message", message, "an object");
+    ProgramMessage.Type type =
+        ProgramMessage.Type.named(message.path("type").asText())
+            .orElseThrow(
+                () ->
+                    wrong(
+                        "the type of a message",
+                        message.path("type"),
+                        "one of " + List.of(ProgramMessage.Type.values())));
+    String name = type.toString();
+    String to = message.path("to").asText();
+    require(
+        nodes.contains(to) && !to.equals(from),
+        name + ".to",
+        message.path("to"),
+        "the name of another node");
+    boolean append = type == ProgramMessage.Type.APPEND;
+    String prefix = append ? "prevLog" : "lastLog";
+    String flag = type == ProgramMessage.Type.VOTE_REPLY ? "voteGranted" : "success";
+    require(
+        !type.isReply() || message.path(flag).isBoolean(),
+        name + "." + flag,
+        message.path(flag),
+        "true or false");
+    return new ProgramMessage(
+        type,
+        from,
+        to,
+        number(message, name, "term"),
+        type.isReply()
+            ? LogPosition.START
+            : new LogPosition(
+                number(message, name, prefix + "Index"), number(message, name, prefix + "Term")),
+        append ? entries(message.path("entries"), name + ".entries") : List.of(),
+        append ? number(message, name, "leaderCommit") : 0,
+        type.isReply() && message.path(flag).asBoolean(),
+        ((ObjectNode) message).put("from", from).toString());
+  }
+
+  private static List<ProgramEntry> entries(JsonNode list, String name) {
+    require(list.isArray(), name, list, "a list of entries");
+    List<ProgramEntry> entries = new ArrayList<>();
+    for (JsonNode entry : list) {
+      if (entry.size() != 2
+          || !isNumber(entry.path("term"))
+          || !isNumber(entry.path("id"))
+          || entry.path("term").asLong() == 0) {
+        throw wrong("an entry of " + name, entry, "like {\"term\":1,\"id\":7}, with a term from 1");
+      }
+      entries.add(new ProgramEntry(entry.path("term").asLong(), entry.path("id").asLong()));
+    }
+    return List.copyOf(entries);
+  }
+
+  private static long number(JsonNode object, String name, String field) {
+    if (!isNumber(object.path(field))) {
+      throw wrong(name + "." + field, object.path(field), "a whole number from 0");
+    }
+    return object.path(field).asLong();
+  }
+
+  private static boolean isNumber(JsonNode value) {
+    return value.canConvertToExactIntegral()
+        && value.canConvertToLong()
+        && value.asLong() >= 0
+        && value.asLong() <= MAX_NUMBER;
+  }
+
+  private static void require(boolean valid, String name, JsonNode value, String wanted) {
+    if (!valid) {
+      throw wrong(name, value, wanted);
+    }
+  }
+
+  private static ProgramException wrong(String name, JsonNode value, String wanted) {
+    String found = value.isMissingNode() ? "missing" : Ascii.truncate(value.toString(), 80, "...");
+    return new ProgramException(
+        "in the program's answer, " + name + " is " + found + ", but must be " + wanted, List.of());
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.contract;
+
+import java.util.List;
+
+/** A Raft as a pure function. One instance can compute the steps of all nodes. */
+public interface RaftProgram {
+  /**
+   * Everything that a step may depend on.
+   *
+   * @param nodes all nodes of the cluster, this one among them
+   */
+  record Request(String node, List<String> nodes, ProgramState state, ProgramInput input) {}
+
+  /** The new state, and the messages to send after it is saved. */
+  record Answer(ProgramState state, List<ProgramMessage> messages) {}
+
+  /**
+   * Computes one step.
+   *
+   * @throws ProgramException if the program breaks the contract
+   */
+  Answer step(Request request) throws InterruptedException;
+
+  /** Returns the state of the node after a crash and a start. */
+  default ProgramState restart(Request request) throws InterruptedException {
+    ProgramState state = request.state();
+    return new ProgramState(state.term(), state.votedFor(), state.log(), ProgramState.Memory.EMPTY);
+  }
+
+  /** Ends the node, if it has a process of its own. */
+  default void kill(String node) throws InterruptedException {}
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.search;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The stages of the exercise. Each includes the moves and the properties of the earlier ones. */
+public enum RaftStage {
+  ELECTION(4_000),
+  REPLICATION(8_000),
+  COMMIT(30_000),
+  RESTART(12_000);
+
+  private final int steps;
+
+  RaftStage(int steps) {
+    this.steps = steps;
+  }
+
+  /** Finds a stage by its name or by its number from 1. */
+  public static Optional<RaftStage> named(String word) {
+    return Stream.of(values())
+        .filter(
+            stage ->
+                stage.name().equalsIgnoreCase(word)
+                    || word.equals(Integer.toString(stage.number())))
+        .findFirst();
+  }
+
+  /** From 1. */
+  public int number() {
+    return List.of(values()).indexOf(this) + 1;
+  }
+
+  /** How many steps a search of this stage takes by default. */
+  public int defaultSteps() {
+    return steps;
+  }
+
+  /** Whether this is that stage or a later one. */
+  public boolean includes(RaftStage other) {
+    return compareTo(other) >= 0;
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

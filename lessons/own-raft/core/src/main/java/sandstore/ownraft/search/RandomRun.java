@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.search;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import sandstore.ownraft.search.RunDirector.Tactic;
+
+/**
+ * Plays one seeded run. Each run draws its own weights, so that some runs have many elections and
+ * others many duplicates.
+ */
+final class RandomRun {
+  private static final int MAX_ACTIONS = 60;
+  private static final int RECENT_MESSAGES = 6;
+
+  private enum Action {
+    ELECTION,
+    TIMEOUT,
+    PROPOSAL,
+    REPLICATION,
+    HEARTBEAT,
+    RECENT_MESSAGE,
+    ANY_MESSAGE,
+    DUPLICATE,
+    DELAYED_MESSAGES,
+    RESTART
+  }
+
+  private final RunDirector director;
+  private final Random random;
+
+  /** Has each action as often as its weight. */
+  private final List<Action> actions = new ArrayList<>();
+
+  RandomRun(RunDirector director, RaftStage stage, Random random) {
+    this.director = director;
+    this.random = random;
+    for (Action action : Action.values()) {
+      int weight =
+          switch (action) {
+            case ELECTION -> 1 + random.nextInt(4);
+            case PROPOSAL -> stage.includes(RaftStage.REPLICATION) ? 2 + random.nextInt(6) : 0;
+            case RESTART -> stage.includes(RaftStage.RESTART) ? 1 + random.nextInt(3) : 0;
+            case REPLICATION, HEARTBEAT, ANY_MESSAGE, DUPLICATE -> random.nextInt(5);
+            case RECENT_MESSAGE -> random.nextInt(4) * random.nextInt(8);
+            case TIMEOUT, DELAYED_MESSAGES -> random.nextInt(2);
+          };
+      actions.addAll(Collections.nCopies(weight, action));
+    }
+  }
+
+  void play() throws InterruptedException {
+    for (int left = MAX_ACTIONS / 2 + random.nextInt(MAX_ACTIONS / 2); left > 0; left--) {
+      act(pick(actions));
+    }
+    while (random.nextBoolean()) {
+      director.apply(Tactic.KILL, pick(director.run().names()), List.of());
+    }
+  }
+
+  private void act(Action action) throws InterruptedException {
+    Simulation run = director.run();
+    String node = pick(run.names());
+    List<String> leaders = run.names().stream().filter(name -> run.node(name).leads()).toList();
+    String leader = leaders.isEmpty() ? node : pick(leaders);
+    int quorum = run.names().size() / 2;
+    switch (action == Action.PROPOSAL && leaders.isEmpty() ? Action.ELECTION : action) {
+      case ELECTION -> director.apply(Tactic.ELECT, node, peers(node, quorum));
+      case TIMEOUT -> director.apply(Tactic.TIMEOUT, node, List.of());
+      case RESTART -> director.apply(Tactic.RESTART, node, List.of());
+      case PROPOSAL -> director.apply(Tactic.PROPOSE, leader, List.of());
+      case REPLICATION ->
+          director.apply(
+              random.nextInt(4) == 0 ? Tactic.COPY : Tactic.REPLICATE,
+              leader,
+              peers(leader, 1 + random.nextInt(quorum)));
+      case HEARTBEAT -> director.apply(Tactic.HEARTBEAT, leader, peers(leader, random.nextInt(3)));
+      case RECENT_MESSAGE -> deliverOneOf(recent(run.waiting()));
+      case DUPLICATE -> deliverOneOf(recent(run.network()));
+      case ANY_MESSAGE -> deliverOneOf(run.network());
+      case DELAYED_MESSAGES -> director.tryDelayedMessages(node);
+    }
+  }
+
+  private static List<Simulation.Sent> recent(List<Simulation.Sent> messages) {
+    return messages.subList(Math.max(0, messages.size() - RECENT_MESSAGES), messages.size());
+  }
+
+  private void deliverOneOf(List<Simulation.Sent> messages) throws InterruptedException {
+    if (!messages.isEmpty()) {
+      director.play(RaftMove.deliver(pick(messages).name()));
+    }
+  }
+
+  private List<String> peers(String node, int count) {
+    List<String> peers = new ArrayList<>(director.run().names());
+    peers.remove(node);
+    Collections.shuffle(peers, random);
+    return peers.subList(0, count);
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

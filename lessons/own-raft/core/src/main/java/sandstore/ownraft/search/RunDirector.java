@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.search;
+
+import com.google.common.collect.Iterables;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import sandstore.ownraft.contract.HostedNode;
+import sandstore.ownraft.contract.ProgramEntry;
+import sandstore.ownraft.contract.ProgramMessage.Type;
+
+/**
+ * Steers a run with tactics, such as "elect node1 with the vote of node2". A tactic reacts to the
+ * messages that the program sends, so it fits any Raft.
+ *
+ * <p>The director also tries side branches. If one breaks a property, that branch becomes the run.
+ */
+final class RunDirector {
+  private static final int MAX_TIMEOUTS = 3;
+  private static final int MAX_ROUNDS = 12;
+  private static final int MAX_DELAYED = 40;
+
+  /** Each tactic has one acting node and any number of peers. */
+  enum Tactic {
+    /** The node times out. */
+    TIMEOUT,
+    /** The peers get the node's RequestVote, and their replies are delayed. */
+    ASK,
+    /** The peers get the node's RequestVote, and it gets their replies. */
+    VOTE,
+    /** The node times out until its term is above those of the peers, and they vote. */
+    ELECT,
+    /** The leader gets a write. */
+    PROPOSE,
+    /** The leader sends a heartbeat, and gets the replies of the peers. */
+    HEARTBEAT,
+    /** The leader copies its log to the peers, and their last replies are delayed. */
+    COPY,
+    /** The leader copies its log to the peers, and gets all replies. */
+    REPLICATE,
+    /** The node crashes and starts. */
+    RESTART,
+    /** The node ends, so the others must make progress without it. */
+    KILL
+  }
+
+  private final boolean branches;
+  private Simulation run;
+
+  RunDirector(Simulation run) {
+    this(run, true);
+  }
+
+  private RunDirector(Simulation run, boolean branches) {
+    this.run = run;
+    this.branches = branches;
+  }
+
+  Simulation run() {
+    return run;
+  }
+
+  void apply(Tactic tactic, String node, List<String> peers) throws InterruptedException {
+    switch (tactic) {
+      case TIMEOUT -> play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+      case PROPOSE -> play(RaftMove.on(RaftMove.Kind.PROPOSE, node));
+      case HEARTBEAT -> play(RaftMove.on(RaftMove.Kind.HEARTBEAT, node));
+      case RESTART -> play(RaftMove.on(RaftMove.Kind.RESTART, node));
+      case KILL -> play(RaftMove.on(RaftMove.Kind.KILL, node));
+      case ELECT -> raiseTerm(node, peers);
+      case ASK, VOTE, COPY, REPLICATE -> {}
+    }
+    for (String peer : peers) {
+      switch (tactic) {
+        case ASK -> deliver(Type.VOTE, node, peer);
+        case VOTE, ELECT -> {
+          deliver(Type.VOTE, node, peer);
+          deliver(Type.VOTE_REPLY, peer, node);
+        }
+        case HEARTBEAT -> {
+          deliver(Type.APPEND, node, peer);
+          deliver(Type.APPEND_REPLY, peer, node);
+        }
+        case COPY -> copyLog(node, peer);
+        case REPLICATE -> {
+          copyLog(node, peer);
+          deliver(Type.APPEND_REPLY, peer, node);
+        }
+        case TIMEOUT, PROPOSE, RESTART, KILL -> {}
+      }
+    }
+  }
+
+  private void raiseTerm(String node, List<String> voters) throws InterruptedException {
+    // A RequestVote deposes an old leader, and leaves its log unchanged.
+    Optional<Simulation.Sent> newer =
+        run.newestMatch(
+            sent ->
+                sent.name().type() == Type.VOTE
+                    && sent.name().to().equals(node)
+                    && sent.message().term() > run.node(node).term());
+    if (newer.isPresent()) {
+      play(RaftMove.deliver(newer.get().name()));
+    }
+    long highest = voters.stream().mapToLong(voter -> run.node(voter).term()).max().orElse(0);
+    for (int i = 0; i == 0 || (i < MAX_TIMEOUTS && run.node(node).term() <= highest); i++) {
+      play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+    }
+  }
+
+  private void copyLog(String leader, String peer) throws InterruptedException {
+    for (int i = 0; i < MAX_ROUNDS && run.node(leader).leads(); i++) {
+      if (waiting(Type.APPEND, leader, peer)
+          .filter(sent -> sent.message().term() == run.node(leader).term())
+          .isEmpty()) {
+        play(RaftMove.on(RaftMove.Kind.HEARTBEAT, leader));
+      }
+      deliver(Type.APPEND, leader, peer);
+      List<ProgramEntry> log = run.node(leader).log();
+      if (ProgramEntry.commonPrefix(log, run.node(peer).log()) == log.size()) {
+        return;
+      }
+      deliver(Type.APPEND_REPLY, peer, leader);
+    }
+  }
+
+  private Optional<Simulation.Sent> waiting(Type type, String from, String to) {
+    return run.newest(type, from, to).filter(run.waiting()::contains);
+  }
+
+  private void deliver(Type type, String from, String to) throws InterruptedException {
+    Optional<Simulation.Sent> message = waiting(type, from, to);
+    if (message.isPresent()) {
+      play(RaftMove.deliver(message.get().name()));
+    }
+  }
+
+  /**
+   * Plays a move. After a commit, each node that lacks the entry tries to become leader in a side
+   * branch.
+   */
+  void play(RaftMove move) throws InterruptedException {
+    int before = run.committed().size();
+    run.play(move);
+    if (!branches || run.committed().size() == before) {
+      return;
+    }
+    SafetyJudge.Commit commit = Iterables.getLast(run.committed());
+    for (HostedNode node : run.nodes()) {
+      if (!commit.isIn(node)) {
+        RunDirector branch = new RunDirector(run.fork(), false);
+        branch.apply(
+            Tactic.ELECT,
+            node.name(),
+            run.names().stream().filter(name -> !name.equals(node.name())).toList());
+        adoptIfFailed(branch);
+      }
+    }
+  }
+
+  /**
+   * Delivers each earlier message to the node, late or for a second time, in a side branch of its
+   * own.
+   */
+  void tryDelayedMessages(String node) throws InterruptedException {
+    Set<String> tried = new HashSet<>();
+    for (Simulation.Sent sent : run.network()) {
+      if (sent.name().to().equals(node)
+          && tried.size() < MAX_DELAYED
+          && tried.add(sent.message().json())) {
+        RunDirector branch = new RunDirector(run.fork());
+        branch.play(RaftMove.deliver(sent.name()));
+        adoptIfFailed(branch);
+      }
+    }
+  }
+
+  private void adoptIfFailed(RunDirector branch) {
+    if (branch.run.violation().isPresent()) {
+      run = branch.run;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.search;
+
+import com.google.common.base.CharMatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sandstore.ownraft.contract.RaftProgram;
+
+/** The moves of a run, which any program can play. As text, it names no program. */
+public record RunScript(RaftStage stage, int nodes, List<RaftMove> moves) {
+  private static final Pattern HEADER =
+      Pattern.compile("(?iU)stage\\s+(\\w+)\\s+on\\s+([35])\\s+nodes");
+  private static final int MAX_MOVES = 5_000;
+
+  /**
+   * Plays the moves that are possible with this program, and then checks progress. Returns empty if
+   * all properties hold.
+   */
+  public Optional<FailedRun> play(RaftProgram program) throws InterruptedException {
+    Simulation run = new Simulation(program, nodes, RaftProperty.of(stage));
+    for (RaftMove move : moves) {
+      run.play(move);
+    }
+    return FailedRun.of(stage, run);
+  }
+
+  /** The first line of the text. Each further line is a move, and {@code #} begins a comment. */
+  public String header() {
+    return "stage " + stage + " on " + nodes + " nodes";
+  }
+
+  /**
+   * Reads the text.
+   *
+   * @throws IllegalArgumentException with the number of the first wrong line
+   */
+  public static RunScript parse(List<String> lines) {
+    RunScript script = null;
+    for (int i = 0; i < lines.size(); i++) {
+      String line = CharMatcher.whitespace().trimFrom(lines.get(i).split("#", 2)[0]);
+      String place = "line " + (i + 1);
+      if (line.isEmpty()) {
+        continue;
+      }
+      if (script == null) {
+        Matcher header = HEADER.matcher(line);
+        RaftStage stage =
+            RaftStage.named(header.matches() ? header.group(1) : "")
+                .orElseThrow(
+                    () ->
+                        new IllegalArgumentException(
+                            place + " must be like: stage commit on 3 nodes"));
+        script = new RunScript(stage, Integer.parseInt(header.group(2)), new ArrayList<>());
+      } else if (script.moves.size() == MAX_MOVES) {
+        throw new IllegalArgumentException("it has more than " + MAX_MOVES + " moves");
+      } else {
+        script.moves.add(
+            RaftMove.parse(line)
+                .orElseThrow(() -> new IllegalArgumentException(place + " is not a move")));
+      }
+    }
+    if (script == null) {
+      throw new IllegalArgumentException("it is empty");
+    }
+    return script;
+  }
+}

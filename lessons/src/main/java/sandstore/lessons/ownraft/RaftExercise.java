@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.CommandContext;
+import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.record.Recording;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.page.MarkdownText;
+import sandstore.ownraft.contract.ProgramException;
+import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftStage;
+import sandstore.ownraft.search.RunScript;
+import sandstore.proto.Event;
+import sandstore.wire.settings.OwnRaftSettings;
+
+/** The actions of {@code exercise} for a learner's own Raft. */
+public record RaftExercise(CommandContext context, RaftOptions options) {
+  /** The name of the exercise. */
+  public static final String NAME = "raft";
+
+  /** The actions that no other exercise has. */
+  public static final List<String> OWN_ACTIONS = List.of("task", "walk", "replay", "grade");
+
+  private RaftFolder folder() {
+    return new RaftFolder(context.local(".").toAbsolutePath());
+  }
+
+  /**
+   * Runs an action of {@code exercise}.
+   *
+   * @param submissions the folder or zip file to grade; null for other actions
+   */
+  public void run(String action, boolean watch, @Nullable String submissions)
+      throws IOException, InterruptedException {
+    switch (action) {
+      case "start" -> start();
+      case "task" -> showTask(context, stage());
+      case "hint" ->
+          context.result(
+              "exercise",
+              Map.of("hint", RaftTexts.hints(stage())),
+              MarkdownText.lines(RaftTexts.hints(stage()), context.lab().columns()));
+      case "run" -> test(watch);
+      case "walk" -> walk();
+      case "replay" -> replay();
+      case "grade" -> new RaftGrader(context, options).grade(submissions);
+      default ->
+          throw new UsageException(
+              "the lab shows no solution for raft; Figure 2 of the paper has all rules",
+              "exercise hint raft");
+    }
+  }
+
+  /** The named stage, or else the one that failed last. */
+  private RaftStage stage() throws IOException {
+    return options
+        .stage()
+        .orElse(folder().savedFailure().map(RunScript::stage).orElse(RaftStage.ELECTION));
+  }
+
+  static void showTask(CommandContext context, RaftStage stage) throws IOException {
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(MarkdownText.lines(RaftTexts.task(stage), context.lab().columns()));
+    context.result("exercise", Map.of("task", RaftTexts.task(stage)), lines);
+  }
+
+  private void start() throws IOException {
+    ProgramLanguage language = options.language().orElse(ProgramLanguage.PYTHON);
+    Path file = folder().file(language);
+    if (Files.exists(file)) {
+      throw new UsageException(
+          language.fileName() + " already exists, and was not changed",
+          "exercise run raft tests it; delete the file to start again");
+    }
+    Files.writeString(file, RaftTexts.skeleton(language), StandardOpenOption.CREATE_NEW);
+    context.result(
+        "exercise",
+        Map.of("file", file.toString()),
+        "wrote " + file,
+        "Fill in its functions from Figure 2 of the paper: https://raft.github.io/raft.pdf",
+        Style.NODE.of("exercise run raft")
+            + " searches for a failure; with --watch it runs at each save.");
+    showTask(context, RaftStage.ELECTION);
+  }
+
+  private void test(boolean watch) throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
+    String command = folder().command(options);
+    List<Path> watched = watch ? folder().filesOf(command) : List.of();
+    if (watch && watched.isEmpty()) {
+      throw new UsageException(
+          "--watch needs a command that names the file to watch", "--rules 'go run raft.go'");
+    }
+    while (true) {
+      SaveWatcher saves = new SaveWatcher(watched);
+      Optional<String> problem = new RaftVerdict(context, options, folder(), command).judge();
+      if (problem.isEmpty()) {
+        String quoted = Style.sanitize(CommandLineParser.quoted(command));
+        context.result(
+            "exercise",
+            Map.of("name", NAME, "passed", true),
+            Style.GOOD.of("passed")
+                + ": the search in memory found no failure. That is no proof; --steps and --seed search further.",
+            options.stage == null
+                ? "next, store real files with it: " + Style.NODE.of("up raft --rules " + quoted)
+                : "next: run it without --stage");
+        return;
+      }
+      if (!watch) {
+        throw new ExpectationFailedException(problem.get());
+      }
+      context.result(
+          "exercise",
+          Map.of("name", NAME, "passed", false),
+          Style.BAD.of("not yet: ") + problem.get(),
+          "waiting until you save your program; Ctrl-C ends this");
+      saves.await();
+    }
+  }
+
+  /** A terminal shows the recording in the live views, in place of this text. */
+  private void walk() throws IOException {
+    Path file = folder().path().resolve(RaftFolder.RECORDING);
+    if (!Files.exists(file)) {
+      throw RaftFolder.noFailure();
+    }
+    List<String> notes =
+        Recording.read(file)
+            .available()
+            .map(LabEvent::event)
+            .filter(Event::hasNoteAdded)
+            .skip(1)
+            .map(event -> event.getNoteAdded().getText().replace("\n", "\n     "))
+            .toList();
+    if (notes.isEmpty()) {
+      throw RaftFolder.noFailure();
+    }
+    context.result(
+        "raft-walk",
+        Map.of("file", file.toString()),
+        RaftVerdict.numbered(notes).stream().flatMap(String::lines).map(Style::sanitize).toList());
+  }
+
+  private void replay() throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
+    RunScript script = folder().savedFailure().orElseThrow(RaftFolder::noFailure);
+    Optional<FailedRun> failure;
+    try {
+      failure =
+          ProcessReplay.play(
+              context,
+              script,
+              new OwnRaftSettings(folder().command(options), folder().path(), true));
+    } catch (ProgramException e) {
+      throw new ExpectationFailedException(RaftVerdict.report(context, e));
+    }
+    List<String> steps = failure.map(run -> new FailureText(run).steps()).orElse(List.of());
+    context.result(
+        "raft-replay",
+        Map.of("repeated", failure.isPresent(), "steps", steps),
+        failure.isPresent()
+            ? RaftVerdict.numbered(steps)
+            : List.of(
+                "on real processes, the saved run "
+                    + Style.GOOD.of("breaks no property")
+                    + " with this program"));
+    if (failure.isPresent()) {
+      throw new ExpectationFailedException("on real processes, " + failure.get().violation());
+    }
+  }
+}

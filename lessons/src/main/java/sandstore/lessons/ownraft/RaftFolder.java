@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.record.RecordingWriter;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.text.TextFile;
+import sandstore.lab.view.ClusterView;
+import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RunScript;
+import sandstore.proto.Event;
+
+/** The learner's working folder: the program, and the last failure. */
+public record RaftFolder(Path path) {
+  static final String SCRIPT = "raft-failure.txt";
+  static final String RECORDING = "raft-failure.rec";
+  private static final int MAX_SCRIPT_BYTES = 64 << 20;
+
+  /** The language of the skeleton that the learner saved last. */
+  private Optional<ProgramLanguage> newest() {
+    return Stream.of(ProgramLanguage.values())
+        .filter(language -> Files.isRegularFile(file(language)))
+        .max(Comparator.comparingLong(language -> file(language).toFile().lastModified()));
+  }
+
+  /** When the learner last saved a Raft, in milliseconds since 1970; 0 if there is none. */
+  public long savedAt() {
+    return newest().map(language -> file(language).toFile().lastModified()).orElse(0L);
+  }
+
+  Path file(ProgramLanguage language) {
+    return path.resolve(language.fileName());
+  }
+
+  /** The line that runs the learner's program. */
+  String command(RaftOptions options) {
+    if (options.rules != null && !options.rules.isBlank()) {
+      return options.rules;
+    }
+    return options
+        .language()
+        .or(this::newest)
+        .filter(language -> Files.isRegularFile(file(language)))
+        .map(ProgramLanguage::command)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "this folder has no "
+                        + options
+                            .language()
+                            .map(ProgramLanguage::fileName)
+                            .orElse("raft.py, Raft.java or raft.mjs"),
+                    "exercise start raft writes a skeleton; --rules COMMAND names another program"));
+  }
+
+  /** The files that a command names. */
+  List<Path> filesOf(String command) {
+    return CommandLineParser.parse(command).stream()
+        .flatMap(statement -> statement.words().stream())
+        .map(word -> path.resolve(word.text()))
+        .filter(Files::isRegularFile)
+        .toList();
+  }
+
+  /** Replaces the saved failure. */
+  void save(FailedRun failure) throws IOException {
+    FailureText text = new FailureText(failure);
+    LabHome.replace(
+        path.resolve(SCRIPT), (String.join("\n", text.script()) + "\n").getBytes(UTF_8));
+    try (RecordingWriter writer =
+        new RecordingWriter(path.resolve(RECORDING), ClusterView.EMPTY, 0, 0)) {
+      for (Event event : text.events()) {
+        writer.add(new LabEvent(writer.events() + 1, event.getNanos(), event));
+      }
+    }
+  }
+
+  Optional<RunScript> savedFailure() throws IOException {
+    if (!Files.exists(path.resolve(SCRIPT))) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          RunScript.parse(TextFile.read(path.resolve(SCRIPT), MAX_SCRIPT_BYTES).lines()));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(
+          SCRIPT + " cannot be played: " + e.getMessage(), "correct the file, or delete it");
+    }
+  }
+
+  static UsageException noFailure() {
+    return new UsageException(
+        "this folder has no saved failure", "exercise run raft searches for one");
+  }
+}

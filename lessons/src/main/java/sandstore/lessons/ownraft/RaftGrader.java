@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.CommandContext;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.command.SubmissionActions;
+import sandstore.lessons.grade.ProgramSubmissions;
+import sandstore.ownraft.contract.ProgramException;
+import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.ownraft.contract.ProgramProcess;
+import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftSearch;
+import sandstore.ownraft.search.RaftStage;
+
+/**
+ * The action {@code exercise grade}: it searches the program of each submission, and writes the
+ * report of lessons.
+ */
+record RaftGrader(CommandContext context, RaftOptions options) {
+  private static final String WARNING =
+      "grading runs each submission with your permissions, so a submission can read, change or send your files";
+
+  void grade(@Nullable String submissions) throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
+    if (submissions == null || options.rules != null) {
+      throw new UsageException(
+          "name a folder or zip file with programs in Python, Java or JavaScript",
+          "exercise grade downloads --report grades.csv");
+    }
+    if (!options.runPrograms) {
+      throw new UsageException(
+          WARNING + "; nothing was run",
+          "use a container or a spare account, and add --run-programs");
+    }
+    Path report = SubmissionActions.reportFile(context, options.report);
+    List<String> stages = options.stages().stream().map(String::valueOf).toList();
+    ProgramSubmissions found = ProgramSubmissions.in(context.local(submissions));
+    context.note(WARNING);
+    SubmissionActions.report(
+        context,
+        found.grade(
+            RaftExercise.NAME,
+            stages.size(),
+            this::judge,
+            done -> context.progress("grade", done, found.size(), "programs", "")),
+        report);
+  }
+
+  /**
+   * The program runs in an empty folder, and under its usual name, so a file's own name never
+   * reaches the shell.
+   */
+  private ProgramSubmissions.Grade judge(ProgramLanguage language, String source)
+      throws IOException, InterruptedException {
+    Path folder =
+        Files.createTempDirectory(
+            Files.createDirectories(LabHome.trials(context.lab().home())), "grade");
+    Files.writeString(folder.resolve(language.fileName()), source);
+    List<String> passed = new ArrayList<>();
+    try (ProgramProcess program = new ProgramProcess(language.command(), folder)) {
+      RaftSearch search = new RaftSearch(program);
+      for (RaftStage stage : options.stages()) {
+        Optional<FailedRun> failure = options.search(search, stage, steps -> {}).failure();
+        if (failure.isPresent()) {
+          return new ProgramSubmissions.Grade(
+              passed,
+              Stream.concat(
+                      Stream.of("stage " + stage + ": " + failure.get().violation()),
+                      new FailureText(failure.get()).leads().stream().limit(1))
+                  .toList());
+        }
+        passed.add(stage.toString());
+      }
+      return new ProgramSubmissions.Grade(passed, List.of());
+    } catch (ProgramException e) {
+      return new ProgramSubmissions.Grade(
+          passed, List.of(e.getMessage() + " (" + Iterables.getLast(e.details()).strip() + ")"));
+    } finally {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+}

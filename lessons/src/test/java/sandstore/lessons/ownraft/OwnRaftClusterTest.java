@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
+import sandstore.TestNodes;
+
+/** A Python Raft on real processes. */
+@Tag("slow")
+@OnProcesses
+class OwnRaftClusterTest {
+  private static final String RULES = " --rules 'python3 mistakes.py'";
+
+  @TempDir Path folder;
+
+  @Test
+  void losesNothingUnderAPartitionAKillAndAPowerLoss() throws Exception {
+    try (ExerciseLab lab = new ExerciseLab(folder, TestNodes.settings(folder))) {
+      assertThat(lab.run(0, "up raft" + RULES)).contains("your own Raft");
+      lab.run(0, "put --text first /a --timeout 60s; workload start registers --rate 5");
+      lab.run(
+          0,
+          "wait leader != '' within 60s; isolate leader; put --text second /b --timeout 60s; heal");
+      lab.run(0, "wait leader != '' within 60s; kill leader; put --text third /c --timeout 60s");
+      lab.run(0, "powerloss all; start all");
+      assertThat(lab.run(0, "cat /a --timeout 60s; cat /b --timeout 60s; cat /c --timeout 60s"))
+          .contains("first", "second", "third");
+      assertThat(lab.run(0, "workload stop; check")).contains("linearizable");
+      assertThat(lab.run(0, "wait leader != '' within 60s; why leader")).contains("votes for");
+      for (String line :
+          List.of(
+              "member add",
+              "member remove node2",
+              "snapshot",
+              "transfer node2",
+              "wipe node2",
+              "recover",
+              "unsafe prevote off")) {
+        assertThat(lab.run(2, line)).contains("needs SOFAJRaft");
+      }
+      assertThat(lab.run(2, "down; up")).contains("with your own Raft", "--rules");
+      assertThat(folder.resolve("home/cluster.properties"))
+          .content()
+          .contains("format=8")
+          .doesNotContain("python");
+      assertThat(folder.resolve("home/node1/node.properties")).content().doesNotContain("python");
+      assertThat(lab.run(2, "reset; up raft --sites 1+1+1" + RULES)).contains("without --sites");
+    }
+  }
+
+  @Test
+  void aSavedFailureRepeatsWithARealKill() throws Exception {
+    repeat(1);
+  }
+
+  @Tag("prove")
+  @Test
+  void aSavedFailureRepeatsTwentyTimes() throws Exception {
+    repeat(20);
+  }
+
+  private void repeat(int times) throws Exception {
+    try (ExerciseLab lab = new ExerciseLab(folder, TestNodes.settings(folder))) {
+      String rules = " --rules 'python3 mistakes.py does-not-save-vote'";
+      lab.run(1, "exercise run raft --stage restart" + rules);
+      for (int i = 0; i < times; i++) {
+        assertThat(lab.run(1, "exercise replay" + rules))
+            .contains("killed node2", "on real processes, Election Safety");
+      }
+    }
+  }
+}

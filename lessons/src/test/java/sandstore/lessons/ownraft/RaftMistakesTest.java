@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import sandstore.ownraft.contract.ProgramProcess;
+import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftMove;
+import sandstore.ownraft.search.RaftSearch;
+import sandstore.ownraft.search.RaftStage;
+
+/** The search finds each known mistake in a short run, and raises no alarm for correct programs. */
+@Tag("slow")
+class RaftMistakesTest {
+  @TempDir Path folder;
+
+  private Optional<FailedRun> search(String command, long stepsPerStage) throws Exception {
+    ExerciseLab.copyProgram(command.split(" ", 3)[1], folder);
+    try (ProgramProcess program = new ProgramProcess(command, folder)) {
+      RaftSearch search = new RaftSearch(program);
+      for (RaftStage stage : RaftStage.values()) {
+        Optional<FailedRun> failure = search.search(stage, stepsPerStage, 1, steps -> {}).failure();
+        if (failure.isPresent()) {
+          return failure;
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * A follower can commit past the new entries only if its leader does not always send all of them.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+does-not-compare-logs | voted although its log was newer
+match-from-own-log | although the answered request ended at entry
+always-truncates | although no entry of the request conflicted
+forgets-vote | forgot its vote
+counts-old-vote | counted a reply of term 1
+heartbeat-skips-check | accepted the request although
+compares-by-length | voted although its log was newer
+does-not-save-vote | did not save its vote
+commits-old-term | by counting its copies
+commits-past-new-entries empty-heartbeats | confirmed its log only up to
+counts-vote-twice | twice
+accepts-old-reply | counted a reply of term 1
+""")
+  void findsShrinksAndExplains(String mistake, String lead) throws Exception {
+    FailedRun failure = search("python3 mistakes.py " + mistake, 0).orElseThrow();
+    assertThat(failure.steps()).hasSizeLessThanOrEqualTo(30);
+    assertThat(new FailureText(failure).leads()).anyMatch(text -> text.contains(lead));
+  }
+
+  @Test
+  void aMajorityMustCommitWithoutTheOtherNodes() throws Exception {
+    FailedRun failure = search("python3 mistakes.py waits-for-all", 0).orElseThrow();
+    assertThat(failure.script().moves())
+        .extracting(RaftMove::kind)
+        .containsExactly(RaftMove.Kind.KILL);
+    assertThat(failure.violation().facts()).contains("a majority runs", "never commits");
+  }
+
+  static List<String> correctPrograms() {
+    return List.of(
+        "python3 raft.py",
+        "java Raft.java",
+        "node raft.mjs",
+        "python3 mistakes.py one-entry only-at-heartbeats");
+  }
+
+  @ParameterizedTest
+  @MethodSource("correctPrograms")
+  void aCorrectProgramPasses(String command) throws Exception {
+    assertThat(search(command, 2_000).map(FailedRun::violation)).isEmpty();
+  }
+
+  @Tag("prove")
+  @ParameterizedTest
+  @MethodSource("correctPrograms")
+  void aCorrectProgramPassesAMillionSteps(String command) throws Exception {
+    assertThat(search(command, 250_000).map(FailedRun::violation)).isEmpty();
+  }
+}
