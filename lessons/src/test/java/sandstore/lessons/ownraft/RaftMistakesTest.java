@@ -56,6 +56,7 @@ compares-by-length | voted although its log was newer
 does-not-save-vote | did not save its vote
 commits-old-term | by counting its copies
 commits-past-new-entries empty-heartbeats | confirmed its log only up to
+commits-past-new-entries one-entry | confirmed its log only up to
 counts-vote-twice | twice
 accepts-old-reply | counted a reply of term 1
 """)

@@ -198,6 +198,10 @@ public final class PaperComparison {
     if (index <= step.before().committed()) {
       return Optional.empty();
     }
+    if (step.reply().filter(reply -> !reply.accepted()).isPresent()) {
+      return Optional.of(
+          "committed entry " + index + " although it refused the request (Raft Figure 2)");
+    }
     if (node.leads() && index <= node.log().size()) {
       long term = node.log().get((int) index - 1).term();
       return when(

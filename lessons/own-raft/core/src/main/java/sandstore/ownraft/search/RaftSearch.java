@@ -16,7 +16,7 @@ import sandstore.ownraft.contract.RaftProgram;
  */
 public final class RaftSearch {
   /** After a longer failure, the search continues for a shorter one. */
-  private static final int SHORT_ENOUGH = 25;
+  private static final int SHORT_ENOUGH = 30;
 
   private static final int MAX_FAILURES = 6;
 

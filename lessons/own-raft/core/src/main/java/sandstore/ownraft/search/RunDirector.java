@@ -39,6 +39,8 @@ final class RunDirector {
     COPY,
     /** The leader copies its log to the peers, and gets all replies. */
     REPLICATE,
+    /** The leader gets the last reply of each peer again, and sends a heartbeat that is delayed. */
+    DUPLICATE,
     /** The node crashes and starts. */
     RESTART,
     /** The node ends, so the others must make progress without it. */
@@ -69,7 +71,7 @@ final class RunDirector {
       case RESTART -> play(RaftMove.on(RaftMove.Kind.RESTART, node));
       case KILL -> play(RaftMove.on(RaftMove.Kind.KILL, node));
       case ELECT -> raiseTerm(node, peers);
-      case ASK, VOTE, COPY, REPLICATE -> {}
+      case ASK, VOTE, COPY, REPLICATE, DUPLICATE -> {}
     }
     for (String peer : peers) {
       switch (tactic) {
@@ -82,6 +84,7 @@ final class RunDirector {
           deliver(Type.APPEND, node, peer);
           deliver(Type.APPEND_REPLY, peer, node);
         }
+        case DUPLICATE -> duplicateReply(node, peer);
         case COPY -> copyLog(node, peer);
         case REPLICATE -> {
           copyLog(node, peer);
@@ -123,6 +126,14 @@ final class RunDirector {
       }
       deliver(Type.APPEND_REPLY, peer, leader);
     }
+  }
+
+  private void duplicateReply(String leader, String peer) throws InterruptedException {
+    Optional<Simulation.Sent> reply = run.newest(Type.APPEND_REPLY, peer, leader);
+    if (reply.isPresent()) {
+      play(RaftMove.deliver(reply.get().name()));
+    }
+    play(RaftMove.on(RaftMove.Kind.HEARTBEAT, leader));
   }
 
   private Optional<Simulation.Sent> waiting(Type type, String from, String to) {
