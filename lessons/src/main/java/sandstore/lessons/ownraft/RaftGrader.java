@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
@@ -87,7 +86,8 @@ record RaftGrader(CommandContext context, RaftOptions options) {
       return new ProgramSubmissions.Grade(passed, List.of());
     } catch (ProgramException e) {
       return new ProgramSubmissions.Grade(
-          passed, List.of(e.getMessage() + " (" + Iterables.getLast(e.details()).strip() + ")"));
+          passed,
+          List.of(e.getMessage() + " (" + e.details().get(e.details().size() - 1).strip() + ")"));
     } finally {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }

@@ -25,6 +25,7 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.bench.ResourceUsage;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
@@ -71,7 +72,8 @@ final class SandstoreSide implements StoreSide {
                   spec,
                   NodeEndpoints.LOOPBACK,
                   CompilerFlags.BOTH,
-                  false,
+                  StartMode.SERVING,
+                  Optional.empty(),
                   (done, total, what) -> {});
       if (coded) {
         cluster.format().require(StoragePolicy.FORMAT);

@@ -103,8 +103,10 @@ public final class PuzzleBoard implements SteppedSource {
       pane.paragraph(
           showsHint
               ? "Hint: " + rule.hint()
-              : Iterables.getLast(
-                  game.steps(), rule.flaw() + " You control all timers and messages."),
+              : game.steps().stream()
+                  .reduce(
+                      rule.flaw() + " You control all timers and messages.",
+                      (earlier, later) -> later),
           Ink.ACCENT);
       pane.paragraph(
           game.choices().isEmpty()

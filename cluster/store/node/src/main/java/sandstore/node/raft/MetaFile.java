@@ -29,6 +29,8 @@ import sandstore.wire.checksum.Crc32c;
  */
 public final class MetaFile implements Closeable {
   /**
+   * The term and the vote.
+   *
    * @param version counts the changes
    * @param vote the peer that got this node's vote in this term; empty for none
    */

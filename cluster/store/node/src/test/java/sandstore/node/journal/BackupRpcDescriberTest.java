@@ -12,7 +12,7 @@ import sandstore.proto.RpcDetail;
 
 /** The event details of a primary's RPCs. */
 class BackupRpcDescriberTest {
-  private final RpcDescriber described = RpcDescriber.PLAIN.or(new BackupRpcDescriber());
+  private final RpcDescriber described = new BackupRpcDescriber();
 
   @Test
   void aViewIsATermAndTheEntriesFollowThePreviousOne() {

@@ -10,7 +10,6 @@ import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
-import sandstore.ownraft.contract.ProgramMessage.Type;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.rules.LogPosition;
 
@@ -67,7 +66,7 @@ final class PuzzleRaft {
     peers()
         .forEach(
             peer ->
-                send(Type.VOTE, peer)
+                send(ProgramMessage.Type.VOTE, peer)
                     .put("lastLogIndex", end.index())
                     .put("lastLogTerm", end.term()));
   }
@@ -76,7 +75,7 @@ final class PuzzleRaft {
     peers()
         .forEach(
             peer ->
-                send(Type.APPEND, peer)
+                send(ProgramMessage.Type.APPEND, peer)
                     .put("prevLogIndex", 0)
                     .put("prevLogTerm", 0)
                     .put("leaderCommit", memory.path("commitIndex").asLong())
@@ -92,12 +91,13 @@ final class PuzzleRaft {
     boolean current = message.term() == term();
     switch (message.type()) {
       case VOTE ->
-          send(Type.VOTE_REPLY, message.from()).put("voteGranted", current && vote(message));
+          send(ProgramMessage.Type.VOTE_REPLY, message.from())
+              .put("voteGranted", current && vote(message));
       case APPEND -> {
         if (current) {
           append(message);
         }
-        send(Type.APPEND_REPLY, message.from())
+        send(ProgramMessage.Type.APPEND_REPLY, message.from())
             .put("success", current)
             .put("matchIndex", message.lastIndex());
       }
@@ -136,11 +136,11 @@ final class PuzzleRaft {
   private void count(ProgramMessage reply) {
     String role = memory.path("role").asText();
     int neededPeers = request.nodes().size() / 2;
-    if (reply.type() == Type.VOTE_REPLY && role.equals("candidate")) {
+    if (reply.type() == ProgramMessage.Type.VOTE_REPLY && role.equals("candidate")) {
       if (memory.withObjectProperty("votes").put(reply.from(), true).size() >= neededPeers) {
         memory.put("role", "leader").putObject("matchIndex");
       }
-    } else if (reply.type() == Type.APPEND_REPLY && role.equals("leader")) {
+    } else if (reply.type() == ProgramMessage.Type.APPEND_REPLY && role.equals("leader")) {
       int index = answer.at("/input/matchIndex").asInt();
       ObjectNode matches = memory.withObjectProperty("matchIndex");
       matches.put(reply.from(), Math.max(index, matches.path(reply.from()).asInt()));
@@ -158,7 +158,7 @@ final class PuzzleRaft {
     memory.put("commitIndex", Math.max(index, memory.path("commitIndex").asLong()));
   }
 
-  private ObjectNode send(Type type, String to) {
+  private ObjectNode send(ProgramMessage.Type type, String to) {
     return messages.addObject().put("type", type.toString()).put("to", to).put("term", term());
   }
 

@@ -9,7 +9,6 @@ import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramMessage;
-import sandstore.ownraft.contract.ProgramMessage.Type;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.search.Simulation;
 import sandstore.rules.PeerRole;
@@ -122,7 +121,7 @@ public final class PaperComparison {
 
   private static Optional<String> inReply(Transition step, RaftDecision decision) {
     boolean accepted = step.reply().filter(ProgramMessage::accepted).isPresent();
-    boolean vote = step.received(Type.VOTE).isPresent();
+    boolean vote = step.received(ProgramMessage.Type.VOTE).isPresent();
     // The first stage needs no reply to a heartbeat.
     if (accepted == decision.accepted() || (!vote && step.reply().isEmpty())) {
       return Optional.empty();
@@ -152,7 +151,7 @@ public final class PaperComparison {
               + " although no entry of the request conflicted with its log (Raft 5.3)");
     }
     List<ProgramEntry> log = step.after().log();
-    return step.received(Type.APPEND)
+    return step.received(ProgramMessage.Type.APPEND)
         .filter(request -> decision.accepted())
         .flatMap(
             request ->
@@ -214,7 +213,7 @@ public final class PaperComparison {
               + node.term()
               + " (Raft 5.4.2)");
     }
-    return step.received(Type.APPEND)
+    return step.received(ProgramMessage.Type.APPEND)
         .flatMap(
             request ->
                 when(
@@ -244,7 +243,7 @@ public final class PaperComparison {
     }
     String peer = sent.name().from();
     Transition now = step.transition();
-    if (sent.name().type() == Type.VOTE_REPLY) {
+    if (sent.name().type() == ProgramMessage.Type.VOTE_REPLY) {
       return when(
           now.won()
               && earlier.stream().anyMatch(other -> other.transition().input().equals(now.input())),
@@ -255,7 +254,7 @@ public final class PaperComparison {
     return earlier
         .get(sent.step() - 1)
         .transition()
-        .received(Type.APPEND)
+        .received(ProgramMessage.Type.APPEND)
         .filter(request -> raised && match > request.lastIndex())
         .map(
             request ->

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.report;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,8 +43,9 @@ public record StepEvents(Function<ProgramEntry, String> labels) {
     List<Event.Builder> events = new ArrayList<>();
     Supplier<Event.Builder> next =
         () -> {
-          events.add(Event.newBuilder());
-          return Iterables.getLast(events);
+          Event.Builder event = Event.newBuilder();
+          events.add(event);
+          return event;
         };
     addElection(step, forced, next);
     List<ProgramEntry> before = step.before().log();

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
-import com.google.common.collect.Iterables;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
-import sandstore.ownraft.contract.ProgramMessage.Type;
+import sandstore.ownraft.contract.ProgramMessage;
 
 /**
  * Steers a run with tactics, such as "elect node1 with the vote of node2". A tactic reacts to the
@@ -75,20 +74,20 @@ final class RunDirector {
     }
     for (String peer : peers) {
       switch (tactic) {
-        case ASK -> deliver(Type.VOTE, node, peer);
+        case ASK -> deliver(ProgramMessage.Type.VOTE, node, peer);
         case VOTE, ELECT -> {
-          deliver(Type.VOTE, node, peer);
-          deliver(Type.VOTE_REPLY, peer, node);
+          deliver(ProgramMessage.Type.VOTE, node, peer);
+          deliver(ProgramMessage.Type.VOTE_REPLY, peer, node);
         }
         case HEARTBEAT -> {
-          deliver(Type.APPEND, node, peer);
-          deliver(Type.APPEND_REPLY, peer, node);
+          deliver(ProgramMessage.Type.APPEND, node, peer);
+          deliver(ProgramMessage.Type.APPEND_REPLY, peer, node);
         }
         case DUPLICATE -> duplicateReply(node, peer);
         case COPY -> copyLog(node, peer);
         case REPLICATE -> {
           copyLog(node, peer);
-          deliver(Type.APPEND_REPLY, peer, node);
+          deliver(ProgramMessage.Type.APPEND_REPLY, peer, node);
         }
         case TIMEOUT, PROPOSE, RESTART, KILL -> {}
       }
@@ -100,7 +99,7 @@ final class RunDirector {
     Optional<Simulation.Sent> newer =
         run.newestMatch(
             sent ->
-                sent.name().type() == Type.VOTE
+                sent.name().type() == ProgramMessage.Type.VOTE
                     && sent.name().to().equals(node)
                     && sent.message().term() > run.node(node).term());
     if (newer.isPresent()) {
@@ -114,33 +113,34 @@ final class RunDirector {
 
   private void copyLog(String leader, String peer) throws InterruptedException {
     for (int i = 0; i < MAX_ROUNDS && run.node(leader).leads(); i++) {
-      if (waiting(Type.APPEND, leader, peer)
+      if (waiting(ProgramMessage.Type.APPEND, leader, peer)
           .filter(sent -> sent.message().term() == run.node(leader).term())
           .isEmpty()) {
         play(RaftMove.on(RaftMove.Kind.HEARTBEAT, leader));
       }
-      deliver(Type.APPEND, leader, peer);
+      deliver(ProgramMessage.Type.APPEND, leader, peer);
       List<ProgramEntry> log = run.node(leader).log();
       if (ProgramEntry.commonPrefix(log, run.node(peer).log()) == log.size()) {
         return;
       }
-      deliver(Type.APPEND_REPLY, peer, leader);
+      deliver(ProgramMessage.Type.APPEND_REPLY, peer, leader);
     }
   }
 
   private void duplicateReply(String leader, String peer) throws InterruptedException {
-    Optional<Simulation.Sent> reply = run.newest(Type.APPEND_REPLY, peer, leader);
+    Optional<Simulation.Sent> reply = run.newest(ProgramMessage.Type.APPEND_REPLY, peer, leader);
     if (reply.isPresent()) {
       play(RaftMove.deliver(reply.get().name()));
     }
     play(RaftMove.on(RaftMove.Kind.HEARTBEAT, leader));
   }
 
-  private Optional<Simulation.Sent> waiting(Type type, String from, String to) {
+  private Optional<Simulation.Sent> waiting(ProgramMessage.Type type, String from, String to) {
     return run.newest(type, from, to).filter(run.waiting()::contains);
   }
 
-  private void deliver(Type type, String from, String to) throws InterruptedException {
+  private void deliver(ProgramMessage.Type type, String from, String to)
+      throws InterruptedException {
     Optional<Simulation.Sent> message = waiting(type, from, to);
     if (message.isPresent()) {
       play(RaftMove.deliver(message.get().name()));
@@ -157,7 +157,7 @@ final class RunDirector {
     if (!branches || run.committed().size() == before) {
       return;
     }
-    SafetyJudge.Commit commit = Iterables.getLast(run.committed());
+    SafetyJudge.Commit commit = run.committed().get(run.committed().size() - 1);
     for (HostedNode node : run.nodes()) {
       if (!commit.isIn(node)) {
         RunDirector branch = new RunDirector(run.fork(), false);

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.history.Operation.Outcome;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.Journal.Reading;
 import sandstore.node.journal.JournalContext;

@@ -37,7 +37,7 @@ import sandstore.wire.transport.DaemonThreads;
  * clients cannot add work faster than the program finishes it.
  */
 final class OwnRaftLoop {
-  private static final int MAX_WAITING = 1_000;
+  private static final int MAX_WAITING = 200;
 
   /**
    * Writes end at this length of the log. Reads end at twice the length, so that the files can
