@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
@@ -78,7 +79,7 @@ public final class ProgramSubmissions {
   }
 
   private void search(FileTree tree, String prefix) throws IOException {
-    Map<String, List<String>> folders =
+    SortedMap<String, List<String>> folders =
         tree.names().stream()
             .filter(name -> !TOOL_FILES.matcher(name).find())
             .collect(
@@ -100,7 +101,9 @@ public final class ProgramSubmissions {
               new Found(null, "JavaScript must be a module, like the skeleton raft.mjs"));
         }
       }
-      if (size() == before && !(prefix + folder.getKey()).isEmpty()) {
+      boolean hasSubfolders =
+          folders.subMap(folder.getKey(), folder.getKey() + Character.MAX_VALUE).size() > 1;
+      if (size() == before && !hasSubfolders && !(prefix + folder.getKey()).isEmpty()) {
         add(prefix + folder.getKey(), new Found(null, "it has no .py, .java or .mjs file"));
       }
     }

@@ -103,6 +103,8 @@ class RaftExerciseTest {
       zip.putNextEntry(new ZipEntry("Raft.PY"));
       zip.write(correct.replace("sys.argv[1:]", "['always-truncates']").getBytes(UTF_8));
     }
+    Files.writeString(Files.createDirectories(in.resolve("f/src")).resolve("raft.py"), "");
+    Files.writeString(in.resolve("f/notes.txt"), "");
     Files.writeString(in.resolve("=c; $(d).py"), "raise ValueError('unfinished')");
     Files.writeString(Files.createDirectory(in.resolve("e")).resolve("notes.txt"), "");
     assertThat(lab.run(2, "exercise grade in")).contains("your permissions", "nothing was run");
@@ -114,7 +116,9 @@ class RaftExerciseTest {
             "\nb,1,2,4,",
             "'=c; $(d),1,0,4,",
             "ValueError: unfinished",
-            "\ne,1,0,4,0,0,0,0,not graded");
+            "\ne,1,0,4,0,0,0,0,not graded",
+            "\nf/src,")
+        .doesNotContain("\nf,");
   }
 
   @Test
