@@ -130,21 +130,21 @@ class MistakesTest {
               the usual size is 8MiB
             refused: --chunk-size: "big" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: --nodes: 'two' is not a whole number, or far too large
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: there is no pace quick
               paces are fast, real, slow, manual
             refused: there is no option --colour
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: 'raft' does not belong here
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: SIZE: "10XB" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)

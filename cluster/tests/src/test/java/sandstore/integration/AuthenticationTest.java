@@ -30,6 +30,7 @@ import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.LabServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
+import sandstore.proto.OwnRaftServiceGrpc;
 import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.proto.StateRequest;
 import sandstore.wire.Token;
@@ -153,7 +154,8 @@ final class AuthenticationTest {
       boolean backups = BackupServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
       boolean labs = LabServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
       boolean withoutLab = StandaloneServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
-      if (!labs && !withoutLab && (!backups || topology.equals("replicated"))) {
+      boolean ownRaft = OwnRaftServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
+      if (!labs && !withoutLab && !ownRaft && (!backups || topology.equals("replicated"))) {
         methods.add(new Method(method.getFullMethodName(), method.getType()));
       }
     }

@@ -103,6 +103,6 @@ public record RaftFolder(Path path) {
 
   static UsageException noFailure() {
     return new UsageException(
-        "this folder has no saved failure", "exercise run raft searches for one");
+        "this folder has no saved failure", "search for one: exercise run raft");
   }
 }

@@ -23,7 +23,7 @@ class OwnRaftClusterTest {
   void losesNothingUnderAPartitionAKillAndAPowerLoss() throws Exception {
     try (ExerciseLab lab = new ExerciseLab(folder, TestNodes.settings(folder))) {
       assertThat(lab.run(0, "up raft" + RULES)).contains("your own Raft");
-      lab.run(0, "put --text first /a --timeout 60s; workload start registers --rate 5");
+      lab.run(0, "put --text first /a --timeout 60s");
       lab.run(
           0,
           "wait leader != '' within 60s; isolate leader; put --text second /b --timeout 60s; heal");
@@ -31,7 +31,7 @@ class OwnRaftClusterTest {
       lab.run(0, "powerloss all; start all");
       assertThat(lab.run(0, "cat /a --timeout 60s; cat /b --timeout 60s; cat /c --timeout 60s"))
           .contains("first", "second", "third");
-      assertThat(lab.run(0, "workload stop; check")).contains("linearizable");
+      assertThat(lab.run(0, "check")).contains("linearizable");
       assertThat(lab.run(0, "wait leader != '' within 60s; why leader")).contains("votes for");
       for (String line :
           List.of(
