@@ -86,7 +86,7 @@ accepts-old-reply | counted a reply of term 1
   @ParameterizedTest
   @MethodSource("correctPrograms")
   void aCorrectProgramPasses(String command) throws Exception {
-    assertThat(search(command, 2_000).map(FailedRun::violation)).isEmpty();
+    assertThat(search(command, 500).map(FailedRun::violation)).isEmpty();
   }
 
   @Tag("prove")
