@@ -9,6 +9,7 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.serve.RunningServer;
 import sandstore.lab.view.NodeView;
@@ -44,16 +45,18 @@ public final class ScaleSuite implements BenchmarkSuite {
     List<MeasuredFigure> figures = new ArrayList<>();
     for (long count = Math.min(FEWEST_FILES, bed.files()); count <= bed.files(); count *= 10) {
       int files = (int) count;
-      figures.addAll(
-          bed.onRaftCluster(
-              4, (lab, cluster) -> new Trial(bed, lab, files, new ArrayList<>()).run()));
+      // A reference to the first cluster would keep its events in memory after the restart.
+      try (Lab lab = new LocalLab(bed.settings())) {
+        lab.lifecycle().reset();
+        figures.addAll(new Trial(bed, lab, files, new ArrayList<>()).run());
+      }
     }
     return figures;
   }
 
   private record Trial(TestBed bed, Lab lab, int files, List<MeasuredFigure> figures) {
     List<MeasuredFigure> run() throws IOException, InterruptedException {
-      lab.runOrThrow("mkdir /bench; serve s3 --port 0");
+      lab.runOrThrow("up raft --nodes 4; mkdir /bench; serve s3 --port 0");
       var store = new MeasuredStore.OverS3("S3", RunningServer.of(lab).orElseThrow().client());
       var unused =
           MeasuredStore.time(WRITERS, 1, i -> store.put("file0", FILE_BYTES)); // loads the classes

@@ -4,8 +4,8 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
+import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +27,7 @@ import sandstore.proto.ObserveServiceGrpc.ObserveServiceStub;
 import sandstore.proto.PositionRequest;
 import sandstore.proto.PositionResponse;
 import sandstore.proto.SubscribeRequest;
+import sandstore.wire.events.EventLogFile;
 
 /**
  * Receives the events of one node process, from its first event on. If the stream breaks while the
@@ -181,13 +182,16 @@ public final class NodeSubscription {
    * Submits those of the logged events that follow the received ones. Ignores the stream from now
    * on.
    */
-  public void finish(List<Event> logged) {
+  public void finish(EventLogFile logged) {
     dropped = true;
-    logged.stream()
-        .filter(
-            event ->
-                last >= 0 && event.getIncarnation() == incarnation && event.getSequence() > last)
-        .forEach(event -> feed.submit(localized(event)));
+    if (last < 0) {
+      return;
+    }
+    try {
+      logged.after(incarnation, last).forEach(event -> feed.submit(localized(event)));
+    } catch (UncheckedIOException e) {
+      LOG.warn("failed to read the last events of a node", e);
+    }
   }
 
   /** Moves the time of an event to this machine's clock. A new offset does not turn time back. */

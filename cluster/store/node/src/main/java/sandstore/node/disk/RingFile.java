@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.function.Predicate;
 import sandstore.wire.events.RingFormat;
 
 /**
@@ -82,9 +80,12 @@ public final class RingFile implements Closeable {
     return true;
   }
 
-  /** Like {@link RingFormat#read(ByteBuffer, Predicate)}. Does not block {@link #append}. */
-  public List<byte[]> records(Predicate<byte[]> enough) {
-    return RingFormat.read(file, enough);
+  /**
+   * The bytes of the file, for {@link RingFormat#read}. Reading them does not block {@link
+   * #append}.
+   */
+  public ByteBuffer content() {
+    return file.asReadOnlyBuffer();
   }
 
   /** Later records are not written. The garbage collector unmaps the file. */

@@ -151,16 +151,8 @@ public final class EventPublisher implements EventReporter, Closeable {
 
   /** The events of this incarnation after {@code after}, up to {@code last}, that the ring has. */
   List<Event> stored(long after, long last) {
-    List<byte[]> records = ring.records(first -> isBefore(first, after));
-    return EventLogFile.parse(records).stream()
-        .filter(e -> e.getIncarnation() == incarnation)
-        .filter(e -> e.getSequence() > after && e.getSequence() <= last)
-        .toList();
-  }
-
-  private boolean isBefore(byte[] record, long after) {
-    Event event = EventLogFile.parse(List.of(record)).get(0);
-    return event.getIncarnation() != incarnation || event.getSequence() <= after + 1;
+    return new EventLogFile(ring.content())
+        .after(incarnation, after).stream().filter(e -> e.getSequence() <= last).toList();
   }
 
   /** Subscribers still get the events in their queues, then the end of the stream. */

@@ -28,9 +28,9 @@ class RingFileTest {
     try (RingFile ring = RingFile.open(file, SMALL)) {
       for (int i = 1; i <= 1000; i++) {
         assertThat(ring.append(record(i))).isTrue();
-        assertThat(numbers(ring.records(first -> false)))
+        assertThat(numbers(RingFormat.read(ring.content())))
             .endsWith((long) i)
-            .isEqualTo(run(numbers(ring.records(first -> false)).get(0), i));
+            .isEqualTo(run(numbers(RingFormat.read(ring.content())).get(0), i));
       }
     }
     assertThat(Files.size(file)).isEqualTo(SMALL);
@@ -43,7 +43,7 @@ class RingFileTest {
       for (int i = 1; i <= 1000; i++) {
         ring.append(record(i));
       }
-      List<Long> some = numbers(ring.records(first -> number(first) <= 990));
+      List<Long> some = numbers(RingFormat.read(ring.content(), first -> number(first) <= 990));
       assertThat(some).contains(990L).endsWith(1000L).hasSizeLessThan(40);
     }
   }
@@ -86,7 +86,7 @@ class RingFileTest {
     try (RingFile ring = RingFile.open(folder.resolve("ring"), SMALL)) {
       assertThat(ring.append(new byte[300])).isFalse();
       assertThat(ring.append(record(1))).isTrue();
-      assertThat(numbers(ring.records(first -> false))).containsExactly(1L);
+      assertThat(numbers(RingFormat.read(ring.content()))).containsExactly(1L);
     }
   }
 

@@ -124,7 +124,7 @@ class EventPublisherTest {
   @Test
   void anEventIsInTheRingBeforeReportReturns() throws IOException {
     commit(eventPublisher, 3);
-    List<Event> kept = EventLogFile.read(file);
+    List<Event> kept = EventLogFile.open(file).after(5, 0);
     assertThat(kept).extracting(Event::getSequence).containsExactly(1L, 2L, 3L);
     assertThat(kept).allMatch(e -> e.getNode().equals("node1") && e.getIncarnation() == 5);
     assertThat(kept.get(0).getAtMillis()).isPositive();
@@ -192,9 +192,12 @@ class EventPublisherTest {
     next.subscribe(after(5, 3), reader.output(), this::describe);
     await().until(() -> reader.kinds().contains(Event.KindCase.NODE_STATE));
     assertThat(reader.events).extracting(Event::getSequence).containsExactly(1L, 2L, 2L);
-    assertThat(EventLogFile.read(file))
-        .extracting(Event::getIncarnation)
-        .containsExactly(5L, 5L, 5L, 6L, 6L);
+    assertThat(EventLogFile.open(file).after(5, 0))
+        .extracting(Event::getSequence)
+        .containsExactly(1L, 2L, 3L);
+    assertThat(EventLogFile.open(file).after(6, 0))
+        .extracting(Event::getSequence)
+        .containsExactly(1L, 2L);
   }
 
   @Test

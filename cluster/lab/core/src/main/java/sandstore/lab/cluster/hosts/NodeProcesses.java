@@ -56,6 +56,10 @@ import sandstore.wire.unsynced.PowerFailure;
  */
 public final class NodeProcesses implements NodeHosts {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcesses.class);
+
+  /** A disk failure that ends a node is among this many of its last events. */
+  private static final int RECENT_EVENTS = 2_000;
+
   private static final long STREAM_END_MILLIS = 1000;
 
   private final LabHome home;
@@ -269,17 +273,16 @@ public final class NodeProcesses implements NodeHosts {
   }
 
   /**
-   * Submits the logged events that were not received. Returns the disk failure among them as text,
-   * or empty.
+   * Submits the logged events that were not received. Returns the node's last recent disk failure
+   * as text, or empty.
    */
   private String readLastEvents(NodeId node, long incarnation, long received) throws IOException {
     String reason = "";
-    for (Event event : EventLogFile.read(home.eventsFile(node))) {
-      if (event.getIncarnation() == incarnation) {
-        reason = event.hasDiskFailed() ? ": " + ExitCause.describe(event.getDiskFailed()) : reason;
-        if (event.getSequence() > received) {
-          feed.submit(event);
-        }
+    for (Event event :
+        EventLogFile.open(home.eventsFile(node)).after(incarnation, received - RECENT_EVENTS)) {
+      reason = event.hasDiskFailed() ? ": " + ExitCause.describe(event.getDiskFailed()) : reason;
+      if (event.getSequence() > received) {
+        feed.submit(event);
       }
     }
     return reason;

@@ -4,7 +4,7 @@ package sandstore.lab.cluster.joined;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.process.ExitCause;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.UnknownOutcome;
@@ -49,7 +48,7 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
    * @param events what an exited process has logged, if the verb asked for that
    */
   record ProcessState(
-      String state, long pid, int status, boolean held, String message, List<Event> events) {
+      String state, long pid, int status, boolean held, String message, EventLogFile events) {
     /** Why the process ended. */
     String cause() {
       if (held) {
@@ -111,17 +110,17 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
         events(output, line.end()));
   }
 
-  private List<Event> events(byte[] output, int from) {
+  private EventLogFile events(byte[] output, int from) {
     if (from == output.length) {
-      return List.of();
+      return EventLogFile.EMPTY;
     }
     try (InputStream ring =
         new GZIPInputStream(new ByteArrayInputStream(output, from, output.length - from))) {
-      return EventLogFile.read(ring.readAllBytes());
-    } catch (IOException | UncheckedIOException e) {
+      return new EventLogFile(ByteBuffer.wrap(ring.readAllBytes()));
+    } catch (IOException e) {
       LoggerFactory.getLogger(NodeCommand.class)
           .warn("failed to read the last events of {}", node.id(), e);
-      return List.of();
+      return EventLogFile.EMPTY;
     }
   }
 

@@ -2,7 +2,6 @@
 package sandstore.lab.cluster.joined;
 
 import io.grpc.StatusRuntimeException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +22,7 @@ import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.events.EventLogFile;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -264,7 +264,7 @@ final class RemoteNode {
   void close() {
     closed = true;
     standby.close();
-    subscription.ifPresent(open -> open.finish(List.of()));
+    subscription.ifPresent(open -> open.finish(EventLogFile.EMPTY));
     if (Thread.currentThread() != thread) {
       thread.interrupt();
     }

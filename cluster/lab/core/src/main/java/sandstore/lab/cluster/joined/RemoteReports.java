@@ -2,7 +2,6 @@
 package sandstore.lab.cluster.joined;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -17,6 +16,7 @@ import sandstore.proto.NodeReachability;
 import sandstore.proto.NodeResumed;
 import sandstore.proto.NodeSpawned;
 import sandstore.wire.NodeId;
+import sandstore.wire.events.EventLogFile;
 
 /**
  * Turns what the lab learns about one remote node into events, each change once. A silent node is
@@ -78,7 +78,7 @@ final class RemoteReports {
   /** The node has answered. */
   void answered(HelloResponse hello) {
     if (process != 0 && process != hello.getProcess()) {
-      exited(0, "it was started again", false, List.of());
+      exited(0, "it was started again", false, EventLogFile.EMPTY);
     }
     process = hello.getProcess();
     pid = hello.getPid();
@@ -155,7 +155,7 @@ final class RemoteReports {
   /** A new process exists, and does not answer yet. */
   void started(long newPid) {
     if (state != State.EXITED) {
-      exited(0, "it was started again", false, List.of());
+      exited(0, "it was started again", false, EventLogFile.EMPTY);
     }
     pid = newPid;
     spawned(0, "");
@@ -173,7 +173,7 @@ final class RemoteReports {
   }
 
   /** Submits the events that the node only logged, and then its exit. */
-  void exited(int status, String cause, boolean byLab, List<Event> logged) {
+  void exited(int status, String cause, boolean byLab, EventLogFile logged) {
     NodeSubscription ended = subscription;
     if (ended != null) {
       ended
