@@ -95,7 +95,7 @@ record ModelSequence(List<ModelStep> steps, int format) {
 
   /** A script for {@code lab -k}, with the difference as its last comment. */
   String script() throws InterruptedException {
-    return ModelStep.script(NamespaceTarget.BUCKET, steps)
+    return ModelStep.script(NamespaceTarget.BUCKET, NamespaceTarget.CHUNK_SIZE, steps)
         + difference().map(text -> "# " + text + "\n").orElse("");
   }
 }

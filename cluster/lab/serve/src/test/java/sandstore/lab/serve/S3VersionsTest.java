@@ -197,7 +197,7 @@ final class S3VersionsTest {
   void eachStepOfTheModelIsALineOfTheLab() {
     RandomSteps random = new RandomSteps(43, "/model", ModelFeatures.PLAIN);
     List<ModelStep> steps = Stream.generate(random::next).limit(500).toList();
-    List<String> script = ModelStep.script("/model", steps).lines().toList();
+    List<String> script = ModelStep.script("/model", 64 << 10, steps).lines().toList();
     script.subList(2, script.size() - steps.size()).forEach(lab::ok); // up and serve have run
     Set<ModelStep.Kind> open = EnumSet.allOf(ModelStep.Kind.class);
     for (int i = 0; i < steps.size() && !open.isEmpty(); i++) {

@@ -123,14 +123,19 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
     };
   }
 
-  /** A script for {@code lab -k} that starts a cluster, makes the bucket, and runs the steps. */
-  public static String script(String bucket, List<ModelStep> steps) {
+  /**
+   * A script for {@code lab -k} that starts a cluster, makes the bucket, and runs the steps. The
+   * chunk size is in bytes.
+   */
+  public static String script(String bucket, int chunkSize, List<ModelStep> steps) {
     String start =
         "up raft "
             + (steps.stream().anyMatch(step -> step.policy.hasAsync())
                 ? "--sites 2+2+1"
                 : "--nodes 5")
-            + " --chunk-size 64KiB\nserve s3 --port 0\nmkdir "
+            + " --chunk-size "
+            + chunkSize
+            + "B\nserve s3 --port 0\nmkdir "
             + bucket
             + "\n";
     Stream<String> samples =

@@ -152,7 +152,7 @@ final class ModelClient implements AutoCloseable {
     LoggerFactory.getLogger(ModelClient.class)
         .warn(
             "the store differs from the model after this script:\n{}",
-            ModelStep.script(sequence.bucket, sequence.steps));
+            ModelStep.script(sequence.bucket, chunkSize, sequence.steps));
     actions.observe(
         new ClientObservation.Differs(
             position() + ": " + difference.getMessage() + "; the lab's log has the script"));
