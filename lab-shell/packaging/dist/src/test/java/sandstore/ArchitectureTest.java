@@ -8,8 +8,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -92,6 +94,16 @@ final class ArchitectureTest {
                   .and(
                       com.tngtech.archunit.base.DescribedPredicate.not(
                           resideInAnyPackage(METADATA, PLACEMENT, RULES))));
+
+  @ArchTest
+  static final ArchRule NO_EXCEPTION_ENDS_A_PERIODIC_TASK =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("PeriodicTask")
+          .should()
+          .callMethodWhere(
+              JavaCall.Predicates.target(
+                  HasName.Predicates.nameMatching("scheduleWithFixedDelay|scheduleAtFixedRate")));
 
   @ArchTest
   static final ArchRule NO_PACKAGE_CYCLES =

@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.transport.PeriodicTask;
 
 /** Updates the prompt, the suggestion, the status line and the bar up to five times a second. */
 final class PromptRefresher implements AutoCloseable {
@@ -38,10 +39,10 @@ final class PromptRefresher implements AutoCloseable {
 
   void start() {
     var unused =
-        clock.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            clock, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** It must not throw, or the timer would stop. */
   private void tick() {
     failures.attempt("the timer of the prompt", onTick);
     if (++ticks % TICKS_A_REFRESH == 0) {

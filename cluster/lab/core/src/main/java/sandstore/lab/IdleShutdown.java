@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Stops a cluster that has been idle for too long, and reports that. Students share machines, and
@@ -33,7 +34,8 @@ public final class IdleShutdown implements AutoCloseable {
     this.limit = limit;
     if (!limit.isZero()) {
       long every = Math.max(1, limit.toMillis() / POLLS_PER_LIMIT);
-      var unused = timer.scheduleWithFixedDelay(this::poll, every, every, TimeUnit.MILLISECONDS);
+      var unused =
+          PeriodicTask.withFixedDelay(timer, this::poll, every, every, TimeUnit.MILLISECONDS);
     }
   }
 

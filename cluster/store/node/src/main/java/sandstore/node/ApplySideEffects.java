@@ -24,6 +24,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * What happens on this node when the state machine applies an entry: it reports an event, and moves
@@ -64,8 +65,12 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     this.chunks = chunks;
     this.differences = differences;
     var unused =
-        janitor.scheduleWithFixedDelay(
-            this::deleteOldFiles, EMPTY_EVERY_MILLIS, EMPTY_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            janitor,
+            this::deleteOldFiles,
+            EMPTY_EVERY_MILLIS,
+            EMPTY_EVERY_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   /** Sets the journal that decides which chunks are garbage. Until then none is deleted. */
@@ -204,7 +209,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     }
   }
 
-  /** A failure must not end the janitor's schedule. */
+  /** Logs a failure, so that the janitor continues with its other work. */
   private static void run(String what, Runnable action) {
     try {
       action.run();

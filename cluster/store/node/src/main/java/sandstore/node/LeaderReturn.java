@@ -11,6 +11,7 @@ import sandstore.node.journal.Journal;
 import sandstore.proto.NodeState;
 import sandstore.wire.Channels;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Hands leadership back to the home site, where the clients are. Raft itself does not care where
@@ -35,8 +36,8 @@ final class LeaderReturn implements AutoCloseable {
 
   void start() {
     var unused =
-        thread.scheduleWithFixedDelay(
-            this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            thread, this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {

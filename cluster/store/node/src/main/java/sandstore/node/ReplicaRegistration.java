@@ -21,6 +21,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.Registration;
 import sandstore.wire.NodeId;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Lets the leader record in the log what each node has stored: the committed entries that it has
@@ -56,8 +57,8 @@ final class ReplicaRegistration implements AutoCloseable {
 
   void start() {
     var unused =
-        thread.scheduleWithFixedDelay(
-            this::register, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            thread, this::register, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void register() {

@@ -159,7 +159,8 @@ public final class Channels implements AutoCloseable {
 
   /**
    * Returns a channel that applies the link and hold rules and reports its calls to the tap. If the
-   * node has no address, a call fails at once with a definite failure.
+   * node has no address, starting a call throws a definite failure as a {@code
+   * StatusRuntimeException}, also on an asynchronous stub.
    */
   public Channel to(NodeId peer) {
     return ClientInterceptors.intercept(new PeerChannel(peer, true), interceptors);

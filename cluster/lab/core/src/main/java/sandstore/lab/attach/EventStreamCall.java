@@ -17,6 +17,7 @@ import sandstore.lab.view.ViewCodec;
 import sandstore.proto.Picture;
 import sandstore.proto.SurveyStamp;
 import sandstore.proto.WatchResponse;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Streams events to one attached terminal, and never blocks. After a gap, or if the terminal was
@@ -51,7 +52,8 @@ final class EventStreamCall {
     lab.cluster().ifPresent(cluster -> cluster.survey().skipPause());
     subscriptions.add(lab.addReplyListener(this::onReply));
     var polling =
-        clock.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            clock, this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     subscriptions.add(() -> polling.cancel(false));
   }
 

@@ -23,6 +23,7 @@ import sandstore.proto.RequestServed;
 import sandstore.proto.RequestsCounted;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 import sandstore.wire.transport.TokenBucket;
 
 /**
@@ -57,7 +58,7 @@ public final class RequestReporter implements S3Backend, S3Endpoint.Requests, Au
   RequestReporter(Lab lab, RequestMetrics metrics) {
     this.lab = lab;
     this.metrics = metrics;
-    var unused = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    var unused = PeriodicTask.withFixedDelay(timer, this::tick, 1, 1, TimeUnit.SECONDS);
   }
 
   private void tick() {

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Limits each read and write of a socket, and not the whole transfer. The JDK's server has no such
@@ -31,8 +32,8 @@ final class SilenceGuard implements AutoCloseable {
     limitNanos = limit.toNanos();
     long period = limitNanos / CHECKS_PER_LIMIT;
     var unused =
-        timer.scheduleWithFixedDelay(
-            () -> waits.forEach(Wait::check), period, period, TimeUnit.NANOSECONDS);
+        PeriodicTask.withFixedDelay(
+            timer, () -> waits.forEach(Wait::check), period, period, TimeUnit.NANOSECONDS);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.protocol.XmlWriter;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Sends the answer to one request. During long work it sends status 200 and white space, so that
@@ -40,7 +41,8 @@ final class ResponseSender {
   synchronized void keepAlive(boolean late) {
     if (ticks == null) {
       ticks =
-          timer.scheduleWithFixedDelay(this::tick, late ? LATE_SECONDS : 1, 1, TimeUnit.SECONDS);
+          PeriodicTask.withFixedDelay(
+              timer, this::tick, late ? LATE_SECONDS : 1, 1, TimeUnit.SECONDS);
     }
   }
 

@@ -23,6 +23,7 @@ import sandstore.gateway.protocol.XmlWriter;
 import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 import sandstore.wire.transport.ShortText;
 
 /** Answers the requests of S3 clients, and reports each one. Thread-safe. */
@@ -64,7 +65,8 @@ public final class S3Handler implements AutoCloseable {
   /** Removes uploads that are older than a day, now and every ten minutes. */
   public void startSweeping() {
     var unused =
-        timer.scheduleWithFixedDelay(this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
+        PeriodicTask.withFixedDelay(
+            timer, this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
   }
 
   /** The names of all operations, sorted. */

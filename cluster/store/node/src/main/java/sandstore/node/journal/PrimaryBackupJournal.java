@@ -28,6 +28,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * The journal of topology {@code replicated}: primary-backup replication without consensus.
@@ -88,7 +89,8 @@ public final class PrimaryBackupJournal implements Journal {
       senders.add(new BackupSender(this, channels, peer, settings.electionTimeout().toMillis()));
     }
     var unused =
-        timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.withFixedDelay(
+            timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private ReplicaState replica() {

@@ -3,6 +3,7 @@ package sandstore.node.membership;
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
+import io.grpc.StatusRuntimeException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /** Sends and receives heartbeats, and reports changes in the health of peers. */
 public final class Membership implements AutoCloseable {
@@ -126,7 +128,8 @@ public final class Membership implements AutoCloseable {
       detector.begin(now() + firstMillis);
     }
     var unused =
-        beat.scheduleAtFixedRate(this::beat, firstMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        PeriodicTask.atFixedRate(
+            beat, this::beat, firstMillis, intervalMillis, TimeUnit.MILLISECONDS);
   }
 
   private static long now() {
@@ -152,7 +155,11 @@ public final class Membership implements AutoCloseable {
           && needsHeartbeat(peer, news, now)
           && (contacted.contains(peer) || newPeers-- > 0)) {
         contacted.add(peer);
-        send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
+        try {
+          send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
+        } catch (StatusRuntimeException addressWithdrawn) {
+          turns.notAnswered(peer);
+        }
       }
     }
     adopt(report, now);

@@ -11,6 +11,7 @@ import sandstore.node.disk.SystemDisk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Reports that this process did not run, from a timer that fires late. For its peers, a stalled
@@ -51,7 +52,7 @@ public final class StallDetector {
     var detector = new StallDetector(period, StallDetector::runQueueMillis, events);
     var timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("stalls"));
     Runnable tick = () -> detector.tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    var unused = timer.scheduleWithFixedDelay(tick, 0, period, TimeUnit.MILLISECONDS);
+    var unused = PeriodicTask.withFixedDelay(timer, tick, 0, period, TimeUnit.MILLISECONDS);
     return timer::shutdownNow;
   }
 

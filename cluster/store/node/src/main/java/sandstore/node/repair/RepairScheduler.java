@@ -36,6 +36,7 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Runs all repair work on one thread, every 250 ms, or once a second on an idle node: each node
@@ -110,7 +111,8 @@ public final class RepairScheduler implements AutoCloseable {
    */
   public void start(Runnable everySecond) {
     var unused =
-        thread.scheduleWithFixedDelay(
+        PeriodicTask.withFixedDelay(
+            thread,
             () -> {
               tick();
               everySecond.run();

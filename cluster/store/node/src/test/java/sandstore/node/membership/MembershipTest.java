@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.proto.Address;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
 import sandstore.proto.HeartbeatRequest;
+import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
@@ -54,6 +56,24 @@ class MembershipTest {
       signs.received(FROM_TWO);
 
       assertThat(membership.alive()).containsExactly(ONE, TWO);
+    }
+  }
+
+  /**
+   * A kill can withdraw the address between its check and the heartbeat. Closed channels act like
+   * that in every round.
+   */
+  @Test
+  void aPeerIsConsideredDeadAlthoughItsHeartbeatCannotStart() {
+    Channels channels = channels();
+    channels.follow(
+        AddressBook.of(
+            List.of(
+                Address.newBuilder().setNode(TWO.name()).setHost("127.0.0.1").setPort(1).build())));
+    channels.close();
+    try (Membership membership = membership(channels)) {
+      membership.start();
+      await().untilAsserted(() -> assertThat(reported).contains(Event.KindCase.PEER_DEAD));
     }
   }
 

@@ -21,6 +21,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.TlsCredentials;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * A client's connections to the cluster of a {@link ClusterFile}. It follows host names, and asks
@@ -63,7 +64,8 @@ public final class ClusterConnection implements AutoCloseable {
   public List<NodeId> nodes() {
     if (!started.getAndSet(true) && !timer.isShutdown()) {
       var unused =
-          timer.scheduleWithFixedDelay(this::askLeader, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+          PeriodicTask.withFixedDelay(
+              timer, this::askLeader, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
     return nodes;
   }

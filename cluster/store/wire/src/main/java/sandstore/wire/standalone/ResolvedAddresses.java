@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import sandstore.proto.Address;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Turns host names into IP addresses, and reports each change. It looks each name up once a second,
@@ -62,7 +63,7 @@ public final class ResolvedAddresses implements AutoCloseable {
   ResolvedAddresses(Consumer<List<Address>> listener, Lookup lookup) {
     this.listener = listener;
     this.lookup = lookup;
-    var unused = timer.scheduleWithFixedDelay(this::refresh, 1, 1, TimeUnit.SECONDS);
+    var unused = PeriodicTask.withFixedDelay(timer, this::refresh, 1, 1, TimeUnit.SECONDS);
   }
 
   /**

@@ -18,13 +18,12 @@ public final class ActivityPoll {
 
   /**
    * @param runs how often the task runs after the last {@link #wake}; at least 1
-   * @param task must not throw
    */
   public ActivityPoll(ScheduledExecutorService timer, long periodMillis, int runs, Runnable task) {
     this.timer = timer;
     this.periodMillis = periodMillis;
     this.runs = runs;
-    this.task = task;
+    this.task = new PeriodicTask(task);
   }
 
   /** Makes the task run within one period. Never blocks. */

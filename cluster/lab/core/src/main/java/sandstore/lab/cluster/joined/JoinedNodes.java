@@ -49,6 +49,7 @@ import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.Hellos;
 import sandstore.wire.standalone.ResolvedAddresses;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 import sandstore.wire.unsynced.PowerFailure;
 
 /**
@@ -93,7 +94,8 @@ public final class JoinedNodes implements NodeHosts {
     addresses.set(file.addresses());
     addresses.awaitLookups();
     file.nodes().forEach(this::watch);
-    var unused = context.timer().scheduleWithFixedDelay(ownership::tick, 1, 1, TimeUnit.SECONDS);
+    var unused =
+        PeriodicTask.withFixedDelay(context.timer(), ownership::tick, 1, 1, TimeUnit.SECONDS);
   }
 
   private void openForwards() {
