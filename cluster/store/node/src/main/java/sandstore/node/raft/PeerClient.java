@@ -40,6 +40,15 @@ final class PeerClient implements RpcClient {
   /** In this time, a leader appends fewer entries than {@link RecentEntries} holds. */
   private static final long QUICK_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+  /**
+   * JRaft pauses the replication to a follower only if a new entry arrives while a probe is in
+   * flight. A probe to a dead follower fails at once, so the leader would read and send that
+   * follower's whole backlog again for each new entry. Therefore JRaft gets the failure a little
+   * later.
+   */
+  private static final Executor FAILED_PROBES =
+      CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+
   private final PendingProbes probes = new PendingProbes();
   private final Map<NodeId, EntrySender> senders = new ConcurrentHashMap<>();
   private @Nullable RaftConnections connections;
@@ -237,6 +246,11 @@ final class PeerClient implements RpcClient {
       boolean snapshot = request instanceof InstallSnapshotRequest;
       if (late && snapshot && connections.listener().hasFetchedSince(peer, sentAt)) {
         new Call(connections, peer, request, timeoutMillis, waiting, System.nanoTime()).send();
+      } else if (!late && PendingProbes.isProbe(request)) {
+        for (InvokeCallback callback : waiting.get()) {
+          FAILED_PROBES.execute(
+              () -> deliver(connections, callback, null, new RemotingException(t)));
+        }
       } else {
         complete(null, late ? new InvokeTimeoutException(t) : new RemotingException(t));
       }

@@ -1,8 +1,7 @@
 package sandstore.node.repair;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +32,15 @@ import sandstore.wire.chunk.ChunkKey;
  */
 public final class ReplicaDifferences {
   private final NodeId self;
+  // These collections are linked, because they hold all chunks for a moment after a start. A plain
+  // hash
+  // table never shrinks, so each later sweep would visit all its empty buckets.
   private final Set<ChunkKey> faulty = new LinkedHashSet<>();
   private final Set<ChunkKey> unlisted = new LinkedHashSet<>();
-  private final Set<ChunkKey> unclaimed = new HashSet<>();
+  private final Set<ChunkKey> unclaimed = new LinkedHashSet<>();
 
   /** When the newest chunk of each upload was stored. */
-  private final Map<String, Long> uploadNanos = new HashMap<>();
+  private final Map<String, Long> uploadNanos = new LinkedHashMap<>();
 
   private final AtomicBoolean allUnknown = new AtomicBoolean(true);
 
