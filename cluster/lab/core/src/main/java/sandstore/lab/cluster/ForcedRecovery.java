@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import sandstore.lab.cluster.hosts.FirstElection;
+import sandstore.lab.cluster.hosts.ProgressWait;
 import sandstore.lab.cluster.members.RecoveryPlan;
 import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.lab.cluster.state.ClusterStateFile;
@@ -215,7 +216,10 @@ public record ForcedRecovery(
     plan.lost().forEach(node -> forced.addLost(node.name()));
     labEvents.report(Event.newBuilder().setRecoveryForced(forced));
     cluster.processes().launch(plan.source());
-    if (!cluster.await(FirstElection::settled, TIMEOUT)) {
+    if (!ProgressWait.await(
+        () -> cluster.await(FirstElection::settled, TIMEOUT),
+        () -> ProgressWait.appliedEntries(cluster.view()),
+        1)) {
       throw new DefiniteFailure(Failure.Code.TIMEOUT, plan.source() + " does not lead");
     }
   }

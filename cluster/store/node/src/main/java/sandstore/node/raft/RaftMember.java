@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -46,8 +45,7 @@ final class RaftMember {
   private static final long MAX_POLL_MILLIS = 1000;
 
   private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final Executor RETRY_EXECUTOR =
-      CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
+  private static final long MAX_RETRY_MILLIS = 250;
 
   private final NodeId id;
   private final PeerId self;
@@ -237,22 +235,24 @@ final class RaftMember {
           new DefiniteFailure(Failure.Code.BAD_REQUEST, "a snapshot is being saved already"));
       return done;
     }
-    saveUpTo(machine.state().index(), done);
+    saveUpTo(machine.state().index(), 1, done);
     return done;
   }
 
   /**
    * Calls JRaft only if there are new entries to save. Without any, JRaft drops the whole log, and
    * a follower that lacks one entry needs the snapshot. JRaft counts an entry as applied shortly
-   * after the client gets its answer, so this method may have to wait.
+   * after the client gets its answer, so this method may have to wait. After a start, it waits for
+   * the replay of the whole log.
    */
-  private void saveUpTo(long atLeast, CompletableFuture<Long> done) {
+  private void saveUpTo(long atLeast, long retryMillis, CompletableFuture<Long> done) {
     long applied = node.getLastAppliedLogIndex();
     long saved = files.snapshots().index();
     if (stopped) {
       saved(new Status(RaftError.ESHUTDOWN, "this node is stopping"), done);
     } else if (applied < atLeast) {
-      RETRY_EXECUTOR.execute(() -> saveUpTo(atLeast, done));
+      CompletableFuture.delayedExecutor(retryMillis, TimeUnit.MILLISECONDS)
+          .execute(() -> saveUpTo(atLeast, Math.min(2 * retryMillis, MAX_RETRY_MILLIS), done));
     } else if (applied <= saved) {
       var unused = files.snapshots().verify().whenComplete((checked, e) -> rewriteIfDamaged(done));
     } else {
@@ -269,7 +269,7 @@ final class RaftMember {
     if (newest == null || !snapshots.isDamaged()) {
       saved(Status.OK(), done);
     } else if (Math.max(applied, state.index()) != newest.index()) {
-      saveUpTo(Math.max(state.index(), newest.index()), done);
+      saveUpTo(Math.max(state.index(), newest.index()), 1, done);
     } else {
       machine.saveAgain(snapshots, newest, state.namespace(), status -> saved(status, done));
     }

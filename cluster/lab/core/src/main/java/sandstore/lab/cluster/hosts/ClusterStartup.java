@@ -55,6 +55,9 @@ public final class ClusterStartup {
 
   private static final Duration OWN_RAFT_TIMEOUT = Duration.ofSeconds(25);
 
+  /** The replay of this many log entries counts as progress, and updates the progress line. */
+  private static final int REPLAY_STEP = 1_000;
+
   private final ClusterSpec spec;
   private final boolean ownRaft;
   private final List<NodeId> nodes;
@@ -111,7 +114,8 @@ public final class ClusterStartup {
   public void runWithoutElection() throws IOException, InterruptedException {
     processes.reservePorts();
     spawn(nodes.size());
-    feed.awaitOrFail(
+    awaitLoading(
+        feed,
         view -> anyExited(view) || up(view) == nodes.size(),
         TIMEOUT.multipliedBy(2),
         "the nodes did not start");
@@ -163,6 +167,7 @@ public final class ClusterStartup {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     long restAt = System.nanoTime() + MAJORITY_TIMEOUT.toNanos();
     int shown = -1;
+    long shownSteps = 0;
     boolean restMayStart = spawned == nodes.size();
     while (true) {
       ClusterView view = feed.view();
@@ -175,8 +180,10 @@ public final class ClusterStartup {
       if (restMayStart) {
         spawn(Math.min(nodes.size(), Math.max(up, quorum) + PARALLEL_STARTS));
       }
-      if (up != shown) {
+      long steps = replaySteps(view);
+      if (up != shown || steps != shownSteps) {
         shown = up;
+        shownSteps = steps;
         deadline = System.nanoTime() + TIMEOUT.toNanos();
         progress.onProgress(up, nodes.size(), waitingFor(view));
       }
@@ -190,7 +197,11 @@ public final class ClusterStartup {
       Duration left = Duration.ofNanos((restMayStart ? deadline : restAt) - System.nanoTime());
       boolean needsLeader = !restMayStart || up == nodes.size();
       Predicate<ClusterView> changed =
-          v -> anyExited(v) || up(v) != up || (needsLeader && FirstElection.settled(v));
+          v ->
+              anyExited(v)
+                  || up(v) != up
+                  || replaySteps(v) != steps
+                  || (needsLeader && FirstElection.settled(v));
       Duration used = startingCpuTime(view);
       if (!feed.await(changed, left) && restMayStart) {
         if (startingCpuTime(view).minus(used).compareTo(MIN_CPU_TIME) >= 0
@@ -204,6 +215,25 @@ public final class ClusterStartup {
                 .formatted(up, nodes.size(), TIMEOUT.toSeconds());
         throw new DefiniteFailure(Failure.Code.TIMEOUT, text + (settled ? "" : ", and none leads"));
       }
+    }
+  }
+
+  /**
+   * Like {@link EventFeed#awaitOrFail}, for local nodes that load their snapshots and list their
+   * chunks. The wait continues while they use at least a tenth of a processor, up to {@link
+   * #MAX_CPU_TIME} for each node of the cluster.
+   */
+  static void awaitLoading(
+      EventFeed feed, Predicate<ClusterView> loaded, Duration timeout, String otherwise)
+      throws InterruptedException {
+    long maxMillis = MAX_CPU_TIME.toMillis() * Math.max(1, feed.view().nodes().size());
+    if (!ProgressWait.await(
+        () -> feed.await(loaded, timeout),
+        () -> Math.min(maxMillis, startingCpuTime(feed.view()).toMillis()),
+        timeout.toMillis() / 10)) {
+      throw new DefiniteFailure(
+          Failure.Code.TIMEOUT,
+          otherwise + " after " + timeout.toSeconds() + " s without progress");
     }
   }
 
@@ -239,7 +269,24 @@ public final class ClusterStartup {
             .filter(node -> view.node(node).filter(ClusterStartup::hasReported).isEmpty())
             .map(NodeId::name)
             .toList();
-    return missing.isEmpty() ? "all are up" : "waiting for " + String.join(", ", missing);
+    if (!missing.isEmpty()) {
+      return "waiting for " + String.join(", ", missing);
+    }
+    return view.leader()
+        .filter(leader -> leader.lastIndex() - leader.appliedIndex() >= REPLAY_STEP)
+        .map(
+            leader ->
+                "%s replays its log: entry %s of %s"
+                    .formatted(leader.id(), leader.appliedIndex(), leader.lastIndex()))
+        .orElse("all are up");
+  }
+
+  /**
+   * It stops growing once a leader serves, so that new entries do not count as progress of the
+   * start.
+   */
+  private static long replaySteps(ClusterView view) {
+    return FirstElection.settled(view) ? 0 : ProgressWait.appliedEntries(view) / REPLAY_STEP;
   }
 
   /** The number of nodes that have reported their state. */

@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.NodeHandle;
+import sandstore.lab.process.NodeProcess;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -116,10 +118,16 @@ public final class ProcessControl implements NodeControl {
       throw new DefiniteFailure(
           Failure.Code.INTERNAL, node + " cannot be started: " + ErrorText.of(e), e);
     }
-    feed.awaitOrFail(
-        view -> ClusterStartup.hasStartedOrExited(view, process),
-        processes.startTimeout(),
-        node + " has not started");
+    Predicate<ClusterView> started = view -> ClusterStartup.hasStartedOrExited(view, process);
+    String otherwise = node + " has not started";
+    if (process instanceof NodeProcess) {
+      ClusterStartup.awaitLoading(feed, started, processes.startTimeout(), otherwise);
+    } else {
+      feed.awaitOrFail(
+          started,
+          processes.startTimeout(),
+          otherwise); // the lab cannot see processor time on another host
+    }
     NodeView now = feed.view().nodes().get(node);
     if (now == null || now.process() == Process.EXITED) {
       throw ClusterStartup.notStarted(node, now == null ? "it is gone" : now.exitCause());
