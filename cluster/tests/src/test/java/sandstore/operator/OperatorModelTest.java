@@ -25,6 +25,7 @@ import sandstore.proto.Policy;
 import sandstore.wire.chunk.PlacementName;
 
 /** Seeded sequences of an operator break no rule of {@link SafetyOracle}, in memory. */
+@Tag("slow")
 final class OperatorModelTest {
   private static final int STEPS = 40;
 

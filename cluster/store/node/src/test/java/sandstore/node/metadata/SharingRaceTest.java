@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.ChunkId;
 import sandstore.proto.CommitFile;
@@ -23,6 +24,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 
 /** The leader chooses an equal file, and other entries reach the log before its commit. */
+@Tag("slow")
 final class SharingRaceTest {
   private static final int SEEDS = 10_000;
   private static final List<String> PATHS = List.of("/d/a", "/d/b", "/d/c", "/other/a");
