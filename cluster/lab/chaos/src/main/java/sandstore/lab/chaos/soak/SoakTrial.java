@@ -17,8 +17,10 @@ import sandstore.lab.chaos.nemesis.NodeRecovery;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
 import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
+import sandstore.lab.chaos.workload.AppendWorkload;
 import sandstore.lab.chaos.workload.ModelWorkload;
 import sandstore.lab.chaos.workload.RunningWorkload;
+import sandstore.lab.chaos.workload.SmallFilesWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.history.History;
@@ -35,6 +37,9 @@ public final class SoakTrial {
   private static final double WARM_UP_SECONDS = 2;
   private static final double TIMEOUT_SECONDS = 30;
   private static final int POLL_MILLIS = 100;
+
+  /** Operations per second of the workloads that only some trials have. */
+  private static final double EXTRA_RATE = 3;
 
   /** Enough for the largest cluster, and for the nodes that join it. */
   private static final int CERTIFICATES = 100;
@@ -84,7 +89,7 @@ public final class SoakTrial {
               + " --chunk-size "
               + plan.chunkSize()
               + tlsOption());
-      lab.runOrThrow("repair --grace 2s");
+      lab.runOrThrow("repair --grace " + (plan.repairsInBatches() ? "100ms" : "2s"));
       return runOn(lab.cluster().orElseThrow());
     } finally {
       removeCluster(lab);
@@ -107,6 +112,13 @@ public final class SoakTrial {
     ChaosSession session = ChaosSession.of(lab, cluster);
     InvariantMonitor monitor = session.monitor(plan.slack());
     long seed = plan.schedule().seed();
+    var extra = new RunningWorkload.Plan(1, EXTRA_RATE, seed);
+    if (plan.repairsInBatches()) {
+      session.start(new SmallFilesWorkload(), extra);
+    }
+    if (plan.appends()) {
+      session.start(new AppendWorkload(), extra);
+    }
     for (Workload workload : Workload.CATALOG.all()) {
       session.start(workload, new RunningWorkload.Plan(workload.clients(), plan.rate(), seed));
     }

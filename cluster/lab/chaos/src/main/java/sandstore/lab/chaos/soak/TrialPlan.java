@@ -8,6 +8,7 @@ import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
 import sandstore.lab.chaos.nemesis.SiteFaults;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -63,7 +64,28 @@ public record TrialPlan(String name, Schedule schedule, String layout, double ra
    * file's chunk size.
    */
   String chunkSize() {
-    return schedule.seed() % 2 == 0 ? "128KiB" : "64KiB";
+    return hasLargerChunks() ? "128KiB" : "64KiB";
+  }
+
+  private boolean hasLargerChunks() {
+    return schedule.seed() % 2 == 0;
+  }
+
+  /** Whether a workload appends to files. Without consensus, it could not know to which version. */
+  boolean appends() {
+    return isRaft() && hasLargerChunks();
+  }
+
+  /**
+   * Whether the trial stores many small files, and begins their repair even during a short fault.
+   * Half of these trials use TLS.
+   */
+  boolean repairsInBatches() {
+    return isRaft() && Math.floorMod(schedule.seed(), 4) >= 2;
+  }
+
+  private boolean isRaft() {
+    return ClusterSpec.parseTopology(schedule.topology()) == TopologyKind.RAFT;
   }
 
   /** Three sites. With five nodes, every second seed has a witness. */

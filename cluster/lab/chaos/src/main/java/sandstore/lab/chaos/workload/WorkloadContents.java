@@ -1,6 +1,7 @@
 package sandstore.lab.chaos.workload;
 
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,12 @@ final class WorkloadContents {
     }
     byte[] all = text.toString().getBytes(StandardCharsets.UTF_8);
     return new Content(all, register(all, "v" + number));
+  }
+
+  /** The content of a file after an append. */
+  Content extended(Content before, byte[] addition) {
+    byte[] all = Bytes.concat(before.bytes(), addition);
+    return new Content(all, register(all, "v" + created.incrementAndGet()));
   }
 
   Content empty() {

@@ -123,10 +123,8 @@ public final class ProcessControl implements NodeControl {
     if (process instanceof NodeProcess) {
       ClusterStartup.awaitLoading(feed, started, processes.startTimeout(), otherwise);
     } else {
-      feed.awaitOrFail(
-          started,
-          processes.startTimeout(),
-          otherwise); // the lab cannot see processor time on another host
+      // The lab cannot see processor time on another host.
+      feed.awaitOrFail(started, processes.startTimeout(), otherwise);
     }
     NodeView now = feed.view().nodes().get(node);
     if (now == null || now.process() == Process.EXITED) {
