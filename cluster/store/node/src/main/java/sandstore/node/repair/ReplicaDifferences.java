@@ -32,9 +32,8 @@ import sandstore.wire.chunk.ChunkKey;
  */
 public final class ReplicaDifferences {
   private final NodeId self;
-  // These collections are linked, because they hold all chunks for a moment after a start. A plain
-  // hash
-  // table never shrinks, so each later sweep would visit all its empty buckets.
+  // These collections are linked, because they can hold all chunks for a moment after a start.
+  // A plain hash table never shrinks, so each later sweep would visit all its empty buckets.
   private final Set<ChunkKey> faulty = new LinkedHashSet<>();
   private final Set<ChunkKey> unlisted = new LinkedHashSet<>();
   private final Set<ChunkKey> unclaimed = new LinkedHashSet<>();

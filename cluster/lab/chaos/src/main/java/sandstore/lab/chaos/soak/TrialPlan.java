@@ -71,7 +71,7 @@ public record TrialPlan(String name, Schedule schedule, String layout, double ra
     return schedule.seed() % 2 == 0;
   }
 
-  /** Whether a workload appends to files. Without consensus, it could not know to which version. */
+  /** Whether a workload appends to files. It needs Raft, which loses no earlier append. */
   boolean appends() {
     return isRaft() && hasLargerChunks();
   }

@@ -40,9 +40,7 @@ public final class AppendWorkload extends Workload {
         .set(actions.folder().path(), Policy.newBuilder().setVersions(APPENDS).build(), call);
   }
 
-  /**
-   * It leaves a file after a failed write, because the result of a further append may not be known.
-   */
+  /** Stops appending to a file after a failed write, because its content may then be unknown. */
   @Override
   void runOperation(ClientActions actions) throws InterruptedException {
     String path = path(actions, files.getAndIncrement());

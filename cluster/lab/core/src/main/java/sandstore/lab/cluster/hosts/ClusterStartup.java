@@ -282,8 +282,8 @@ public final class ClusterStartup {
   }
 
   /**
-   * It stops growing once a leader serves, so that new entries do not count as progress of the
-   * start.
+   * The applied entries of all nodes, in units of {@link #REPLAY_STEP}. Returns 0 once a leader
+   * serves, so that new entries do not count as progress of the start.
    */
   private static long replaySteps(ClusterView view) {
     return FirstElection.settled(view) ? 0 : ProgressWait.appliedEntries(view) / REPLAY_STEP;
