@@ -42,12 +42,6 @@ public final class ClusterStartup {
   /** After this time, {@code up} reports nodes without a heartbeat and stops waiting for them. */
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Starting nodes make progress if they use this much processor time within the timeout. */
-  private static final Duration MIN_CPU_TIME = Duration.ofMillis(200);
-
-  /** A node that has used this much processor time without starting is stuck. */
-  private static final Duration MAX_CPU_TIME = Duration.ofMinutes(2);
-
   /**
    * One more than the processors, because a starting node also waits for its disk and its peers.
    */
@@ -168,6 +162,8 @@ public final class ClusterStartup {
     long restAt = System.nanoTime() + MAJORITY_TIMEOUT.toNanos();
     int shown = -1;
     long shownSteps = 0;
+    long progressAt = System.nanoTime();
+    var extensions = new StartupExtensions(TIMEOUT, nodes.size());
     boolean restMayStart = spawned == nodes.size();
     while (true) {
       ClusterView view = feed.view();
@@ -184,6 +180,8 @@ public final class ClusterStartup {
       if (up != shown || steps != shownSteps) {
         shown = up;
         shownSteps = steps;
+        progressAt = System.nanoTime();
+        extensions = new StartupExtensions(TIMEOUT, nodes.size() - up);
         deadline = System.nanoTime() + TIMEOUT.toNanos();
         progress.onProgress(up, nodes.size(), waitingFor(view));
       }
@@ -204,15 +202,15 @@ public final class ClusterStartup {
                   || (needsLeader && FirstElection.settled(v));
       Duration used = startingCpuTime(view);
       if (!feed.await(changed, left) && restMayStart) {
-        if (startingCpuTime(view).minus(used).compareTo(MIN_CPU_TIME) >= 0
-            && used.compareTo(MAX_CPU_TIME.multipliedBy(nodes.size() - up)) < 0) {
-          progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine is busy");
+        if (extensions.extend(used, startingCpuTime(view))) {
+          progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine may be busy");
           deadline = System.nanoTime() + TIMEOUT.toNanos();
           continue;
         }
         String text =
             "%s of %s nodes are up after %s s without progress"
-                .formatted(up, nodes.size(), TIMEOUT.toSeconds());
+                .formatted(
+                    up, nodes.size(), Duration.ofNanos(System.nanoTime() - progressAt).toSeconds());
         throw new DefiniteFailure(Failure.Code.TIMEOUT, text + (settled ? "" : ", and none leads"));
       }
     }
@@ -221,12 +219,13 @@ public final class ClusterStartup {
   /**
    * Like {@link EventFeed#awaitOrFail}, for local nodes that load their snapshots and list their
    * chunks. The wait continues while they use at least a tenth of a processor, up to {@link
-   * #MAX_CPU_TIME} for each node of the cluster.
+   * StartupExtensions#MAX_CPU_TIME} for each node of the cluster.
    */
   static void awaitLoading(
       EventFeed feed, Predicate<ClusterView> loaded, Duration timeout, String otherwise)
       throws InterruptedException {
-    long maxMillis = MAX_CPU_TIME.toMillis() * Math.max(1, feed.view().nodes().size());
+    long maxMillis =
+        StartupExtensions.MAX_CPU_TIME.toMillis() * Math.max(1, feed.view().nodes().size());
     if (!ProgressWait.await(
         () -> feed.await(loaded, timeout),
         () -> Math.min(maxMillis, startingCpuTime(feed.view()).toMillis()),
