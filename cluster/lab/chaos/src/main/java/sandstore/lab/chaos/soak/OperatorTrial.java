@@ -33,8 +33,9 @@ public record OperatorTrial(Lab lab, long seed, Path folder) {
    * What the oracle has found.
    *
    * @param judged the steps that it could compare with the state before them
+   * @param seconds the duration of this part
    */
-  public record Finding(int judged, Optional<String> violation) {}
+  public record Finding(int judged, double seconds, Optional<String> violation) {}
 
   /**
    * Runs the steps. The lab must have no cluster, running or stored. It has none afterwards.
@@ -42,21 +43,27 @@ public record OperatorTrial(Lab lab, long seed, Path folder) {
    * @throws sandstore.wire.StoreException if the cluster did not come up
    */
   public Finding run() throws InterruptedException, IOException {
+    long startNanos = System.nanoTime();
     OperatorPlan plan = OperatorPlanner.plan(seed, STEPS);
     Files.createDirectories(folder);
     try {
       OperatorRun run = new OperatorRun(plan, new LabTarget(lab, plan, folder));
       try {
         run.run();
-        return new Finding(run.judged(), Optional.empty());
+        return new Finding(run.judged(), secondsSince(startNanos), Optional.empty());
       } catch (OperatorViolationException e) {
         Path script = Files.writeString(folder.resolve(ID + "-" + seed + ".lab"), plan.script());
         return new Finding(
             run.judged(),
+            secondsSince(startNanos),
             Optional.of(e.getMessage() + "; lab -k " + script + " repeats the steps"));
       }
     } finally {
       SoakTrial.removeCluster(lab);
     }
+  }
+
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -105,7 +105,7 @@ public record TrialResult(
         seed,
         topology,
         nodes,
-        seconds,
+        seconds + operator.seconds(),
         operations,
         acknowledged,
         during,

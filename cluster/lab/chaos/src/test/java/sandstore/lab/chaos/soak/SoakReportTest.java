@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,5 +79,11 @@ final class SoakReportTest {
     Path file = folder.resolve("seed-000005.result.json");
     result.write(file);
     assertThat(TrialResult.read(file)).isEqualTo(result);
+  }
+
+  @Test
+  void theDurationIncludesTheOperatorsPart() {
+    TrialResult trial = ok(3).with(new OperatorTrial.Finding(16, 100, Optional.empty()));
+    assertThat(new SoakSummary(List.of(ok(2), trial)).describe()).startsWith("2 trials in 3 min");
   }
 }
