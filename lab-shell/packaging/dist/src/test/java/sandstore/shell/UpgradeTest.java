@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import sandstore.OnProcesses;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.settings.NodeSettings;
 
 /** Nodes of the last release and of this build run side by side, and are upgraded one by one. */
@@ -28,6 +30,9 @@ final class UpgradeTest extends JoinedLab {
 
   /** Each mix of versions must answer so many operations. */
   private static final int OPERATIONS = 500;
+
+  /** Enough for the leader to repair in batches. */
+  private static final int SMALL_CHUNKS = 200;
 
   private static final Pattern ANSWERED = Pattern.compile("([0-9]+) operations answered");
 
@@ -71,8 +76,44 @@ final class UpgradeTest extends JoinedLab {
     }
   }
 
+  /** The release knows no batches, so the leader must copy each chunk that an old node skips. */
+  @Test
+  void manySmallChunksAreRepairedFromAndToAnOldNode() throws Exception {
+    byte[] content = new byte[SMALL_CHUNKS * ChunkRefs.SMALL_BYTES];
+    new Random(1).nextBytes(content);
+    Files.write(scratch.resolve("file"), content);
+    try (LoopbackNodes released = new LoopbackNodes(ReleasedLab.launcher(RELEASE), nodes.folder);
+        LoopbackNodes current = nodes) {
+      nodes = released;
+      released.deploy(4);
+      loops.addAll(found(4));
+      for (int number : List.of(2, 3)) {
+        stop(number);
+        start(number, current);
+      }
+      makeLeader(2);
+      awaitOk("expect nodes.all(n, n.id == leader || health[leader][n.id] == 'alive')");
+      ok("put file /f --chunk-size 64KiB; repair --grace 1h");
+      stop(4);
+      ok("wait underReplicated >= 100 within 120s; repair --grace 1ms");
+
+      ok("wait underReplicated == 0 within 120s");
+      for (int number = 1; number <= 3; number++) {
+        ok("get /f copy" + number + " --from node" + number);
+        assertThat(scratch.resolve("copy" + number)).hasBinaryContent(content);
+      }
+    }
+  }
+
   /** Lets this node lead while the workloads go on. */
   private void serve(String mix, int leader, int format) throws IOException {
+    makeLeader(leader);
+    awaitOperations(OPERATIONS);
+    assertFormat(format);
+    System.out.printf("upgrade: %s: format %d, %d operations so far%n", mix, format, answered());
+  }
+
+  private void makeLeader(int leader) {
     NodeId node = NodeId.of(leader);
     await()
         .atMost(BOUND)
@@ -83,18 +124,19 @@ final class UpgradeTest extends JoinedLab {
               }
               assertThat(lab.view().leader().map(NodeView::id)).contains(node);
             });
-    awaitOperations(OPERATIONS);
-    assertFormat(format);
-    System.out.printf("upgrade: %s: format %d, %d operations so far%n", mix, format, answered());
   }
 
   /** The node misses some operations, so it must catch up. */
   private void restart(int number, LoopbackNodes build) throws IOException, InterruptedException {
     stop(number);
     awaitOperations(OPERATIONS / 2);
+    start(number, build);
+  }
+
+  private void start(int number, LoopbackNodes build) throws IOException {
     loops.set(number - 1, build.startNode(number));
     await().atMost(BOUND).until(() -> build.verb(number, "ready").status() == 0);
-    awaitReady(3);
+    awaitReady(loops.size());
   }
 
   private void stop(int number) throws InterruptedException {
