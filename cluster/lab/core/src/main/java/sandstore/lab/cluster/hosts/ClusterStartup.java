@@ -207,11 +207,7 @@ public final class ClusterStartup {
           deadline = System.nanoTime() + TIMEOUT.toNanos();
           continue;
         }
-        String text =
-            "%s of %s nodes are up after %s s without progress"
-                .formatted(
-                    up, nodes.size(), Duration.ofNanos(System.nanoTime() - progressAt).toSeconds());
-        throw new DefiniteFailure(Failure.Code.TIMEOUT, text + (settled ? "" : ", and none leads"));
+        throw timedOut(Duration.ofNanos(System.nanoTime() - progressAt));
       }
     }
   }
@@ -262,12 +258,28 @@ public final class ClusterStartup {
     }
   }
 
+  /** Describes the cluster as it is now, because a leader can be elected during a wait. */
+  private DefiniteFailure timedOut(Duration withoutProgress) {
+    ClusterView view = feed.view();
+    List<String> missing = missingNodes(view);
+    return new DefiniteFailure(
+        Failure.Code.TIMEOUT,
+        "%s of %s nodes are up after %s s without progress"
+                .formatted(up(view), nodes.size(), withoutProgress.toSeconds())
+            + (view.leader().isEmpty() ? ", and none leads" : "")
+            + (missing.isEmpty() ? "" : "; " + String.join(", ", missing) + " did not start"));
+  }
+
+  /** The names of the nodes that have not reported their state. */
+  private List<String> missingNodes(ClusterView view) {
+    return nodes.stream()
+        .filter(node -> view.node(node).filter(ClusterStartup::hasReported).isEmpty())
+        .map(NodeId::name)
+        .toList();
+  }
+
   private String waitingFor(ClusterView view) {
-    List<String> missing =
-        nodes.stream()
-            .filter(node -> view.node(node).filter(ClusterStartup::hasReported).isEmpty())
-            .map(NodeId::name)
-            .toList();
+    List<String> missing = missingNodes(view);
     if (!missing.isEmpty()) {
       return "waiting for " + String.join(", ", missing);
     }
