@@ -98,6 +98,16 @@ final class NamespaceTarget implements ModelTarget {
         .anyMatch(a -> a.getName().equals("cors") && a.getValue().contains(">" + origin + "<"));
   }
 
+  /** The model asks only for numbers above those of all older versions. */
+  @Override
+  public boolean mayHaveSafeVersion(String key, long number) {
+    try {
+      return manifest(key, number).getInfo().getVersion() == number;
+    } catch (DefiniteFailure noSuchVersion) {
+      return false;
+    }
+  }
+
   boolean lags() {
     return namespace.replicaCounts().chunks(list -> list.lags(sites)) > 0;
   }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sandstore.lab.chaos.model.ModelRun;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.proto.Policy;
 import sandstore.wire.chunk.StoragePolicy;
@@ -51,6 +53,29 @@ final class ReferenceModelTest {
             new ModelStep(ModelStep.Kind.MKDIR, bucket + "/b", "", 0, none),
             new ModelStep(ModelStep.Kind.MOVE, bucket + "/b", bucket + "/a/%self", 0, none));
     assertThat(new ModelSequence(steps, StoragePolicy.FORMAT).difference()).isEmpty();
+  }
+
+  @Test
+  void aMovedFileGetsANumberAboveItsSafeVersion() throws InterruptedException {
+    String from = NamespaceTarget.BUCKET + "/from";
+    String to = NamespaceTarget.BUCKET + "/to";
+    Policy none = Policy.getDefaultInstance();
+    Policy async = Policy.newBuilder().setVersions(3).setAsync(true).build();
+    NamespaceTarget store = new NamespaceTarget(NodeSettings.NEWEST_FORMAT, true);
+    ModelRun run = new ModelRun(store, NamespaceTarget.BUCKET, NamespaceTarget.CHUNK_SIZE);
+    for (ModelStep step :
+        List.of(
+            new ModelStep(ModelStep.Kind.PUT, from, "", 100, none),
+            new ModelStep(ModelStep.Kind.POLICY, NamespaceTarget.BUCKET, "", 0, async),
+            new ModelStep(ModelStep.Kind.PUT, to, "", 200, none),
+            new ModelStep(ModelStep.Kind.PUT, from, "", 300, none),
+            new ModelStep(ModelStep.Kind.MOVE_REPLACE, from, to, 0, none))) {
+      assertThat(run.run(step)).as(step.line()).isTrue();
+      run.compareChanges();
+    }
+    assertThat(Stream.of(1, 2, 3).map(number -> store.manifest(to, number).getInfo().getLength()))
+        .as("the replaced, the safe and the current version")
+        .containsExactly(200L, 100L, 300L);
   }
 
   @Test

@@ -83,6 +83,9 @@ public final class ModelRun {
     check("the answer" + reason, expected, answer);
     uploaded = step.kind() == ModelStep.Kind.S3_UPLOAD && answer.equals(OK) ? step.path() : "";
     if (info.getEtag() != 0) {
+      if (info.getVersion() != 0) {
+        followMove(step.to(), info.getVersion());
+      }
       String key = ModelState.key(step.to().isEmpty() ? step.path() : step.to());
       List<ModelVersion> history = model.state().history(key);
       check("a version of " + key, !history.isEmpty(), true);
@@ -120,6 +123,9 @@ public final class ModelRun {
    */
   public void compareChanges() throws InterruptedException {
     try {
+      for (String path : model.mayBeRenumbered()) {
+        followMove(path, store.stat(path).getVersion());
+      }
       followUpload();
       followSharing();
       comparison.compare(model.state(), compared);
@@ -141,6 +147,10 @@ public final class ModelRun {
     if (!store.manifest(uploaded, number).getInfo().getSha256().isEmpty()) {
       model.addHash(path);
     }
+  }
+
+  private void followMove(String path, long number) {
+    model.renumber(path, number, safe -> store.mayHaveSafeVersion(ModelState.key(path), safe));
   }
 
   /**

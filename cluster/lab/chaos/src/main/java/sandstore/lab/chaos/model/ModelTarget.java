@@ -70,4 +70,12 @@ public interface ModelTarget {
     }
     return all;
   }
+
+  /**
+   * Whether the last step may have left a safe version with this number. A real cluster can drop it
+   * before the model asks.
+   */
+  default boolean mayHaveSafeVersion(String key, long number) {
+    return true;
+  }
 }

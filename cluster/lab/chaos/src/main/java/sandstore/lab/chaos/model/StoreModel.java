@@ -44,6 +44,14 @@ final class StoreModel {
   /** The file whose chunks the last step may have given to its copy. */
   private @Nullable ModelVersion copied;
 
+  /** Whether a folder was ever asynchronous, so that files may have safe versions. */
+  private boolean mayLag;
+
+  /**
+   * For each file that the last step has moved: the highest number that a safe version can give it.
+   */
+  private final Map<String, Long> highestNumbers = new TreeMap<>();
+
   private final boolean bucketFormat;
 
   /** The flag is as in {@link ModelTarget}. */
@@ -69,6 +77,7 @@ final class StoreModel {
     replaced = 0;
     written.clear();
     copied = null;
+    highestNumbers.clear();
     before = state;
     state = before.copy();
     if (limit(bucket) == 0 || state.suspended) {
@@ -79,6 +88,7 @@ final class StoreModel {
       state.suspended &= limit(bucket) > 0;
       state.gaveIds |= limit(bucket) > 0 && !state.suspended;
     } catch (DefiniteFailure refusal) {
+      highestNumbers.clear();
       written.clear();
       state = before;
       throw refusal;
@@ -123,6 +133,28 @@ final class StoreModel {
     state.files.put(path, file(path).withChunksOf(equal, file(path).hashed() && equal.hashed()));
   }
 
+  /** The files that the last step has moved, and whose version number is not yet known. */
+  List<String> mayBeRenumbered() {
+    return List.copyOf(highestNumbers.keySet());
+  }
+
+  /**
+   * Completes a move with the store's version number, if a safe version explains that number. A
+   * moved file gets a higher number than its safe version. The model cannot know whether the file
+   * has one, because that depends on when repair runs.
+   *
+   * @param hasSafeVersion whether the file may have a safe version with a given number
+   */
+  void renumber(String path, long number, LongPredicate hasSafeVersion) {
+    Long highest = highestNumbers.remove(path);
+    if (highest != null
+        && number > file(path).number()
+        && number <= highest
+        && hasSafeVersion.test(number - 1)) {
+      state.files.put(path, file(path).as(file(path).id(), number));
+    }
+  }
+
   /** Completes an upload whose parts the store has not joined, but stored again. */
   void addHash(String path) {
     state.files.put(path, file(path).withChunksOf(file(path), true));
@@ -151,6 +183,7 @@ final class StoreModel {
       case POLICY -> {
         require(state.folders.containsKey(path), Code.NOT_FOUND);
         StoragePolicy policy = state.policy(path).with(step.policy());
+        mayLag |= policy.async();
         boolean none = policy.isDefault() && state.nearestPolicy(parent(path)).isEmpty();
         state.folders.put(path, new Settings(none ? null : policy, folder(path).quota()));
         state.suspended &= !(path.equals(bucket) && step.policy().hasVersions());
@@ -357,6 +390,10 @@ final class StoreModel {
           mark(key(path), file);
           long next = highest(state.olderOf(key(renamed.apply(path)))) + 1;
           state.files.put(renamed.apply(path), file.as(file.id(), Math.max(file.number(), next)));
+          if (mayLag) {
+            long replacedNumber = highest(before.history(key(renamed.apply(path))));
+            highestNumbers.put(renamed.apply(path), Math.max(next, replacedNumber) + 1);
+          }
         });
     checkQuotas(to);
   }
