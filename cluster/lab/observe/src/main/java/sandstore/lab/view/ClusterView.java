@@ -19,6 +19,9 @@ import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
+import sandstore.wire.member.WriteRule;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -184,6 +187,29 @@ public record ClusterView(
   /** The smallest number that is more than half of the voters. */
   public int majority() {
     return voters().size() / 2 + 1;
+  }
+
+  /** What a node can do now, and why not. A node that the view does not have is unreachable. */
+  public NodeAbilities abilities(NodeId id) {
+    NodeView node = nodes.get(id);
+    return node == null
+        ? NodeAbilities.of(NodeCondition.UNREACHABLE)
+        : new ObservedConditions(this, node).abilities();
+  }
+
+  /** The abilities of all nodes, in a new map. */
+  public SortedMap<NodeId, NodeAbilities> abilities() {
+    SortedMap<NodeId, NodeAbilities> all = new TreeMap<>();
+    nodes.keySet().forEach(id -> all.put(id, abilities(id)));
+    return all;
+  }
+
+  /** What a write needs; empty until a leader has reported the cluster's numbers of copies. */
+  public Optional<WriteRule> writeRule() {
+    var copies = repairState.health().copies();
+    return copies.getWanted() == 0
+        ? Optional.empty()
+        : Optional.of(new WriteRule(copies.getWanted(), copies.getMinimum(), sites()));
   }
 
   /** Whether a running node places no new chunks on this node, because it is slow. */

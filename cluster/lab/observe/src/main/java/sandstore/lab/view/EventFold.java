@@ -77,6 +77,7 @@ public final class EventFold {
       case ORDERS_OBEYED -> MemberEventCases.faultsApplied(view, node, e);
       case QUARANTINED -> MemberEventCases.quarantined(view, node, e);
       case DISK_SPACE_CHANGED -> node.diskFull = e.getDiskSpaceChanged().getFull();
+      case DISK_FAILED -> node.fsyncFailed |= e.getDiskFailed().getRefusesChunks();
       case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
       case EVENTS_LOST -> node.clearVolatileState();
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);
@@ -106,7 +107,7 @@ public final class EventFold {
       // The view has no sessions and no member table.
       case SESSION_OPENED, SESSION_EXPIRED, MEMBER_REGISTERED, MEMBER_ADMITTED, MEMBER_RETIRED -> {}
       // Later events report the effects.
-      case NODE_STALLED, DISK_FAILED, SNAPSHOT_DAMAGED, POWER_LOST, BYTES_FLIPPED -> {}
+      case NODE_STALLED, SNAPSHOT_DAMAGED, POWER_LOST, BYTES_FLIPPED -> {}
       // Only the lab and its client report these.
       case NODE_SPAWNED,
           NODE_EXITED,

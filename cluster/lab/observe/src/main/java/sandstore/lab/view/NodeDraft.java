@@ -51,6 +51,7 @@ final class NodeDraft {
   long electionTimeoutMillis;
   List<NodeId> slow = List.of();
   boolean diskFull;
+  boolean fsyncFailed;
 
   NodeDraft(NodeId id) {
     this.id = id;
@@ -93,6 +94,7 @@ final class NodeDraft {
     electionTimeoutMillis = from.electionTimeoutMillis();
     slow = from.slow();
     diskFull = from.diskFull();
+    fsyncFailed = from.fsyncFailed();
   }
 
   NodeView view() {
@@ -132,7 +134,8 @@ final class NodeDraft {
         quarantined,
         electionTimeoutMillis,
         slow,
-        diskFull);
+        diskFull,
+        fsyncFailed);
   }
 
   /**
@@ -172,6 +175,7 @@ final class NodeDraft {
     wiped = false;
     quarantined = List.of();
     faultVersion = 0;
+    fsyncFailed = false;
     clearVolatileState();
   }
 
@@ -251,6 +255,7 @@ final class NodeDraft {
     electionTimeoutMillis = s.getElectionTimeoutMillis();
     slow = names(s.getSlowList());
     diskFull = s.getDiskFull();
+    fsyncFailed = s.getFsyncFailed();
     if (!quarantined.isEmpty() && process == NodeView.Process.RUNNING) {
       process = NodeView.Process.QUARANTINED;
     }

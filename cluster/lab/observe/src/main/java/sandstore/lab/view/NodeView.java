@@ -38,6 +38,7 @@ import sandstore.wire.NodeId;
  * @param electionTimeoutMillis 0 if not known
  * @param slow the nodes on which it places no new chunks, because they are slow
  * @param diskFull whether its real disk has no room for another whole chunk
+ * @param fsyncFailed whether this process refuses chunks, because an fsync has failed
  */
 public record NodeView(
     NodeId id,
@@ -75,7 +76,8 @@ public record NodeView(
     List<String> quarantined,
     long electionTimeoutMillis,
     List<NodeId> slow,
-    boolean diskFull) {
+    boolean diskFull,
+    boolean fsyncFailed) {
 
   /**
    * What the operating system says. Only a node of a joined cluster can be unreachable: it may run

@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
+import sandstore.proto.ChunkRisks;
+import sandstore.proto.CopyCounts;
 import sandstore.proto.RepairBlocked;
 import sandstore.proto.Tolerance;
 import sandstore.wire.NodeId;
@@ -48,15 +50,32 @@ public record RepairState(
    *
    * @param tolerance what every chunk survives; empty if that is unknown, or there are no chunks
    * @param blocked the chunks that the leader cannot repair
+   * @param risks the chunks that are in danger, and the nodes that they depend on
+   * @param copies the cluster's numbers of copies; 0 until a leader reports them
    */
-  public record ChunkHealth(Optional<FaultTolerance> tolerance, RepairBlocked blocked) {
+  public record ChunkHealth(
+      Optional<FaultTolerance> tolerance,
+      RepairBlocked blocked,
+      ChunkRisks risks,
+      CopyCounts copies) {
     static final ChunkHealth UNKNOWN =
-        new ChunkHealth(Optional.empty(), RepairBlocked.getDefaultInstance());
+        of(
+            null,
+            RepairBlocked.getDefaultInstance(),
+            ChunkRisks.getDefaultInstance(),
+            CopyCounts.getDefaultInstance());
 
-    static ChunkHealth of(@Nullable Tolerance tolerance, RepairBlocked blocked) {
+    static ChunkHealth of(
+        @Nullable Tolerance tolerance, RepairBlocked blocked, ChunkRisks risks, CopyCounts copies) {
       return new ChunkHealth(
           Optional.ofNullable(tolerance).map(t -> new FaultTolerance(t.getNodes(), t.getZones())),
-          blocked);
+          blocked,
+          risks,
+          copies);
+    }
+
+    ChunkHealth with(CopyCounts now) {
+      return new ChunkHealth(tolerance, blocked, risks, now);
     }
   }
 

@@ -31,7 +31,11 @@ final class RepairStateCodec {
         .health()
         .tolerance()
         .ifPresent(t -> picture.getToleranceBuilder().setNodes(t.nodes()).setZones(t.zones()));
-    return picture.setBlocked(state.health().blocked()).build();
+    return picture
+        .setBlocked(state.health().blocked())
+        .setRisks(state.health().risks())
+        .setCopies(state.health().copies())
+        .build();
   }
 
   private static WorkPicture of(RepairState.Work work) {
@@ -65,7 +69,10 @@ final class RepairStateCodec {
         picture.getDrainingIndex(),
         picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty(),
         RepairState.ChunkHealth.of(
-            picture.hasTolerance() ? picture.getTolerance() : null, picture.getBlocked()));
+            picture.hasTolerance() ? picture.getTolerance() : null,
+            picture.getBlocked(),
+            picture.getRisks(),
+            picture.getCopies()));
   }
 
   private static RepairState.GracePeriod awaited(AwaitedPicture picture) {

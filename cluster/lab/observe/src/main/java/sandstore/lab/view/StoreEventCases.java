@@ -1,6 +1,5 @@
 package sandstore.lab.view;
 
-import java.util.List;
 import java.util.OptionalLong;
 import sandstore.proto.ChunkCounts;
 import sandstore.proto.Event;
@@ -17,7 +16,8 @@ import sandstore.wire.NodeId;
  *
  * <ul>
  *   <li>it comes from the current leader,
- *   <li>it includes every change that the view has seen, and
+ *   <li>it includes every change that the view has seen,
+ *   <li>the leader knew which nodes are quarantined, and
  *   <li>every node that the leader believed alive is running and can reach the leader.
  * </ul>
  *
@@ -52,12 +52,15 @@ final class StoreEventCases {
 
   static void replicationCounted(ViewDraft view, NodeDraft node, Event event) {
     ReplicationCounted count = event.getReplicationCounted();
+    if (count.hasCopies()) {
+      view.repair = view.repair.withHealth(view.repair.health().with(count.getCopies()));
+    }
     if (count.hasLag() && isLeader(view, node)) {
       view.sites = view.sites.with(count.getLag());
     }
     if (!isLeader(view, node)
         || count.getAppliedIndex() < view.namespaceIndex
-        || !allReachable(view, node.id, count.getBelievedAliveList())) {
+        || !allReachable(view, node.id, count)) {
       return;
     }
     view.namespaceIndex = count.getAppliedIndex();
@@ -70,7 +73,10 @@ final class StoreEventCases {
     view.repair =
         view.repair.withHealth(
             RepairState.ChunkHealth.of(
-                count.hasTolerance() ? count.getTolerance() : null, count.getBlocked()));
+                count.hasTolerance() ? count.getTolerance() : null,
+                count.getBlocked(),
+                count.getRisks(),
+                count.getCopies()));
   }
 
   /**
@@ -91,12 +97,20 @@ final class StoreEventCases {
     return view.before().leader().map(n -> n.id().equals(node.id)).orElse(false);
   }
 
-  private static boolean allReachable(ViewDraft view, NodeId counter, List<String> alive) {
-    return alive.stream()
+  private static boolean allReachable(ViewDraft view, NodeId counter, ReplicationCounted count) {
+    return count.getBelievedAliveList().stream()
         .map(NodeId::new)
         .filter(n -> !n.equals(counter))
         .allMatch(
-            n -> view.before().hasNode(n, NodeView::alive) && reaches(view.before(), n, counter));
+            n ->
+                view.before().hasNode(n, known -> runsAsCounted(known, count))
+                    && reaches(view.before(), n, counter));
+  }
+
+  private static boolean runsAsCounted(NodeView node, ReplicationCounted count) {
+    return count.getRisks().containsUnsaved(node.id().name())
+        ? node.process() == NodeView.Process.QUARANTINED
+        : node.alive();
   }
 
   private static boolean reaches(ClusterView view, NodeId from, NodeId to) {

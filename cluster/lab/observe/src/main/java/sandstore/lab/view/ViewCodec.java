@@ -153,6 +153,7 @@ public final class ViewCodec {
             .addAllQuarantined(node.quarantined())
             .setElectionTimeoutMillis(node.electionTimeoutMillis())
             .setDiskFull(node.diskFull())
+            .setFsyncFailed(node.fsyncFailed())
             .addAllSlow(names(node.slow()));
     for (var entry : node.replicators().entrySet()) {
       NodeView.Replicator r = entry.getValue();

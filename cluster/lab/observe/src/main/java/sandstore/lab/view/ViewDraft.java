@@ -85,7 +85,7 @@ final class ViewDraft {
 
   /** Marks the leader's last count as out of date. */
   void forgetCounts() {
-    repair = repair.withHealth(RepairState.ChunkHealth.UNKNOWN);
+    repair = repair.withHealth(RepairState.ChunkHealth.UNKNOWN.with(repair.health().copies()));
     files = OptionalLong.empty();
     chunks = OptionalLong.empty();
     underReplicated = OptionalLong.empty();

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.wire.member;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
+import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.Redundancy;
+
+/**
+ * Says whether enough nodes accept chunks for a write. The upload planner, drain, removal and the
+ * lab's list of problems all ask it. A commit also needs a leader, which is not checked here. Pure.
+ *
+ * @param wanted the copies that a chunk without a policy should have
+ * @param minimum the copies that a commit requires, unless the chunk wants fewer
+ */
+public record WriteRule(int wanted, int minimum, SiteMap sites) {
+  /** How many nodes must accept a new chunk. */
+  public int needed(Redundancy redundancy) {
+    return Math.min(redundancy.neededToCommit(minimum), redundancy.nodes(wanted));
+  }
+
+  /** Says why a write to a folder without a policy is impossible; empty if it is possible. */
+  public Optional<String> objection(Map<NodeId, NodeAbilities> nodes) {
+    return objection(nodes, Redundancy.DEFAULT, false);
+  }
+
+  /**
+   * Says why a write is impossible, with the causes; empty if it is possible.
+   *
+   * @param async whether the write is answered before a second site has it
+   */
+  public Optional<String> objection(
+      Map<NodeId, NodeAbilities> nodes, Redundancy redundancy, boolean async) {
+    List<NodeId> accepting =
+        nodes.entrySet().stream()
+            .filter(node -> node.getValue().acceptsChunks())
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    int needed = needed(redundancy);
+    if (accepting.size() < needed) {
+      return Optional.of(
+          "%s needs %s, but %s"
+              .formatted(
+                  write(redundancy),
+                  needed == 1 ? "1 node" : needed + " nodes",
+                  only(NodeId.names(accepting), nodes)));
+    }
+    if (sites.isEmpty() || async) {
+      return Optional.empty();
+    }
+    List<String> inSites = accepting.stream().map(sites::siteOf).toList();
+    if (FaultTolerance.best(inSites, redundancy.nodes(wanted), redundancy.needed()).zones() > 0) {
+      return Optional.empty();
+    }
+    List<String> distinct = inSites.stream().distinct().toList();
+    return Optional.of(
+        distinct.size() == 1 && !redundancy.isCoded()
+            ? "a write needs two data sites, but " + only(distinct, nodes)
+            : "a write with %s would not survive the loss of a site: %s"
+                .formatted(redundancy.describe(wanted), only(NodeId.names(accepting), nodes)));
+  }
+
+  private String write(Redundancy redundancy) {
+    return redundancy.isCoded() ? "a write with " + redundancy.describe(wanted) : "a write";
+  }
+
+  private static String only(List<String> accepting, Map<NodeId, NodeAbilities> nodes) {
+    String causes = NodeAbilities.explain(nodes, NodeAbility.ACCEPT_CHUNKS);
+    return (accepting.isEmpty() ? "no node" : "only " + NodeCondition.enumerate(accepting))
+        + (accepting.size() > 1 ? " accept chunks" : " accepts chunks")
+        + (causes.isEmpty() ? "" : " (" + causes + ")");
+  }
+}
