@@ -107,9 +107,7 @@ class AttachTest {
               new LabProcess.Answer(
                   2,
                   "",
-                  "lab: cannot join the lab on "
-                      + home
-                      + ": the lab does not open for this token\n"));
+                  "lab: cannot join the lab on " + home + ": the lab rejected this token\n"));
 
       assertThat(owner.ends().status()).isZero();
       attached.types("ls /");

@@ -112,7 +112,7 @@ final class LabProcess {
         throw new AssertionError("still running: " + name);
       }
       // A busy machine can make any put slow, and tests judge no time.
-      String err = err().replaceAll("(?m)^the (chunk chain|log) took longest: .*\n", "");
+      String err = err().replaceAll("(?m)^slow write: .*\n", "");
       return new Answer(process.exitValue(), out(), err);
     }
 

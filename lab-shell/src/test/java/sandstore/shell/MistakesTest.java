@@ -230,7 +230,7 @@ class MistakesTest {
             "  put -r dir stores a folder",
             "refused: there is no node8",
             "  nodes are node1, also leader, follower, followers, any, all",
-            "refused: " + folder.resolve("file") + " exists already, and is another file",
+            "refused: " + folder.resolve("file") + " already exists with different content",
             "  give another name: sample 20MiB other.bin",
             "refused: \"12\" is not a duration",
             "  durations look like 200ms, 5s, 2m",

@@ -155,7 +155,7 @@ class HeldMessagesTest {
     assertThat(ending.message()).contains("may have happened");
     lab.ok("heal");
     lab.ok("settle");
-    assertThat(lab.result("settle").text().get(0)).contains("/dark: it has happened, once");
+    assertThat(lab.result("settle").text().get(0)).contains("/dark: it happened exactly once");
     lab.ok("stat /dark");
     lab.ok("settle");
     assertThat(lab.result("settle").text().get(0)).contains("no operation");
@@ -200,7 +200,7 @@ class HeldMessagesTest {
             Map.entry("dup all", "hold a message first"),
             Map.entry("step", "hold a message first"),
             Map.entry("why me", "ask why"),
-            Map.entry("why leader node9", "status shows"));
+            Map.entry("why leader node9", "status lists"));
     mistakes.forEach(
         (line, hint) -> {
           CommandResult ending = lab.run(line);

@@ -69,7 +69,7 @@ final class OperatorTest {
         CommandResult refused = lab.run(line);
         assertThat(refused.status()).as(line).isEqualTo(2);
         assertThat(refused.message())
-            .contains("/f survives the loss of any two nodes", "survives no loss");
+            .contains("/f tolerates 2 node failures", "tolerates no node failure");
       }
       lab.ok("cp /one/f /other; cp /f /one/g; mv --replace /one/f /one/g; cp /other /f --force");
     }

@@ -101,7 +101,7 @@ final class PolicyTest {
             "policy /d --code 3", "2 to 10 data fragments",
             "policy /d --copies 2", "2 copies need 2 nodes, and the cluster has 1",
             "policy /d --versions 1001", "0 to 1000",
-            "policy /d --chunk-size 1KiB", "64 KiB to 64 MiB",
+            "policy /d --chunk-size 1KiB", "64 KiB and 64 MiB",
             "policy /d/a --compress", "is a file",
             "put --text x /none/x --compress", "no such file or folder",
             "cp /none /b", "no such file or folder",

@@ -34,7 +34,7 @@ final class PromisesTest {
       assertThat(text(lab, "chunks"))
           .contains(
               "the data survives the loss of any two zones",
-              "available only for the loss of any one zone (needs 3 of 5 voters)");
+              "stays available if 1 zone fails (needs 3 of 5 voters)");
 
       lab.ok("kill zone2");
       awaitStatus(
@@ -75,7 +75,7 @@ final class PromisesTest {
         assertThat(promise(lab, command))
             .as(command)
             .isEqualTo("{bytes={nodes=2, zones=1}, available={nodes=1, zones=0}}");
-        assertThat(text(lab, command)).contains("voters");
+        assertThat(text(lab, command).contains("voters")).isEqualTo(!command.equals("put"));
       }
 
       lab.ok(
@@ -91,10 +91,10 @@ final class PromisesTest {
               () -> {
                 lab.ok("status");
                 assertThat(text(lab, "status"))
-                    .contains("cannot repair 24 chunks", "give its checksum", "some data is lost");
+                    .contains("cannot repair 24 chunks", "give its checksum", "unreadable");
               });
       lab.ok("chunks /hopeless");
-      assertThat(text(lab, "chunks")).contains("lost for now");
+      assertThat(text(lab, "chunks")).contains("unreadable");
 
       lab.ok("rm /hopeless");
       await()

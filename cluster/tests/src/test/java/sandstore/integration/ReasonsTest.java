@@ -81,7 +81,7 @@ final class ReasonsTest {
       }
       assertThat(replies).noneMatch(reply -> reply.contains("no decision"));
       assertThat(replies)
-          .filteredOn(reply -> reply.contains("moved meanwhile"))
+          .filteredOn(reply -> reply.contains("changed meanwhile"))
           .hasSizeLessThan(STEPS / 10);
     }
   }

@@ -63,7 +63,8 @@ final class RepairTest {
       lab.ok("up raft; transfer node1; kill node3; put --text x /x");
       assertThat(lab.result("put").fields().get("copies")).isEqualTo(2);
       assertThat(Style.strip(lab.result("put").text().get(1)))
-          .isEqualTo("on 2 nodes so far, of 3: repair makes the others");
+          .isEqualTo(
+              "only 2 of 3 copies are stored; repair adds the rest when enough nodes are available");
       lab.ok("start node3; wait files == 1 && underReplicated == 0 within 60s");
       assertThat(Copies.of(lab, List.of("/x"))).allSatisfy(c -> assertThat(c).hasSize(3));
       lab.ok("append --text y /x");

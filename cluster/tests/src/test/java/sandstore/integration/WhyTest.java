@@ -59,14 +59,14 @@ class WhyTest {
       assertThat(lab.cluster().events().after(0, 100_000))
           .anyMatch(e -> e.event().getOperationOk().getChunkMicros() >= heldMicros);
       assertThat(ask(lab, "why slow"))
-          .contains("put /a took", "the chunk chain took", "the log took");
+          .contains("put /a took", "to store the data", "commit the metadata");
     }
   }
 
   @Test
   void theLongerPartIsNamedFirst() {
     assertThat(UploadTimeText.of(1_500_000, 1_520_000))
-        .isEqualTo("the chunk chain took longest: 1.5 s; the log took 20 ms");
-    assertThat(UploadTimeText.of(20_000, 1_520_000)).startsWith("the log took longest: 1.5 s");
+        .isEqualTo("1.5 s to store the data, 20 ms to check and commit the metadata");
+    assertThat(UploadTimeText.of(20_000, 1_520_000)).startsWith("20 ms to store the data, 1.5 s");
   }
 }

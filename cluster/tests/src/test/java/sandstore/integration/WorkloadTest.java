@@ -66,7 +66,7 @@ final class WorkloadTest {
       lab.ok("up raft --nodes 1 --chunk-size 64KiB; workload start model --clients 1");
       await().until(() -> readsAFileOfTheModel(lab));
       lab.ok("workload stop; check");
-      assertThat(lab.cluster().history().remarks()).anyMatch(remark -> remark.contains("left out"));
+      assertThat(lab.cluster().history().remarks()).anyMatch(remark -> remark.contains("skipped"));
     }
   }
 

@@ -47,7 +47,7 @@ final class LessonPageTest {
 
       press(browser, "Puzzles");
       press(browser, "Find the damage");
-      browser.awaitText("#lesson", "known now: 0", "must not happen, and has not: a file was read");
+      browser.awaitText("#lesson", "known now: 0", "avoided so far: a file was read");
       type(browser, "scrub now");
       pressOffer(browser, web);
       browser.awaitText("#lesson", "done: Find the damage");

@@ -208,7 +208,7 @@ public final class LessonCommand implements LabCommand {
       case "test" -> {
         if (detours && (solutions || transcript != null)) {
           throw new UsageException(
-              "--detours does not go with --solutions or --transcript",
+              "--detours cannot be used with --solutions or --transcript",
               "lesson test elections --detours");
         }
         var options =

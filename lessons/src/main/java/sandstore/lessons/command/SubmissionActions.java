@@ -54,7 +54,7 @@ public final class SubmissionActions {
     Map<String, Integer> screens =
         Submission.write(file, passes, lessons, LearnerProgress.in(home)::hints);
     if (LessonSession.isUnfinished(context.lab())) {
-      context.note("the present screen is not in it yet");
+      context.note("the current screen is not included yet");
     }
     List<String> lines = new ArrayList<>();
     lines.add("wrote " + file + " (" + ByteSizes.of(Files.size(file)) + ")");

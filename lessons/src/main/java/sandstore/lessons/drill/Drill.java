@@ -50,7 +50,7 @@ final class Drill extends Quiz {
         ? Optional.of(
             new UsageException(
                 "a question of the drill is open",
-                "type a letter, also as a guess: the verdict explains the rule; drill shows the question again"))
+                "type a letter, even if you must guess: the answer explains the rule; drill shows the question again"))
         : Optional.empty();
   }
 }

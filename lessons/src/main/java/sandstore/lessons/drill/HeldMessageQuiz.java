@@ -76,7 +76,7 @@ final class HeldMessageQuiz extends Quiz {
     } else {
       context.note(
           sentence
-              + ". Its state moved while the question was open, so your answer is not counted");
+              + ". Its state changed while the question was open, so your answer is not counted");
     }
     if (!context.view().heldMessages().held().isEmpty()) {
       context.note("step --ask asks about the next message");

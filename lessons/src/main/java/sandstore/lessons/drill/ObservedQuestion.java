@@ -40,7 +40,8 @@ record ObservedQuestion(EventTimeline events, Held held) {
     RequestKind kind =
         RequestKind.named(message.getKind())
             .filter(known -> known != RequestKind.HEARTBEAT)
-            .orElseThrow(() -> refusal("it is no vote, entry or snapshot of Raft"));
+            .orElseThrow(
+                () -> refusal("it is not a Raft message about a vote, an entry or a snapshot"));
     NodeView receiver =
         view.node(held.to())
             .filter(node -> node.alive() && node.known())

@@ -94,8 +94,8 @@ public abstract class Quiz implements SessionExtension {
 
   private String instructions() {
     return (audience.isPresent()
-            ? "the first true choice is right; type `answer` to count the votes from `serve web`, or votes such as `a 12 b 7`; "
-            : "type the letter of the first true choice; ")
+            ? "if several choices are true, the first is right; type `answer` to count the votes from `serve web`, or votes such as `a 12 b 7`; "
+            : "type a letter (if several choices are true, the first of them); ")
         + wayOut();
   }
 

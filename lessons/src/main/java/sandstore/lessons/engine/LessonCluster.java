@@ -94,7 +94,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
           .upToScreen(LessonPlace.clusterStart(lesson, screen), screen);
     } catch (TrialException e) {
       throw new UsageException(
-          "could not reach your place: " + e.getMessage(),
+          "could not restore your progress: " + e.getMessage(),
           "try again, or lesson start " + lesson.id() + " --again");
     } finally {
       claim(); // a screen may start a new cluster

@@ -106,7 +106,7 @@ record LessonPlayer(
     List<Integer> useful = offered.stream().map(TaskHelp.NumberedHint::number).toList();
     if (useful.isEmpty()) {
       throw new UsageException(
-          "there is no hint for this", "task shows it again; skip goes on without it");
+          "there is no hint for this", "task shows it again; skip continues without it");
     }
     int step = hints.next(task.id(), useful);
     List<String> read =
@@ -158,7 +158,7 @@ record LessonPlayer(
             context,
             texts.aside(
                 "not as planned",
-                "This run has left the plan of the lesson, so the next texts may not fit. If so, type `retry` at the next task."));
+                "This run differs from the lesson's plan, so the next screens may not match what you see. If so, type `retry` at the next task."));
         return;
       }
       if (left.isEmpty() || !typed.add(left.get().remedy())) {

@@ -327,7 +327,7 @@ public final class LessonSession implements SessionExtension {
     context.result("standing", Map.of("text", LessonText.plain(text)), text);
     if (statuses.stream().anyMatch(CheckStatus::broken)) {
       throw new ExpectationFailedException(
-          "something happened that must not happen: retry starts the task again");
+          "a rule of this task was broken: retry starts the task again");
     }
     if (!checks.evaluator().done(task.id())) {
       throw new ExpectationFailedException("not yet: " + missing(task));

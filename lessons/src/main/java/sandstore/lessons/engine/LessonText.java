@@ -113,7 +113,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
       lines.add("");
     } else if (part instanceof ScreenPart.Look look) {
       lines.addAll(barred(Style.NODE, "look", page(look.text(), 2)));
-      String live = "  watch " + look.view() + " shows it as it happens, q leaves it";
+      String live = "  at the plain prompt, watch " + look.view() + " shows this live; q returns";
       lines.add(Style.DIM.of(watch ? live : "  status, votes, log and events show it as text"));
       lines.add("");
     } else if (part instanceof ScreenPart.Question question) {
@@ -277,7 +277,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
   /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
   static String label(CheckStatus status) {
     boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
-    return (avoided ? "must not happen, and has not: " : "") + words(status.check().name());
+    return (avoided ? "avoided so far: " : "") + words(status.check().name());
   }
 
   List<String> noted(ScreenPart.Question question, String choice) {

@@ -43,7 +43,7 @@ record TaskRestore(LessonPlayer player, LessonCluster cluster) {
       return !inPlace;
     } catch (TrialException e) {
       throw new UsageException(
-          "could not reach your place: " + e.getMessage(),
+          "could not restore your progress: " + e.getMessage(),
           "try again, or "
               + position.lesson().kind()
               + " start "

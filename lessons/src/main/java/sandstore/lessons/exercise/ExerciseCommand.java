@@ -224,7 +224,7 @@ public final class ExerciseCommand implements LabCommand {
     Path file = file(context, exercise);
     if (Files.exists(file)) {
       throw new UsageException(
-          exercise.fileName() + " exists already, and stays as it is",
+          exercise.fileName() + " already exists, and was not changed",
           "exercise run " + exercise.name() + " tests it; delete the file to start again");
     }
     Files.writeString(file, exercise.withMistake(), StandardOpenOption.CREATE_NEW);
@@ -273,7 +273,7 @@ public final class ExerciseCommand implements LabCommand {
             "exercise",
             Map.of("name", exercise.name(), "passed", true),
             Style.GOOD.of("passed")
-                + ": under these faults the store served, and all answers are linearizable",
+                + ": under these faults the store stayed available, and all answers are linearizable",
             "Recap: " + exercise.recap(),
             "next: " + Style.NODE.of(nextStep(context)));
         return;

@@ -121,7 +121,10 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
       }
       if (result.status() != 0 && !mayFail) {
         return Optional.of(
-            "the store must also serve, but `" + line + "` did not succeed: " + result.message());
+            "the store must also stay available, but `"
+                + line
+                + "` did not succeed: "
+                + result.message());
       }
     }
     return Optional.empty();

@@ -18,7 +18,7 @@ import sandstore.lessons.script.ScreenPart;
 /** Compares the submissions of a class. Pure. */
 public final class ClassReport {
   static final String NO_PROOF =
-      "This shows honest work. It proves nothing: anyone can write such a file by hand.";
+      "This report assumes honest work. It proves nothing: a submission can be forged.";
 
   private static final String ONLY_A_SEARCH =
       "A task is a stage in which a search in memory found no failure. That is no proof.";

@@ -137,7 +137,7 @@ public record Submission(FileTree tree, String folder, Map<String, Integer> hint
       }
       return ScreenPass.read(text(tree, folder + place + "/" + ScreenPass.MARKS), recordings);
     } catch (UsageException e) {
-      throw new UngradableException("holds no whole recording: " + e.getMessage());
+      throw new UngradableException("has an incomplete recording: " + e.getMessage());
     }
   }
 

@@ -39,7 +39,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
   }
 
   /**
-   * @param why continues a sentence that begins with "it": "is no zip file"
+   * @param why continues a sentence that begins with "it": "is not a zip file"
    */
   private void unreadable(List<String> place, String why) {
     String remark = "not graded: it " + Style.sanitize(why);
@@ -69,7 +69,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
     try (FileTree tree = FileTree.zip(file)) {
       search(tree, place, depth);
     } catch (ZipException e) {
-      unreadable(place, "is no zip file");
+      unreadable(place, "is not a zip file");
     } catch (FileTree.TooManyFilesException e) {
       unreadable(place, String.valueOf(e.getMessage()));
     }
@@ -99,7 +99,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
     }
     others(tree, folders, zips).forEach((f, name) -> unreadable(inside(place, f), name));
     if (folders.isEmpty() && zips.isEmpty()) {
-      unreadable(place, "is no submission: lesson submit makes one");
+      unreadable(place, "is not a submission: lesson submit makes one");
     }
   }
 
@@ -135,7 +135,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
               || zips.stream().anyMatch(z -> z.startsWith(folder));
       if (!judged && PLATFORMS_FOLDER.matcher(folder).matches()) {
         String file = name.substring(folder.length());
-        others.putIfAbsent(folder, "is " + file + ", and no submission: lesson submit makes one");
+        others.putIfAbsent(folder, "is " + file + ", not a submission: lesson submit makes one");
       }
     }
     return others;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class Placeholders {
   private static final String FENCE = "```";
   private static final Pattern SENTENCE_BEGINS =
-      Pattern.compile("(?:^|[.!?:]\\s+|\\n\\s*\\n\\s*)[*_]*$");
+      Pattern.compile("(?:^|[.!?]\\s+|(?:^|\\n)[A-Z]\\w*:\\s+|\\n\\s*\\n\\s*)[*_]*$");
 
   private Placeholders() {}
 

@@ -188,7 +188,7 @@ class SubmissionActionsTest {
         });
     pack("flipped.zip", flipped);
     assertThat(types("lesson grade flipped.zip --lessons class"))
-        .contains("deeds/01 was not graded: it holds no whole recording", "1 of 2");
+        .contains("deeds/01 was not graded: it has an incomplete recording", "1 of 2");
 
     Map<String, byte[]> strange = new LinkedHashMap<>(whole);
     strange.compute(
@@ -211,9 +211,9 @@ class SubmissionActionsTest {
 
   private void mistakesChangeNothing() throws IOException {
     Files.writeString(home.resolve("no.zip"), "no zip");
-    assertThat(types("lesson grade no.zip")).contains("not graded: it is no zip file");
+    assertThat(types("lesson grade no.zip")).contains("not graded: it is not a zip file");
     pack("empty.zip", Map.of("x", new byte[0]));
-    assertThat(types("lesson grade empty.zip")).contains("it is no submission");
+    assertThat(types("lesson grade empty.zip")).contains("it is not a submission");
     assertThat(types("lesson grade")).contains("name the files to grade");
     assertThat(types("lesson grade none.zip")).contains("there is no file none.zip");
     assertThat(types("lesson grade class/*.zip")).contains("there is no file class/*.zip");

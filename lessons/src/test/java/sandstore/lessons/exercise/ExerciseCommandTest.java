@@ -43,7 +43,7 @@ class ExerciseCommandTest {
       assertThat(learner.types("exercise run")).contains("no file of an exercise");
       assertThat(learner.types("exercise start ack; exercise run")).contains("needs a JDK");
       Files.writeString(home.resolve("AckRule.java"), "mine");
-      assertThat(learner.types("exercise start ack")).contains("exists already");
+      assertThat(learner.types("exercise start ack")).contains("already exists");
       assertThat(home.resolve("AckRule.java")).hasContent("mine");
     }
   }

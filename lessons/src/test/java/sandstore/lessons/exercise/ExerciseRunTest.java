@@ -115,7 +115,7 @@ class ExerciseRunTest {
             .named(name)
             .solution()
             .replaceFirst("(?s)(.*)return [^;]*;", "$1return " + lastResult + ";");
-    assertThat(run(name, source)).containsAnyOf("must also serve", "impossible answer");
+    assertThat(run(name, source)).containsAnyOf("must also stay available", "impossible answer");
   }
 
   private String run(String name, String source) throws IOException {

@@ -124,8 +124,8 @@ class SubmissionFinderTest {
             entry("Ben Ito", FOUND),
             entry(
                 "Cleo Sy",
-                "not graded: it is notes.docx, and no submission: lesson submit makes one"),
-            entry("Dan Ek", "not graded: it is no zip file"));
+                "not graded: it is notes.docx, not a submission: lesson submit makes one"),
+            entry("Dan Ek", "not graded: it is not a zip file"));
   }
 
   @Test
@@ -144,6 +144,6 @@ class SubmissionFinderTest {
 
     assertThat(search("empty.zip"))
         .containsExactly(
-            entry("empty", "not graded: it is no submission: lesson submit makes one"));
+            entry("empty", "not graded: it is not a submission: lesson submit makes one"));
   }
 }

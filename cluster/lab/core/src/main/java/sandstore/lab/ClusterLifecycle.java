@@ -56,7 +56,7 @@ public final class ClusterLifecycle {
           "lab attach (same --home) joins it; another --home DIR has a cluster of its own");
     } catch (IOException e) {
       throw new UsageException(
-          "cannot keep anything in " + settings.home() + ": " + FileErrors.describe(e),
+          "cannot write to " + settings.home() + ": " + FileErrors.describe(e),
           "choose another folder: --home DIR");
     }
   }

@@ -185,7 +185,7 @@ public final class CommandContext {
     if (source.access().isRemote()) {
       if (!path.startsWith(source.workingFolder())) {
         throw new UsageException(
-            "a line from the network reaches no local file outside of its own folder: "
+            "a remote command cannot use a local file outside of its own folder: "
                 + Style.sanitize(typed),
             "name it without folders, or send the bytes to /files/PATH");
       }
@@ -194,7 +194,7 @@ public final class CommandContext {
     if (source.access() == CommandSource.Access.CONFINED) {
       if (!path.startsWith(source.workingFolder().normalize())) {
         throw new UsageException(
-            "a lesson reaches no local file outside of its own folder: " + Style.sanitize(typed),
+            "a lesson cannot use a local file outside of its own folder: " + Style.sanitize(typed),
             "name it without folders, and let the learner type commands that need other files");
       }
       return path;

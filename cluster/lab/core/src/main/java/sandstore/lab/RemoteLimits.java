@@ -8,7 +8,7 @@ public final class RemoteLimits {
 
   private RemoteLimits() {}
 
-  /** Whether the key that may act can run this command. */
+  /** Whether the key with write access can run this command. */
   public static boolean allows(CommandLine.Model.CommandSpec command) {
     return CommandCatalog.rights(command).remote() == Rights.Remote.ACTING_KEY
         || onlyReads(command);
@@ -42,6 +42,7 @@ public final class RemoteLimits {
 
   static UsageException readOnly(String action) {
     return new UsageException(
-        "this key is read-only, and cannot " + action, "serve api prints the key that may act");
+        "this key is read-only, and cannot " + action,
+        "serve api prints the key with write access");
   }
 }

@@ -63,6 +63,6 @@ final class UsageMessage {
     String what =
         NUMBER.matcher(invalid.group(3)).replaceFirst("$1 is not a whole number, or far too large");
     return (name == null ? "" : name + ": ")
-        + ONE_OF.matcher(what).replaceFirst("$2 is none of $1");
+        + ONE_OF.matcher(what).replaceFirst("$2 is not one of $1");
   }
 }

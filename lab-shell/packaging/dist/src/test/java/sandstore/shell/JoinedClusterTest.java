@@ -86,7 +86,7 @@ final class JoinedClusterTest extends JoinedLab {
 
     assertThat(refused("reset")).contains("never deletes");
     assertThat(refused("lesson start first-hour")).contains("own cluster");
-    assertThat(ok("pause node3; down")).contains("goes on running");
+    assertThat(ok("pause node3; down")).contains("is still running");
     assertThat(nodes.verb(3, "status").output()).startsWith("state=running");
     assertThat(lab.lifecycle().stored()).isEmpty();
 

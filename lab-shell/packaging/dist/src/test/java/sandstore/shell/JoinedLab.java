@@ -105,7 +105,7 @@ abstract class JoinedLab {
           .atMost(BOUND)
           .untilAsserted(() -> assertThat(nodes.output(name)).contains("waits for init"));
     }
-    assertThat(ok(JOIN)).contains("init founds the cluster");
+    assertThat(ok(JOIN)).contains("init creates the cluster");
     assertThat(ok("init")).contains("founded raft of " + count);
     return loops;
   }

@@ -89,14 +89,14 @@ public final class InvariantsCommand implements LabCommand {
               report.unjudgedPaths()));
     }
     List<String> remarks = monitor.historyRemarks();
-    remarks.forEach(remark -> text.add(Style.DIM.of("in the history of I1 and I2, " + remark)));
+    remarks.forEach(remark -> text.add(Style.DIM.of("I1 and I2: " + remark)));
     context.result("invariants", Map.of("invariants", fields, "remarks", remarks), text);
     if (broken) {
       throw new ExpectationFailedException("an invariant is broken");
     }
     if (unknown) {
       context.propagateFailure(
-          new CommandResult(NOT_JUDGED, "an invariant could not be judged", ""));
+          new CommandResult(NOT_JUDGED, "an invariant could not be checked", ""));
     }
   }
 
@@ -110,7 +110,7 @@ public final class InvariantsCommand implements LabCommand {
     }
     session.requireNoNemesis();
     if (!context.view().faults().isEmpty() || !context.view().nodeFaults().isEmpty()) {
-      throw new UsageException("faults are in force", "heal; start all");
+      throw new UsageException("faults are still active", "heal; start all");
     }
     session.monitor().finalCheck();
   }

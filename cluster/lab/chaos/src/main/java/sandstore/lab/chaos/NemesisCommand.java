@@ -135,7 +135,7 @@ public final class NemesisCommand implements LabCommand {
       }
       if (Nemesis.CATALOG.named(name).needsSites() && cluster.spec().sites().isEmpty()) {
         throw new UsageException(
-            "this cluster has no sites", "a new one can have them: up raft --sites 2+2+1");
+            "this cluster has no sites", "start a new cluster with sites: up raft --sites 2+2+1");
       }
       if (!Nemesis.CATALOG.named(name).fits(topology, nodes)) {
         throw new UsageException(
@@ -144,7 +144,7 @@ public final class NemesisCommand implements LabCommand {
     }
     double seconds = time.toMillis() / 1e3;
     if (seconds < 2 || seconds > MAX_SECONDS) {
-      throw new UsageException("a schedule lasts 2 s to a day", "--for 30s");
+      throw new UsageException("a schedule must last between 2 s and 1 day", "--for 30s");
     }
     long chosen = seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed;
     double electionSeconds = cluster.spec().electionTimeout().toMillis() / 1e3;

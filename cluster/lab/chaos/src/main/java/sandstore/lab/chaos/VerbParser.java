@@ -30,6 +30,7 @@ public final class VerbParser implements IParameterConsumer {
       }
     }
     String verbs = String.join(", ", parameter.completionCandidates());
-    throw new ParameterException(command.commandLine(), "VERB: '" + word + "' is none of " + verbs);
+    throw new ParameterException(
+        command.commandLine(), "VERB: '" + word + "' is not one of " + verbs);
   }
 }

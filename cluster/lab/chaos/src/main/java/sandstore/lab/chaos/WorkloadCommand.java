@@ -131,7 +131,8 @@ public final class WorkloadCommand implements LabCommand {
       throw new UsageException("at most " + MAX_CLIENTS + " clients", "--clients 8");
     }
     if (!(rate >= 0 && rate <= MAX_RATE)) {
-      throw new UsageException("a rate is 0 to 100000 operations a second", "--rate 100");
+      throw new UsageException(
+          "the rate must be between 0 and 100000 operations per second", "--rate 100");
     }
     ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
     RunningWorkload load = session.start(workload, new RunningWorkload.Plan(number, rate, seed));
@@ -201,7 +202,7 @@ public final class WorkloadCommand implements LabCommand {
             + " %d refused, %d unknown",
         Style.STRONG.of(String.format("%-11s", s.name())),
         s.clients(),
-        s.running() ? "since" : "ran",
+        s.running() ? "running for" : "ran",
         s.seconds(),
         s.ok(),
         s.acknowledged(),

@@ -191,7 +191,7 @@ public final class IncidentCommand implements LabCommand {
     session.requireOpen();
     if (what == null || where.isEmpty()) {
       throw new UsageException(
-          "what, and where?", "incident answer slow-disk node3 --because e812");
+          "name the fault and its place", "incident answer slow-disk node3 --because e812");
     }
     Incident incident = Incident.CATALOG.named(what);
     String place =
@@ -204,10 +204,11 @@ public final class IncidentCommand implements LabCommand {
     switch (session.answer(incident, place, cited)) {
       case NOT_SHOWN ->
           throw new ExpectationFailedException(
-              "none of these events shows %s at %s; that is shown by %s"
+              "none of these events shows %s at %s; look for %s"
                   .formatted(incident.name(), Style.sanitize(place), incident.evidence()));
       case WRONG ->
-          throw new ExpectationFailedException("that is not it; incident list shows all faults");
+          throw new ExpectationFailedException(
+              "that is not the fault; incident list shows all faults");
       case FOUND -> found(context, session);
     }
   }
@@ -222,7 +223,7 @@ public final class IncidentCommand implements LabCommand {
       return order;
     } catch (NumberFormatException e) {
       throw new UsageException(
-          Style.sanitize(id) + " is no event", "an event is e and a number: e812");
+          Style.sanitize(id) + " is not an event", "an event is e and a number: e812");
     }
   }
 
@@ -235,7 +236,7 @@ public final class IncidentCommand implements LabCommand {
         fields(score, false, open.seed()),
         Style.GOOD.of("found: " + open.incident().explain(open.place())),
         "  " + describe(score) + ": " + score.points() + " of 100 points",
-        "  the fault is shown from now on; heal takes it back. Another one: incident start");
+        "  the fault is shown from now on; heal removes it. Next incident: incident start");
   }
 
   private static void giveUp(CommandContext context) throws InterruptedException {
@@ -246,7 +247,7 @@ public final class IncidentCommand implements LabCommand {
         "incident",
         fields(score, false, open.seed()),
         "it was " + open.incident().name() + ": " + open.incident().explain(open.place()),
-        "  it would have been shown by " + open.incident().evidence(),
+        "  the evidence to look for: " + open.incident().evidence(),
         "  once more: incident start --seed " + open.seed());
   }
 

@@ -78,7 +78,7 @@ final class IncidentSession implements AutoCloseable {
       throws InterruptedException {
     List<String> places = incident.places(cluster.view());
     if (places.isEmpty()) {
-      throw new UsageException("there is no place for that now", "wait leader != ''");
+      throw new UsageException("no node is suitable for this incident now", "wait leader != ''");
     }
     String place = places.get(random.nextInt(places.size()));
     IncidentEvidence found = new IncidentEvidence(incident, place, cluster.events().last() + 1);

@@ -59,27 +59,27 @@ final class ChaosUsageErrorsTest {
   private static final String EXPECTED =
       """
       workload: VERB is missing / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
-      workload dance: VERB: 'dance' is none of start, stop, status, list / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
+      workload dance: VERB: 'dance' is not one of start, stop, status, list / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
       workload start: NAME is missing / workload start registers; see workload list
       workload start dances: there is no workload dances / there are files, model, names, overwrites, policies, registers, repeats
       workload start registers --clients 65: at most 64 clients / --clients 8
-      workload start registers --rate -1: a rate is 0 to 100000 operations a second / --rate 100
+      workload start registers --rate -1: the rate must be between 0 and 100000 operations per second / --rate 100
       workload start registers: no cluster is up / start one: up raft --nodes 3
       workload stop: no cluster is up / start one: up raft --nodes 3
       nemesis start: NAME is missing / nemesis start partitions; see nemesis list
       nemesis start partitions: no cluster is up / start one: up raft --nodes 3
       nemesis replay: which file? / nemesis replay FILE
-      incident dance: VERB: 'dance' is none of list, start, status, hint, answer, give-up / usage: incident [--seed=N] [--because=EVENTS[,EVENTS...]]... VERB [WHAT] [WHERE...] (more: help incident)
+      incident dance: VERB: 'dance' is not one of list, start, status, hint, answer, give-up / usage: incident [--seed=N] [--because=EVENTS[,EVENTS...]]... VERB [WHAT] [WHERE...] (more: help incident)
       incident --seed 1 give-up: no cluster is up / start one: up raft --nodes 3
       workload --rate 5 status registers: no cluster is up / start one: up raft --nodes 3
       nemesis --seed 1 -- start kills: no cluster is up / start one: up raft --nodes 3
       invariants: no cluster is up / start one: up raft --nodes 3
       soak --topology basic: there is nothing to break in basic / raft or replicated
       soak --nemesis dances: there is no nemesis dances / there are broken-disks, damages, delays, duplicates, full-disks, kills, losses, members, partitions, pauses, powerlosses, rot, sites, slow-disks
-      soak --seconds 1: things break for 5 s to an hour / --seconds 15
+      soak --seconds 1: the faults of a trial must last between 5 s and 1 hour / --seconds 15
       soak --seeds 0: --seeds: '0' is not a number from 1 to 999999 / usage: soak [--scripted] [--folder=DIR] [--hours=H] [--nodes=N] [--rate=R] [--seconds=S] [--seed=S] [--seeds=N] [--slack=X] [--times=N] [--topology=T] [--nemesis=NAME[,NAME...]]... (more: help soak)
-      soak --seeds 1 --hours 1: either --seeds or --hours / soak --hours 8
-      soak --nodes 7: 3 to 5 nodes / --nodes 5
-      soak --slack 0: hours are 0 to 1000, slack 1 to 100 / soak --hours 8 --slack 3
+      soak --seeds 1 --hours 1: use either --seeds or --hours / soak --hours 8
+      soak --nodes 7: a soak needs 3 to 5 nodes / --nodes 5
+      soak --slack 0: --hours must be between 0 and 1000, and --slack between 1 and 100 / soak --hours 8 --slack 3
       """;
 }

@@ -45,9 +45,8 @@ final class FileOperations {
 
   List<String> remarks() {
     String count = leftOut + (leftOut == 1 ? " operation" : " operations");
-    String reason =
-        "folders, parts of files, stale reads, or failures that say nothing about a file";
-    return leftOut == 0 ? List.of() : List.of(count + " left out: " + reason);
+    String reason = "folder operations, range reads, stale reads or failed calls";
+    return leftOut == 0 ? List.of() : List.of("skipped " + count + " (" + reason + ")");
   }
 
   private void index(EventPair pair) {

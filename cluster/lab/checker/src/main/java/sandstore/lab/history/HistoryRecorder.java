@@ -116,7 +116,7 @@ public final class HistoryRecorder {
     }
     if (!names.isEmpty()) {
       all.removeIf(o -> names.contains("/") || names.contains(topName(o.key())));
-      remarks.add("left out: " + what + ", and the top-level files and folders that they changed");
+      remarks.add("skipped " + what + ", and the top-level files and folders that they changed");
     }
   }
 
@@ -149,24 +149,24 @@ public final class HistoryRecorder {
     List<Operation> all = new ArrayList<>(operations.all());
     all.addAll(workloads.operations());
     if (all.removeIf(o -> clientLog.isUnrecorded(o.key()))) {
-      remarks.add("left out: operations on files that a workload changes outside the history");
+      remarks.add("skipped operations on files that a workload changes outside the history");
     }
     Set<String> unknownContents = unknownContents(recorded);
     remove(overHttp, all, remarks, "HTTP requests");
     remove(
         unknownContents, all, remarks, "restored folders, copies and restores without an answer");
     if (overHttp.contains("/") || unknownContents.contains("/")) {
-      gaps.add("no path could be judged, because a change of / is not in the history");
+      gaps.add("no path could be checked, because a change of / is not in the history");
     }
     if (removeReadsOfRunningChanges(recorded, all)) {
-      remarks.add("left out: reads that may have seen a change which is still running");
+      remarks.add("skipped reads that may have seen a change which is still running");
     }
     if (dropped > 0) {
       endAt(end, all);
       gaps.add(
           "the history is full: it ends after "
               + all.size()
-              + " operations, and later ones could not be judged");
+              + " operations, and later ones could not be checked");
     }
     all.sort(Comparator.comparingLong(Operation::invoked));
     for (int i = 0; i < all.size(); i++) {

@@ -207,7 +207,7 @@ final class OperationPairing {
     activeFaults.forEach((what, from) -> faults.add(new FaultPeriod(what, from, Operation.NEVER)));
     operations.sort(Comparator.comparingInt(Operation::number));
     String reads = wildcards + (wildcards == 1 ? " read" : " reads");
-    String remark = reads + " of nil left out: in this format, nil matches any value";
+    String remark = reads + " of nil skipped: in this format, nil matches any value";
     return new History(operations, faults, wildcards == 0 ? List.of() : List.of(remark));
   }
 }

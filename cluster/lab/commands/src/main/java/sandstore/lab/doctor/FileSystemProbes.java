@@ -96,12 +96,12 @@ final class FileSystemProbes {
           new Probe(
               "renaming a folder",
               Level.WARN,
-              "member add cannot put aside what an earlier node left" + ELSEWHERE,
+              "member add cannot move the old folder of a node aside" + ELSEWHERE,
               FileSystemProbes::renameFolder),
           new Probe(
               "a hard link",
               Level.WARN,
-              "the lab works, and data is as safe; powerloss takes back fewer renames",
+              "the lab works and data is safe, but powerloss cannot undo every rename",
               FileSystemProbes::link),
           new Probe(
               "a symbolic link",
@@ -128,7 +128,7 @@ final class FileSystemProbes {
         }
       }
       if (findings.isEmpty()) {
-        findings.add(CheckFinding.ok(ABOUT, type + ", can do all that a node needs"));
+        findings.add(CheckFinding.ok(ABOUT, type + ", supports everything that a node needs"));
       }
     } catch (IOException e) {
       findings.add(CheckFinding.problem(ABOUT, reason(e), "nothing was tried" + ELSEWHERE));
@@ -231,7 +231,7 @@ final class FileSystemProbes {
     try (FileChannel file = FileChannel.open(folder.resolve("a"), NEW)) {
       file.write(US_ASCII.encode("line"), 0);
       file.truncate(2);
-      require(file.size() == 2, "the file is as long as before");
+      require(file.size() == 2, "the length of the file did not change");
     }
   }
 
@@ -247,7 +247,7 @@ final class FileSystemProbes {
     Path old = Files.createDirectory(folder.resolve("old"));
     create(old.resolve("a"));
     Files.move(old, folder.resolve("new"), StandardCopyOption.ATOMIC_MOVE);
-    require(Files.exists(folder.resolve("new").resolve("a")), "what was in it is gone");
+    require(Files.exists(folder.resolve("new").resolve("a")), "its contents were lost");
   }
 
   private static void link(Path folder) throws IOException {

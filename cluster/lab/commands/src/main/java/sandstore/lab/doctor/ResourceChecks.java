@@ -39,9 +39,9 @@ final class ResourceChecks {
     long nodes = availableBytes / NODE_BYTES;
     String within = limit.map(container -> " below the " + container.describe()).orElse("");
     String found = mib(availableBytes) + " available" + within + ", enough for " + nodes + " nodes";
-    String remedy = limit.isPresent() ? "raise the limit" : "close something";
+    String remedy = limit.isPresent() ? "raise the limit" : "close other programs";
     if (nodes < 3) {
-      return problem("memory", found, remedy + ": three nodes want " + mib(3 * NODE_BYTES));
+      return problem("memory", found, remedy + ": three nodes need " + mib(3 * NODE_BYTES));
     }
     return nodes < 5
         ? warn("memory", found, "stay with three nodes, the default, or " + remedy)
@@ -51,7 +51,7 @@ final class ResourceChecks {
   static CheckFinding disk(long usableBytes, String where) {
     String found = mib(usableBytes) + " free at " + where;
     if (usableBytes < MIN_DISK) {
-      return problem("disk", found, "free some, or choose another place with --home DIR");
+      return problem("disk", found, "free some space, or choose another place with --home DIR");
     }
     return usableBytes < GOOD_DISK
         ? warn("disk", found, "each file takes three times its size")
@@ -67,7 +67,7 @@ final class ResourceChecks {
   static CheckFinding clock(Instant now) {
     Instant seconds = now.truncatedTo(ChronoUnit.SECONDS);
     return now.isBefore(EARLIEST)
-        ? warn("clock", seconds.toString(), "set it: times in listings will be wrong")
+        ? warn("clock", seconds.toString(), "set the clock, or the times in listings will be wrong")
         : ok("clock", seconds.toString());
   }
 

@@ -84,7 +84,7 @@ public final class Recording implements EventTimeline {
       if (frames == 0) {
         start = order;
       } else if (order != start + frames) {
-        throw damaged(name, "event " + frames + " is out of its order");
+        throw damaged(name, "event " + frames + " is out of order");
       }
       if (frames == offsets.length) {
         offsets = Arrays.copyOf(offsets, 2 * offsets.length);
@@ -98,14 +98,14 @@ public final class Recording implements EventTimeline {
       throw damaged(name, "it should hold " + count + " events and holds " + (frames - 1));
     }
     if (at + RecordingFormat.HEAD + Long.BYTES != file.capacity()) {
-      throw damaged(name, "something follows its end");
+      throw damaged(name, "it has extra bytes after its end");
     }
     try {
       Picture picture = Picture.parseFrom(message(file, offsets[0]));
       ClusterView first = ViewCodec.view(picture, start);
       return new Recording(file, start, (int) count, offsets, first);
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      throw damaged(name, "its first picture cannot be read");
+      throw damaged(name, "its initial state cannot be read");
     }
   }
 
@@ -117,7 +117,7 @@ public final class Recording implements EventTimeline {
     int family = RecordingFormat.FAMILY.length;
     if (!whole || !Arrays.equals(magic, 0, family, RecordingFormat.FAMILY, 0, family)) {
       TextFile.refuseOtherKinds(name, first);
-      throw new UsageException(name + " is no recording of this lab", "record FILE makes one");
+      throw new UsageException(name + " is not a recording of this lab", "record FILE makes one");
     }
     if (!Arrays.equals(magic, RecordingFormat.MAGIC)) {
       throw new UsageException(
@@ -132,7 +132,7 @@ public final class Recording implements EventTimeline {
     }
     int length = file.getInt(at);
     if (length < RecordingFormat.END || length > RecordingFormat.MAX_MESSAGE_BYTES) {
-      throw damaged(name, "the length of event " + frames + " makes no sense");
+      throw damaged(name, "the length of event " + frames + " is invalid");
     }
     return length;
   }
@@ -144,14 +144,14 @@ public final class Recording implements EventTimeline {
     CRC32C crc = new CRC32C();
     crc.update(file.slice(at + RecordingFormat.HEAD, length));
     if ((int) crc.getValue() != file.getInt(at + Integer.BYTES)) {
-      throw damaged(name, "event " + frames + " is not what was written");
+      throw damaged(name, "event " + frames + " does not match its checksum");
     }
   }
 
   private static UsageException cutOff(String name, int frames) {
     return new UsageException(
         name + " was cut off after " + Math.max(0, frames - 1) + " events",
-        "a recording is whole once the command that writes it has ended");
+        "a recording is complete once the command that writes it has ended");
   }
 
   private static UsageException damaged(String name, String how) {

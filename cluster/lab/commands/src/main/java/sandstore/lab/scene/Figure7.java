@@ -24,7 +24,8 @@ public final class Figure7 extends Scene {
             "f", "", Figure7::f, "node5 leads twice, replicates nothing, and dies each time"),
         new SceneStep(
             "b", "f", Figure7::b, "node1 leads, and node3 gets only the first entry of its term"),
-        new SceneStep("a", "b", Figure7::a, "node1 writes one more, which node2 does not get"),
+        new SceneStep(
+            "a", "b", Figure7::a, "node1 writes one more entry, which node2 does not get"),
         new SceneStep(
             "d",
             "a",

@@ -28,13 +28,13 @@ public final class Figure8 extends Scene {
             "b",
             "a",
             Figure8::b,
-            "node1 dies; node5 leads, with the votes of node3 and node4, and writes another there"),
+            "node1 dies; node5 wins with the votes of node3 and node4, and writes a different entry at that index"),
         new SceneStep(
             "c",
             "b",
             Figure8::c,
-            "node5 dies; node1 comes back, leads, and brings its old entry to node3, too. Its first"
-                + " election is for a term in which two have voted already"),
+            "node5 dies; node1 comes back, leads, and replicates its old entry to node3. Its first"
+                + " try fails, because node3 and node4 have voted for node5 in that term"),
         new SceneStep(
             "d",
             "c",
@@ -45,7 +45,7 @@ public final class Figure8 extends Scene {
             "e",
             "c",
             Figure8::e,
-            "or node1 first brings an entry of its own term to a majority; then node5 cannot win"));
+            "or node1 first replicates an entry of its own term to a majority; then node5 cannot win"));
   }
 
   private static void a(SceneContext at, ActScript act) {

@@ -76,7 +76,7 @@ public final class SceneCommand implements LabCommand {
       String at = context.lab().cluster().map(c -> RunningScene.on(c).lastAct(scene)).orElse("");
       List<String> acts = scene.actNames();
       String title = Style.STRONG.of(scene.name()) + "  " + scene.description();
-      String state = at.isEmpty() ? "" : Style.GOOD.of("; stands at " + at);
+      String state = at.isEmpty() ? "" : Style.GOOD.of("; now at act " + at);
       text.add(title + "; acts " + String.join(" ", acts) + state);
       fields.add(
           Map.of("name", scene.name(), "title", scene.description(), "acts", acts, "standsAt", at));

@@ -99,7 +99,7 @@ class AttachServerTest {
   void aConfinedSessionHasTheLimitsOfTheNetwork() throws Exception {
     try (ConfinedSession session = AttachedConfinedSession.connect(home)) {
       assertThat(session.run("sample 1KiB " + folder.resolve("out"), false, replies::add).message())
-          .contains("no local file outside");
+          .contains("cannot use a local file outside");
       assertThat(session.run("up --bind 127.0.0.1", false, replies::add).message())
           .contains("refused over the network");
       assertThat(session.run("mkdir /a", true, replies::add).message()).contains("read-only");
@@ -195,7 +195,7 @@ class AttachServerTest {
     LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
     assertThatThrownBy(() -> WakeupSocket.requestServerPort(address.port(), Token.random()))
         .isInstanceOf(IOException.class)
-        .hasMessage("the lab does not open for this token");
+        .hasMessage("the lab rejected this token");
     assertThat(WakeupSocket.requestServerPort(address.port(), address.token()))
         .isEqualTo(WakeupSocket.requestServerPort(address.port(), address.token()));
   }

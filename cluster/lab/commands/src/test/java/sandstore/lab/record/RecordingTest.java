@@ -113,7 +113,7 @@ class RecordingTest {
       Files.write(file, Arrays.copyOf(whole, length));
       assertThatThrownBy(() -> Recording.read(file))
           .isInstanceOf(UsageException.class)
-          .hasMessageContaining(length < 8 ? "no recording" : "cut off");
+          .hasMessageContaining(length < 8 ? "not a recording" : "cut off");
     }
   }
 
@@ -131,7 +131,8 @@ class RecordingTest {
   @Test
   void whatIsNoneOrOfALaterVersionIsRefused() throws IOException {
     Files.write(file, "a letter to my aunt".getBytes(StandardCharsets.UTF_8));
-    assertThatThrownBy(() -> Recording.read(file)).hasMessageContaining("no recording of this lab");
+    assertThatThrownBy(() -> Recording.read(file))
+        .hasMessageContaining("not a recording of this lab");
     Files.write(file, "SANDREC2 and more".getBytes(StandardCharsets.UTF_8));
     assertThatThrownBy(() -> Recording.read(file)).hasMessageContaining("of version 2");
   }

@@ -66,7 +66,7 @@ final class CommandCall implements StreamObserver<RunRequest> {
     try {
       folder = Path.of(typed.getWorkingFolder());
     } catch (InvalidPathException e) {
-      refuse("working_folder is no path");
+      refuse("working_folder is not a path");
       return;
     }
     if (!folder.isAbsolute()) {

@@ -60,7 +60,7 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
         if (interrupts > 1) {
           call().cancel("left by Ctrl-C", null);
           return new CommandResult(
-              3, "left by Ctrl-C without an answer; what was under way may have happened", "");
+              3, "stopped by Ctrl-C without an answer; the operation may have happened", "");
         }
         sendInterrupt();
       }
@@ -94,7 +94,7 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
           new CommandResult(1, "the lab refused the call: " + status.getDescription(), "");
       default ->
           new CommandResult(
-              3, "the lab ended while this ran; what was under way may have happened", "");
+              3, "the lab ended during this command; the operation may have happened", "");
     };
   }
 

@@ -109,8 +109,8 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     end(
         switch (status.getCode()) {
           case UNAVAILABLE, CANCELLED -> "the lab has ended, and its cluster with it";
-          case UNAUTHENTICATED -> "the lab does not know our token";
-          default -> "the lab is out of reach: " + status.getDescription();
+          case UNAUTHENTICATED -> "the lab rejected this terminal's token";
+          default -> "the lab is unreachable: " + status.getDescription();
         });
   }
 

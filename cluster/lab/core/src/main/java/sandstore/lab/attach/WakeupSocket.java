@@ -89,7 +89,7 @@ final class WakeupSocket implements AutoCloseable {
       var in = new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII);
       String answer = new BufferedReader(in).readLine();
       if (answer == null || !answer.matches("[0-9]{1,5}")) {
-        throw new IOException("the lab does not open for this token");
+        throw new IOException("the lab rejected this token");
       }
       return Integer.parseInt(answer);
     }

@@ -71,7 +71,7 @@ final class ConditionErrorText {
       return new ConditionException(
           "values of different types cannot be compared or combined",
           position,
-          "texts stand in quotes: leader == 'node1'; numbers do not: term == 3");
+          "strings need quotes: leader == 'node1'; numbers do not: term == 3");
     }
     String said = first.getMessage().lines().findFirst().orElse("not an expression");
     Matcher misplaced = MISPLACED.matcher(said);
@@ -104,7 +104,7 @@ final class ConditionErrorText {
         UsedName.parts(tree).filter(n -> depth(n) > MAX_DEPTH).findFirst();
     if (deep.isPresent()) {
       throw new ConditionException(
-          "all, exists, filter and map go at most " + MAX_DEPTH + " deep into each other",
+          "all, exists, filter and map can be nested at most " + MAX_DEPTH + " deep",
           tree.getSource().getPositionsMap().getOrDefault(deep.get().id(), 0),
           "split it into two simpler conditions");
     }

@@ -15,11 +15,12 @@ public final class Alarm {
   public static List<String> of(ClusterView before, Event event, ClusterView after) {
     List<String> alarms = new ArrayList<>();
     for (String broken : ViewInvariants.check(before, event, after)) {
-      alarms.add("this must never happen: " + broken);
+      alarms.add("safety violation: " + broken);
     }
     if (primaries(after).size() > 1 && primaries(after).size() > primaries(before).size()) {
       String names = String.join(" and ", primaries(after));
-      alarms.add("two primaries, " + names + ": what one of them acknowledges now will be lost");
+      alarms.add(
+          "two primaries, " + names + ": the writes that one of them acknowledges will be lost");
     }
     return alarms;
   }

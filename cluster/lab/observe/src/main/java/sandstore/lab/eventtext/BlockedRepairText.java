@@ -13,8 +13,11 @@ public final class BlockedRepairText {
   /** One line for each cause, such as {@code cannot repair 2 chunks: ..}; none if all is well. */
   public static List<String> lines(RepairBlocked blocked) {
     List<String> lines = new ArrayList<>();
-    add(lines, blocked.getNoSource(), "live nodes have no sound copy, or too few fragments");
-    add(lines, blocked.getNoTarget(), "each copy or fragment needs a live node of its own");
+    add(lines, blocked.getNoSource(), "live nodes have no intact copy, or too few fragments");
+    add(
+        lines,
+        blocked.getNoTarget(),
+        "too few nodes accept chunks (each copy or fragment needs its own node)");
     add(
         lines,
         blocked.getFailing(),

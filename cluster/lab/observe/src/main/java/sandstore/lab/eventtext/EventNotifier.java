@@ -31,7 +31,7 @@ public final class EventNotifier {
   private static final long GAP_MILLIS = 1_000;
   private static final int MAX_ALARMS = 20;
   private static final String BUSY_HINT =
-      ". That can cause elections. Fewer nodes or up --pace slow help";
+      ". That can cause elections. Use fewer nodes, or up --pace slow";
 
   /** Kinds of notes, the most important first. */
   private enum Topic {

@@ -19,7 +19,7 @@ public final class EventSentence {
 
   private static final String APPLIED = "{self} applied entry {index}: ";
   private static final String MEMBER = APPLIED + "{node}, generation {generation}, ";
-  private static final String FORGOTTEN = "[; the cluster gave up {forgotten:copy} there]";
+  private static final String FORGOTTEN = "[; the cluster no longer counts its {forgotten:copy}]";
   private static final String SILENCE = "{self} heard nothing from {peer} for {silent_millis} ms";
 
   private final Event event;
@@ -98,8 +98,9 @@ public final class EventSentence {
       case SNAPSHOT_INSTALLED ->
           fillTemplate("{self} installed a snapshot up to entry {index} from {from}");
       case CONFIGURATION_CHANGED ->
-          fillTemplate("{self} knows the voters {voters_list}[ and the learners {learners_list}]");
-      case REPLICATOR_MOVED -> fillTemplate("{self} sends {peer} entry {next} next");
+          fillTemplate(
+              "{self} uses the configuration: voters {voters_list}[; learners {learners_list}]");
+      case REPLICATOR_MOVED -> fillTemplate("{self} will next send entry {next} to {peer}");
 
       // Messages
       case RPC_SENT ->
@@ -140,7 +141,7 @@ public final class EventSentence {
       case FILE_COMMITTED ->
           fillTemplate(APPLIED + "{path} has {length:byte} in {chunks:chunk}")
               + switch (event.getFileCommitted().getOrigin()) {
-                case SHARED -> ", shared with an equal file";
+                case SHARED -> ", deduplicated";
                 case COPIED -> ", as a copy";
                 case JOINED -> ", joined from parts";
                 case RESTORED -> ", restored";
@@ -151,12 +152,12 @@ public final class EventSentence {
                   ? fillTemplate(", version {version}")
                   : "");
       case FILE_REMOVED -> fillTemplate(APPLIED + "{path} was removed, {files:file}");
-      case FILE_RENAMED -> fillTemplate(APPLIED + "{from} is now {to}");
+      case FILE_RENAMED -> fillTemplate(APPLIED + "{from} was renamed to {to}");
       case SESSION_OPENED -> fillTemplate("{self} opened session {session} for {client}");
       case SESSION_EXPIRED -> fillTemplate("{self} ended session {session}"); // expired, or closed
       case REPLICATION_COUNTED ->
           fillTemplate("{self} counted {files:file} in {chunks:chunk}, ")
-              + fillTemplate("{under_replicated} with too few copies");
+              + fillTemplate("{under_replicated} under-replicated");
 
       // Members
       case PEER_SUSPECTED -> fillTemplate(SILENCE + " and suspects that it is down");
@@ -166,13 +167,13 @@ public final class EventSentence {
               + (event.getPeerAlive().getAgain() ? "again" : "for the first time");
       case NODE_STALLED -> stall(event.getNodeStalled());
       case NODE_JUDGED -> slowNode(event.getNodeJudged());
-      case MEMBER_REGISTERED ->
-          fillTemplate(MEMBER + "is registered after its start number {incarnation}");
+      case MEMBER_REGISTERED -> fillTemplate(MEMBER + "is registered (start {incarnation})");
       case MEMBER_ADMITTED -> fillTemplate(MEMBER + "may join, in {zone}" + FORGOTTEN);
       case MEMBER_RETIRED -> fillTemplate(MEMBER + "is no longer a member" + FORGOTTEN);
       case NODE_LEFT -> fillTemplate("{node} left the cluster");
       case RECOVERY_FORCED ->
-          fillTemplate("forced recovery: the log of {node} counts, up to entry {index}");
+          fillTemplate(
+              "forced recovery: the cluster continues from the log of {node}, up to entry {index}");
       case RECOVERY_CONFIRMED ->
           fillTemplate("the recovery is confirmed: garbage collection is on again");
       case LOAD_MEASURED ->
@@ -190,7 +191,7 @@ public final class EventSentence {
               : fillTemplate(
                   event.getRepairDone().getRebuilt() == 0
                       ? "{id} was copied from {from} to {to}"
-                      : "{to} computed {id}: it read {bytes:byte} from {from} to get {rebuilt:byte}");
+                      : "{to} rebuilt {id}: it read {bytes:byte} from {from} to get {rebuilt:byte}");
       case REPAIR_PROGRESS -> progress(event.getRepairProgress().getWork());
       case SCRUB_PROGRESS ->
           progress(event.getScrubProgress().getWork()) + fillTemplate(", {work.problems} damaged");
@@ -202,10 +203,11 @@ public final class EventSentence {
           event.getDrainingSet().getOn()
               ? fillTemplate(APPLIED + "{node} is draining and gets no new chunks")
               : fillTemplate(APPLIED + "{node} is no longer draining");
-      case NODE_DRAINED -> fillTemplate("nothing depends on {node} any more: it may be removed");
+      case NODE_DRAINED -> fillTemplate("{node} is drained: no chunk depends on it any more");
       case GARBAGE_MARKED ->
           fillTemplate(
-              APPLIED + "{chunks:chunk} marked as garbage[; another file or version keeps {kept}]");
+              APPLIED
+                  + "{chunks:chunk} marked as garbage[; other files or versions still use {kept}]");
       case REPLICAS_REPLACED ->
           fillTemplate(APPLIED + "{id} is on ") + holders(event.getReplicasReplaced());
       case CHUNK_LOST ->
@@ -219,9 +221,10 @@ public final class EventSentence {
       case FAULT_CLEARED -> FaultSentences.cleared(event.getFaultCleared());
       case ORDERS_OBEYED ->
           (event.getNode().equals("lab") ? "the lab published" : fillTemplate("{self} uses"))
-              + fillTemplate(" version {version} of the faults");
+              + fillTemplate(" fault configuration {version}");
       case POWER_LOST ->
-          fillTemplate("{node} lost power, and with it changes to {files:file} and {names:name}");
+          fillTemplate("{node} lost power[; it lost unsynced writes to {files:file}]")
+              + fillTemplate("[; it lost {names:unsynced directory change}]");
       case BYTES_FLIPPED ->
           (event.getBytesFlipped().getGone() ? "the lab removed " : "the lab flipped ")
               + (event.getPath().isEmpty()
@@ -236,7 +239,7 @@ public final class EventSentence {
               + " free";
       case DISK_FAILED -> fillTemplate("the disk of {self} failed at {file}: {problem}");
       case QUARANTINED ->
-          fillTemplate("{self} refuses to serve, it cannot trust its {what}: {reason}");
+          fillTemplate("{self} is quarantined: " + quarantineCause() + " ({reason})");
 
       // The lab's client
       case OPERATION_INVOKED -> operation("began");
@@ -257,12 +260,13 @@ public final class EventSentence {
           event.getInvariantJudged().getBroken()
               ? fillTemplate("{invariant} is broken: {sentence}")
               : switch (event.getInvariantJudged().getCoverage()) {
-                case NOT_JUDGED -> fillTemplate("{invariant} is not judged: {sentence}");
+                case NOT_JUDGED -> fillTemplate("{invariant} is not checked: {sentence}");
                 case PARTLY_JUDGED ->
-                    fillTemplate("{invariant} is judged only in part: {sentence}");
-                default -> fillTemplate("{invariant} is watched: {sentence}");
+                    fillTemplate("{invariant} is checked only in part: {sentence}");
+                default -> fillTemplate("{invariant} is being checked: {sentence}");
               };
-      case SITES_SET -> fillTemplate("the lab set the sites {names_list}, with the home {home}");
+      case SITES_SET ->
+          fillTemplate("the lab set the sites {names_list}, and the home site {home}");
       case CHUNK_CROSSED ->
           fillTemplate("{self} saw {bytes:byte} of a chunk go from {from} to {to}");
       case NOTE_ADDED -> fillTemplate("note: {text}");
@@ -278,6 +282,14 @@ public final class EventSentence {
   /** Calls the operation by the name of its command. */
   public static String command(String kind) {
     return kind.replace("makeFolder", "mkdir");
+  }
+
+  private String quarantineCause() {
+    return switch (event.getQuarantined().getWhat()) {
+      case "peer" -> "its data conflicts with what its peers remember";
+      case "meta" -> "it cannot trust its saved term and vote";
+      default -> "it cannot trust its {what}";
+    };
   }
 
   private String operation(String outcome) {
@@ -297,7 +309,7 @@ public final class EventSentence {
     }
     return fillTemplate(
             "request {id}, {operation}[ {key}], got {status}[ {error}] after {took_millis} ms")
-        + fillTemplate("[; it moved {chunks:chunk}, with {nodes_list}]")
+        + fillTemplate("[; it transferred {chunks:chunk}, using {nodes_list}]")
         + (request.getUnknown() ? "; it may have happened" : "");
   }
 
@@ -334,7 +346,7 @@ public final class EventSentence {
   private String progress(Work work) {
     if (work.getFinished() && work.getProblems() > 0 && work.getDone() < work.getTotal()) {
       return fillTemplate(
-          "{self}: {work.what} has done what it can, {work.done} of {work.total:chunk}");
+          "{self}: {work.what} could complete only {work.done} of {work.total:chunk}");
     }
     return work.getFinished()
         ? fillTemplate("{self}: {work.what} is finished, {work.total:chunk}")

@@ -41,13 +41,13 @@ final class FaultSentences {
     }
     if (rule.getDelayMillis() > 0 || rule.getJitterMillis() > 0) {
       String jitter = rule.getJitterMillis() > 0 ? " +- " + rule.getJitterMillis() : "";
-      does.add("delays by " + rule.getDelayMillis() + jitter + " ms");
+      does.add("delays messages by " + rule.getDelayMillis() + jitter + " ms");
     }
     if (rule.getLoss() > 0) {
-      does.add("loses " + Math.round(rule.getLoss() * 100) + " %");
+      does.add("loses " + Math.round(rule.getLoss() * 100) + " % of messages");
     }
     if (rule.getDuplicate() > 0) {
-      does.add("duplicates " + Math.round(rule.getDuplicate() * 100) + " %");
+      does.add("duplicates " + Math.round(rule.getDuplicate() * 100) + " % of requests");
     }
     return "the link " + link(rule) + " " + (does.length() == 0 ? "has no fault" : does);
   }

@@ -27,9 +27,9 @@ public final class PlacementPicture {
     MISSING("\u25cb", "o", "missing"),
     CORRUPT("!", "!", "corrupt"),
     WRITING("~", "~", "being written"),
-    EXTRA("+", "+", "stored though not listed"),
+    EXTRA("+", "+", "stored, but not in the metadata"),
     NONE("\u00b7", ".", "none"),
-    NOT_ASKED("?", "?", "not asked, the node does not answer");
+    NOT_ASKED("?", "?", "unknown, the node does not answer");
 
     private final String symbol;
     private final String ascii;
@@ -133,15 +133,18 @@ public final class PlacementPicture {
     return line.toString();
   }
 
-  /** {@code 1 2 3 data fragments, P Q parities: any 3 give the chunk}. */
+  /** {@code 1 2 3: data; P Q: parity (in events: 4 5); any 3 rebuild the chunk}. */
   private static String legend(Redundancy code) {
     List<String> names = IntStream.rangeClosed(1, code.nodes(0)).mapToObj(code::label).toList();
-    return "%s data fragments, %s %s (from %s on in events): any %s give the chunk"
+    return "%s: data; %s: parity (in events: %s); any %s rebuild the chunk"
         .formatted(
             String.join(" ", names.subList(0, code.data())),
             String.join(" ", names.subList(code.data(), names.size())),
-            code.parity() == 1 ? "parity" : "parities",
-            code.data() + 1,
+            String.join(
+                " ",
+                IntStream.rangeClosed(code.data() + 1, names.size())
+                    .mapToObj(String::valueOf)
+                    .toList()),
             code.data());
   }
 

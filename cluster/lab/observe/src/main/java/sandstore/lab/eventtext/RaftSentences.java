@@ -67,7 +67,7 @@ final class RaftSentences {
   static String decision(Event e) {
     RuleApplied decision = e.getRuleApplied();
     return decision.getRule().isEmpty()
-        ? "%s gives no reason for the %s from %s: its state moved meanwhile"
+        ? "%s gives no reason for the %s from %s: its state changed meanwhile"
             .formatted(
                 e.getNode(), decision.getReply() ? "reply" : decision.getKind(), decision.getPeer())
         : decision.getSentence();

@@ -136,7 +136,7 @@ public final class ChunkQuestion implements Question {
                   code.data(),
                   code.nodes(0),
                   intact.isEmpty()
-                      ? "none is there"
+                      ? "none is reachable"
                       : "has " + fragments.size() + ", on " + String.join(", ", intact)));
       return story.answer(String.join("; ", gone));
     }

@@ -191,7 +191,7 @@ public final class CommitQuestion implements Question {
           by(
               new NodeId(truncation.get().event().getNode()),
               e -> Decisions.applies(e, RaftRule.CONFLICTING_ENTRIES)));
-      answer += "; " + truncation.get().event().getNode() + " had one, and struck it out";
+      answer += "; " + truncation.get().event().getNode() + " had one, but removed it from its log";
     }
     List<NodeId> others = entry.holders(members(entry), 0);
     entry.cite(others);

@@ -90,7 +90,7 @@ record EntryHolders(EventStory story, long index, String kind) {
       Held first = held.stream().filter(this::carries).findFirst().orElse(held.get(0));
       story.citeHeld(first);
       return carries(first)
-          ? "would get it by " + first.id() + ", which waits"
+          ? "would get it with the message " + first.id() + ", which is held"
           : "waits for " + first.id() + ", which comes before it";
     }
     var failedCall = by(leader, e -> e.getRpcFailed().getTo().equals(node.name()));

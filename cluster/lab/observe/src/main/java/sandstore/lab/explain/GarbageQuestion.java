@@ -42,11 +42,11 @@ public final class GarbageQuestion implements Question {
             .max(Comparator.comparingLong(e -> e.event().getGarbageMarked().getIndex()));
     if (last.isEmpty() && story.hasDropped(KindCase.GARBAGE_MARKED)) {
       return story.answer(
-          "the lab has dropped its older events, and no chunk has lost an owner since");
+          "the lab has dropped its older events, and no file has released a chunk since");
     }
     if (last.isEmpty()) {
       return story.answer(
-          "the lab saw no chunk lose an owner; a chunk is garbage when no file and no older version has it");
+          "the lab saw no file release a chunk; a chunk is garbage when no file or older version uses it");
     }
     GarbageMarked marked = last.get().event().getGarbageMarked();
     Optional<LabEvent> cause = story.newest(e -> index(e) == marked.getIndex());

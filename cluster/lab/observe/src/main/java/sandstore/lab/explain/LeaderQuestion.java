@@ -53,7 +53,7 @@ public final class LeaderQuestion implements Question {
             : new NodeId(words.get(0).replaceFirst("^[0-9]+$", "node$0"));
     if (story.view().node(named).isEmpty()) {
       throw new UsageException(
-          "there is no node named " + Style.sanitize(words.get(0)), "status shows which there are");
+          "there is no node named " + Style.sanitize(words.get(0)), "status lists the nodes");
     }
     return named;
   }

@@ -86,10 +86,10 @@ final class LeadershipPeriod {
 
   private static String clause(Event e, String leader, String node) {
     return switch (e.getKindCase()) {
-      case NODE_EXITED -> leader + ", which led, had ended";
-      case NODE_PAUSED -> leader + ", which led, was paused";
+      case NODE_EXITED -> leader + ", the previous leader, had exited";
+      case NODE_PAUSED -> leader + ", the previous leader, was paused";
       case LEADER_STEPPED -> leader + " had stepped down";
-      default -> node + " could not hear " + leader + ", which led";
+      default -> node + " could not hear " + leader + ", the previous leader";
     };
   }
 
@@ -110,7 +110,7 @@ final class LeadershipPeriod {
           .ifPresent(story::cite);
     }
     String ended =
-        end.map(e -> e.event().hasNodeExited() ? "it has ended since" : "it stepped down later")
+        end.map(e -> e.event().hasNodeExited() ? "it has exited since" : "it stepped down later")
             .orElse(
                 story.hasDroppedAfter(began.order(), KindCase.LEADER_STEPPED, KindCase.NODE_EXITED)
                     ? "the lab has dropped events of the time after that"

@@ -134,7 +134,7 @@ final class RaftLeaderAnswer {
     Optional<LabEvent> latest = story.newestBefore(started, either);
     if (latest.isPresent() && transfer.test(latest.get().event())) {
       story.cite(latest.get());
-      return latest.get().event().getRpcReceived().getFrom() + " handed over to it";
+      return latest.get().event().getRpcReceived().getFrom() + " transferred the leadership to it";
     }
     long term = started.event().getElectionStarted().getTerm();
     var preVote = by(node, e -> e.hasPreVoteStarted() && e.getPreVoteStarted().getTerm() == term);

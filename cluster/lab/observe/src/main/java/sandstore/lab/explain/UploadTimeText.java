@@ -3,7 +3,7 @@ package sandstore.lab.explain;
 
 import java.util.Locale;
 
-/** Says whether the chunk chain or the log took the time of an upload. Pure. */
+/** Splits the time of an upload into data and metadata. Pure. */
 public final class UploadTimeText {
   /** From this time on, an operation is slow. */
   public static final long SLOW_MICROS = 1_000_000;
@@ -13,11 +13,8 @@ public final class UploadTimeText {
   /** The time outside the chain is that of the log: the read before the upload, and the commit. */
   public static String of(long chunkMicros, long totalMicros) {
     long logMicros = Math.max(0, totalMicros - chunkMicros);
-    return chunkMicros >= logMicros
-        ? "the chunk chain took longest: %s; the log took %s"
-            .formatted(time(chunkMicros), time(logMicros))
-        : "the log took longest: %s to check and commit; the chunk chain took %s"
-            .formatted(time(logMicros), time(chunkMicros));
+    return "%s to store the data, %s to check and commit the metadata"
+        .formatted(time(chunkMicros), time(logMicros));
   }
 
   static String time(long micros) {

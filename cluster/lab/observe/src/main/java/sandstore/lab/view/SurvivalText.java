@@ -3,7 +3,6 @@ package sandstore.lab.view;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import sandstore.wire.chunk.FaultTolerance;
 
@@ -21,60 +20,75 @@ public final class SurvivalText {
 
   private static String allData(FaultTolerance bytes, ClusterView view) {
     if (!bytes.isAvailable()) {
-      return "some data is lost for now: too little of a chunk is on live nodes";
+      return "some data is unreadable: too few intact copies or fragments are reachable";
     }
     return bytes.nodes() == 0
-        ? "some data survives no further loss"
+        ? "some data has no redundancy: 1 node failure can make it unreadable"
         : "all data survives the loss of " + bytes.losses(view.failureUnit());
   }
 
-  /** Says how far the metadata limits what the bytes promise; empty if it does not. */
+  /** Says what the cluster tolerates, if that is less than the data survives; otherwise empty. */
   public static Optional<String> availability(Survival survival, ClusterView view) {
     String unit = view.failureUnit();
     FaultTolerance bytes = survival.bytes();
     FaultTolerance available = survival.available();
-    String needs =
-        view.voters().isEmpty()
-            ? "a node with the metadata"
-            : view.majority() + " of " + view.voters().size() + " voters";
     if (bytes.isAvailable() && !available.isAvailable()) {
-      return Optional.of("it is not available now (needs " + needs + ")");
+      return Optional.of("the cluster is unavailable" + needs(view));
     }
     if (bytes.equals(FaultTolerance.NOTHING_TO_LOSE)
         || available.losses(unit).equals(bytes.losses(unit))) {
       return Optional.empty();
     }
+    String failures =
+        available.zones() > 0 ? fail(available.zones(), unit) : fail(available.nodes(), "node");
     String limit =
         available.nodes() == 0
-            ? "the next loss can make it unavailable"
-            : "it stays available only for the loss of " + available.losses(unit);
-    return Optional.of(limit + " (needs " + needs + ")");
+            ? "the next node failure can make the cluster unavailable"
+            : "the cluster stays available if " + failures;
+    return Optional.of(limit + needs(view));
+  }
+
+  /** Such as {@code tolerates 2 node failures or 1 zone failure}. The caller adds the subject. */
+  public static String tolerates(FaultTolerance tolerance, ClusterView view) {
+    String nodes = "tolerates " + failures(tolerance.nodes(), "node");
+    if (tolerance.nodes() <= 0 || !view.hasSharedZones()) {
+      return nodes;
+    }
+    return nodes
+        + (tolerance.zones() > 0 ? " or " : ", but ")
+        + failures(tolerance.zones(), view.failureUnit());
   }
 
   /**
-   * Gives both answers as numbers: one line for nodes, and one for zones.
-   *
-   * @param subject begins each line, for example {@code it now}
+   * Warns if a single failure can make a file unreadable. A zone counts only if the file would
+   * tolerate its failure with all voters up, so a healthy cluster does not warn at every write.
    */
-  public static List<String> inNumbers(String subject, Survival survival, ClusterView view) {
-    String nodes = subject + " " + inUnit("node", FaultTolerance::nodes, survival, view);
-    return view.hasSharedZones()
-        ? List.of(
-            nodes,
-            subject + " " + inUnit(view.failureUnit(), FaultTolerance::zones, survival, view))
-        : List.of(nodes);
+  public static Optional<String> warning(FaultTolerance bytes, ClusterView view) {
+    if (bytes.nodes() <= 0) {
+      return Optional.of("the file has no redundancy: 1 node failure can make it unreadable");
+    }
+    FaultTolerance now = Survival.now(bytes, view).available();
+    FaultTolerance healthy = Survival.withAllNodes(bytes, view).available();
+    boolean byNode = now.nodes() <= 0 && healthy.nodes() > 0;
+    boolean byZone = now.zones() <= 0 && healthy.zones() > 0;
+    return byNode || byZone
+        ? Optional.of(
+            "the next %s failure can make the file unavailable, but loses no data%s"
+                .formatted(byNode ? "node" : view.failureUnit(), needs(view)))
+        : Optional.empty();
   }
 
-  private static String inUnit(
-      String unit, ToIntFunction<FaultTolerance> number, Survival survival, ClusterView view) {
-    int both = number.applyAsInt(survival.available());
-    return "survives %s: the chunks survive %s, the %s %s"
-        .formatted(
-            both <= 0
-                ? "no loss of a " + unit
-                : "the loss of any " + both + " " + unit + (both == 1 ? "" : "s"),
-            Math.max(0, number.applyAsInt(survival.bytes())),
-            view.voters().isEmpty() ? "metadata" : "voters",
-            Math.max(0, number.applyAsInt(survival.metadata())));
+  private static String needs(ClusterView view) {
+    return view.voters().isEmpty()
+        ? " (needs a node with current metadata)"
+        : " (needs " + view.majority() + " of " + view.voters().size() + " voters)";
+  }
+
+  private static String fail(int count, String unit) {
+    return count + " " + unit + (count == 1 ? " fails" : "s fail");
+  }
+
+  private static String failures(int count, String unit) {
+    return (count <= 0 ? "no" : count) + " " + unit + (count > 1 ? " failures" : " failure");
   }
 }

@@ -169,7 +169,7 @@ class ConditionTest {
         "leader = 'node1' | 7 | equality is written == | as in leader == 'node1'",
         "node('nod1').term == 1 | 5 | no node is called 'nod1' | node1, node2",
         "frob(1) | 4 | there is no function frob | known names: topology",
-        "leader == 3 | 7 | values of different types | texts stand in quotes",
+        "leader == 3 | 7 | values of different types | strings need quotes",
         "nodes.all(n, n.foo) | 14 | there is no field foo | node has id",
         "elections.all(e, e.taly == 1) | 18 | there is no field taly | election has term",
         "held.all(m, m.foo == 1) | 13 | there is no field foo | held has id",

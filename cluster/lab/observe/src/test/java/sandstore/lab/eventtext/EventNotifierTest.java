@@ -62,7 +62,7 @@ class EventNotifierTest {
     assertThat(printed)
         .containsExactly(
             "10000 NOTE node1 made itself primary in term 1",
-            "11000 LOUD two primaries, node1 and node2: what one of them acknowledges now"
+            "11000 LOUD two primaries, node1 and node2: the writes that one of them acknowledges"
                 + " will be lost",
             "12000 NOTE node2 made itself primary in term 2 (other events: 1; type events)");
   }
@@ -114,8 +114,7 @@ class EventNotifierTest {
     happens(trace, t -> t.role(2, Role.LEADER, 1));
 
     assertThat(printed)
-        .containsExactly(
-            "10000 LOUD this must never happen: two leaders in term 1: node1 and node2");
+        .containsExactly("10000 LOUD safety violation: two leaders in term 1: node1 and node2");
   }
 
   private Trace known(Trace trace) {

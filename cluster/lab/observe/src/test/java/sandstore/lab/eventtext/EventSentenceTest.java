@@ -110,12 +110,12 @@ class EventSentenceTest {
             NOTE: node2 won the election for term 3
             NOTE: node1 removed (struck out) entries 17..18 from its log: CommitFile /a, Remove /b\u00b7
             ROUTINE: node2 applied entry 19: /a has 20.0 MiB in 3 chunks, version 2
-            ROUTINE: the link node1 -> node2 delays by 200 +- 50 ms, loses 20 %
+            ROUTINE: the link node1 -> node2 delays messages by 200 +- 50 ms, loses 20 % of messages
             ROUTINE: the reply to AppendEntries node1 -> node2 was dropped: cut node1 -> node2
             LOUD: node2's copy of chunk 3 of upload 00112233aabbccdd is damaged: block 7
             ROUTINE: chunk 3 of upload 00112233aabbccdd was copied from node1 to node4
             ROUTINE: node2: repair waits for node3, node4 for 9 s more before it copies 7 chunks
-            NOTE: nothing depends on node2 any more: it may be removed
+            NOTE: node2 is drained: no chunk depends on it any more
             ROUTINE: node3 ended: killed by the lab
             LOUD: node3 ended: exit status 3: disk full
             NOTE: put /a (operation 7) may have happened: no answer in time""");

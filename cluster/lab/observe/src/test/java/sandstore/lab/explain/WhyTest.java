@@ -129,7 +129,7 @@ class WhyTest {
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
             "node1 led in term 1: it started an election because no leader was known; it got 3 votes"
-                + " and needed 2; it has ended since, and node2 took over in term 2");
+                + " and needed 2; it has exited since, and node2 took over in term 2");
     holdsOnlyFor(new LeaderQuestion(), "node1", events);
   }
 
@@ -279,7 +279,7 @@ class WhyTest {
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
             "node1 led in term 1, without an election: every in-sync node is running, and its log is"
-                + " longest; it has ended since, and node2 took over in term 2");
+                + " longest; it has exited since, and node2 took over in term 2");
     assertThat(ask(new LeaderQuestion(), "node3", events).says())
         .isEqualTo("the lab did not see node3 become primary; node2 leads in term 2");
     holdsOnlyFor(new LeaderQuestion(), "node2", events);

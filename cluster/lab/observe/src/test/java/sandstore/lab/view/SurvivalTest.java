@@ -30,7 +30,7 @@ final class SurvivalTest {
     assertThat(SurvivalText.ofStore(view))
         .containsExactly(
             "all data survives the loss of any one zone",
-            "it stays available only for the loss of any one node (needs 3 of 4 voters)");
+            "the cluster stays available if 1 node fails (needs 3 of 4 voters)");
     assertThat(ViewCodec.view(ViewCodec.of(view), view.order())).isEqualTo(view);
   }
 
@@ -39,7 +39,7 @@ final class SurvivalTest {
     trace.cut("node4", "node1");
 
     assertThat(SurvivalText.ofStore(counted("node1", "node2", "node3")))
-        .contains("the next loss can make it unavailable (needs 3 of 4 voters)");
+        .contains("the next node failure can make the cluster unavailable (needs 3 of 4 voters)");
   }
 
   @Test

@@ -16,7 +16,7 @@ import sandstore.lab.view.ClusterView;
 record Readiness(Lab lab) {
   void handle(Exchange exchange) throws IOException {
     if (!exchange.onlyReads()) {
-      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, "/ready has GET and HEAD");
+      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, "/ready allows only GET and HEAD");
       return;
     }
     Optional<String> problem =

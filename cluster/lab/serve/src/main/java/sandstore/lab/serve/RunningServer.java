@@ -250,7 +250,7 @@ public final class RunningServer implements LabServer {
     } else if (!token.startsWith(kind) && !(kind.equals("metrics") && token.startsWith("api"))) {
       RestApi.refuse(exchange, 403, "this key is only for /" + token.replaceFirst("-.*", ""));
     } else if (kind.equals("metrics") && !exchange.onlyReads()) {
-      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, "/metrics has GET and HEAD");
+      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, "/metrics allows only GET and HEAD");
     } else if (kind.equals("metrics")) {
       metrics.handle(exchange);
     } else if (kind.equals("mcp")) {

@@ -226,8 +226,7 @@ public final class S3Command implements LabCommand {
             default -> "/KEY";
           };
       throw new UsageException(
-          "these arguments do not fit s3 " + action,
-          "like this: s3 " + action + " s3://BUCKET" + example);
+          "wrong arguments for s3 " + action, "like this: s3 " + action + " s3://BUCKET" + example);
     }
     checkOptions(bucket, key);
   }

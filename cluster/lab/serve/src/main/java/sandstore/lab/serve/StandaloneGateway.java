@@ -120,7 +120,7 @@ public final class StandaloneGateway implements AutoCloseable {
           exchange,
           S3Error.REQUEST_HEADER_SECTION_TOO_LARGE.because("The headers have more than 32 KiB."));
     } else if (own && !exchange.onlyReads()) {
-      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, route + " has GET and HEAD");
+      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, route + " allows only GET and HEAD");
     } else if (route.equals(
         "/ready")) { // probes and scrapers call the address of a pod, not a name
       Optional<String> found = problem.get();

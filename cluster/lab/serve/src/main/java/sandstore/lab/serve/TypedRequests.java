@@ -194,7 +194,7 @@ record TypedRequests(
     } else {
       HttpURLConnection request = connect("PUT", path() + "?cors=", headers);
       var unused = send(request, ClientDocuments.cors(origin));
-      reply(request, "the bucket admits only pages of " + origin + " now", "");
+      reply(request, "the bucket allows only the origin " + origin + " now", "");
     }
   }
 
@@ -268,7 +268,7 @@ record TypedRequests(
     } else if (request.getContentLengthLong() > MAX_PRINTED_BYTES) {
       request.disconnect();
       throw new UsageException(
-          "the object is too long to print", "name a local file behind the address");
+          "the object is too long to print", "name a local file after the address");
     } else {
       byte[] bytes = body(request);
       reply(request, ByteSizes.of(bytes.length), new String(bytes, StandardCharsets.UTF_8));
@@ -362,7 +362,8 @@ record TypedRequests(
           Failure.newBuilder()
               .setDefinite(!writes)
               .setMessage(
-                  "the request broke off: " + ErrorText.of(Objects.requireNonNull(e.getCause())));
+                  "the connection was lost during the request: "
+                      + ErrorText.of(Objects.requireNonNull(e.getCause())));
       if (e.getCause() instanceof S3Exception error) {
         String hint =
             error.code().equals("NoSuchBucket") ? " s3 mb s3://" + bucket + " makes it." : "";

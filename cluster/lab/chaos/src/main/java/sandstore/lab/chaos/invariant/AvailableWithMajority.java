@@ -29,7 +29,7 @@ public final class AvailableWithMajority extends Invariant {
   public AvailableWithMajority() {
     super(
         "I8",
-        "it can be written 10 s after all was healed, 5 s after a leader was killed",
+        "writes succeed within 10 s of a heal, and within 5 s of a leader's kill",
         Scope.RAFT,
         Evidence.CLIENTS,
         Evidence.EVENTS);
@@ -99,7 +99,7 @@ public final class AvailableWithMajority extends Invariant {
       long now, long healthy, long writing, double factor, InvariantFindings findings) {
     long quiet = Math.max(acknowledged, Math.max(healthy, writing));
     if (healthy != 0 && stalled(quiet, now, AFTER_HEAL_SECONDS * factor)) {
-      report(quiet, Math.round((now - quiet) / 1e9) + " s, though nothing is wrong", findings);
+      report(quiet, Math.round((now - quiet) / 1e9) + " s, although no fault is active", findings);
     }
     long since = Math.max(killed, writing);
     if (dead.isPresent()

@@ -26,7 +26,7 @@ public final class EnoughReplicas extends Invariant {
   public EnoughReplicas() {
     super(
         "I6",
-        "a minute after all was healed every chunk has its copies",
+        "every chunk is fully replicated a minute after the last fault ends",
         Scope.RAFT,
         Evidence.EVENTS,
         Evidence.DISKS);
@@ -53,7 +53,7 @@ public final class EnoughReplicas extends Invariant {
       missingSince = now;
     } else if (count > 0 && now - missingSince > limit.toNanos()) {
       findings.broken(
-          EventSentence.count(count, "chunk") + " short of copies, a minute after heal");
+          EventSentence.count(count, "chunk") + " under-replicated, a minute after heal");
     }
   }
 
@@ -72,13 +72,13 @@ public final class EnoughReplicas extends Invariant {
     if (!cluster.await(view -> repairable(view).orElse(-1) == 0, context.within(MINUTE))) {
       OptionalLong count = repairable(cluster.view());
       if (count.isEmpty()) {
-        findings.unknown("no leader reports how many chunks are short of copies");
+        findings.unknown("no leader reports how many chunks are under-replicated");
       } else {
         context.brokenIfAllRun(
             findings,
-            "a minute after all was healed "
+            "a minute after the last fault ended: "
                 + EventSentence.count(count.getAsLong(), "chunk")
-                + " short of copies");
+                + " under-replicated");
       }
       return;
     }
@@ -91,7 +91,7 @@ public final class EnoughReplicas extends Invariant {
       context.brokenIfAllRun(
           findings,
           EventSentence.count(few.size(), "chunk")
-              + " with too few sound copies on disk; the first: "
+              + " with too few intact copies on disk; the first: "
               + few.get(0).describe());
     }
     if (scrubbed.status() != 0) {

@@ -31,7 +31,7 @@ public final class EqualStates extends Invariant {
   public EqualStates() {
     super(
         "I5",
-        "nodes that have applied as much have the same state",
+        "nodes at the same applied index have the same state",
         Scope.RAFT,
         Evidence.EVENTS,
         Evidence.DISKS);
@@ -81,7 +81,7 @@ public final class EqualStates extends Invariant {
     }
     if (!caughtUp || !context.absentNodes().isEmpty()) {
       findings.unknown(
-          "not every node runs and has caught up, so that not all states could be compared");
+          "some states could not be compared, because a node is down or has not caught up");
     }
   }
 }

@@ -9,7 +9,7 @@ import sandstore.lab.view.ViewInvariants;
 @AutoService(Invariant.class)
 public final class OneLeaderPerTerm extends Invariant {
   public OneLeaderPerTerm() {
-    super("I9", "at most one leader a term", Scope.RAFT, Evidence.EVENTS);
+    super("I9", "at most one leader per term", Scope.RAFT, Evidence.EVENTS);
   }
 
   @Override

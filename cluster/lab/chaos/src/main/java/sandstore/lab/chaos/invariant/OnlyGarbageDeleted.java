@@ -20,7 +20,7 @@ public final class OnlyGarbageDeleted extends Invariant {
   public OnlyGarbageDeleted() {
     super(
         "I7",
-        "no chunk that is needed is deleted, no other stays",
+        "garbage collection deletes all unused chunks, and no others",
         Scope.RAFT,
         Evidence.EVENTS,
         Evidence.DISKS);
@@ -30,7 +30,7 @@ public final class OnlyGarbageDeleted extends Invariant {
   void onEvent(LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
     if (event.event().hasChunkLost()) {
       ChunkKey chunk = ChunkKey.of(event.event().getChunkLost().getId());
-      findings.broken("no sound copy is left of chunk " + chunk, event.order());
+      findings.broken("no intact copy is left of chunk " + chunk, event.order());
     }
   }
 

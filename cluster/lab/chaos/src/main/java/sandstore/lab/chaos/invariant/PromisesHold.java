@@ -34,7 +34,7 @@ public final class PromisesHold extends Invariant {
   public PromisesHold() {
     super(
         "I10",
-        "promises hold: a file survives what it is said to survive",
+        "every file has the fault tolerance that the lab reports",
         Scope.RAFT,
         Evidence.DISKS);
   }
@@ -68,7 +68,7 @@ public final class PromisesHold extends Invariant {
         return;
       }
     } while (System.nanoTime() < until);
-    findings.unknown("status or chunks gave no promise, or the replicas kept moving");
+    findings.unknown("status or chunks reported no fault tolerance, or the replicas kept moving");
   }
 
   /** The commands to run, each with the chunks that its promise covers. */

@@ -26,7 +26,7 @@ public final class RepairConverges extends Invariant {
   public RepairConverges() {
     super(
         "I11",
-        "repair converges: every readable chunk gets its promise back",
+        "repair converges: every readable chunk regains its fault tolerance",
         Scope.RAFT,
         Evidence.DISKS);
   }
@@ -45,7 +45,7 @@ public final class RepairConverges extends Invariant {
           findings,
           "repair has left "
               + EventSentence.count(weak.size(), "readable chunk")
-              + " weaker than possible; the first: "
+              + " with less redundancy than possible; the first: "
               + weak.get(0));
     }
   }

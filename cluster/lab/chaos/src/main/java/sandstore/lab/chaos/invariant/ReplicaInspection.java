@@ -69,7 +69,7 @@ final class ReplicaInspection {
     String describe() {
       String listed = String.join(" ", ref.getReplicasList());
       String intact = checksums.isEmpty() ? "none" : String.join(" ", sound());
-      return "%s, chunk %s, listed on %s, sound on %s"
+      return "%s, chunk %s, listed on %s, intact on %s"
           .formatted(path, ChunkKey.of(ref.getId()), listed, intact);
     }
   }

@@ -71,7 +71,7 @@ public record Schedule(
       throw invalid(place(e.getLocation()) + e.getOriginalMessage());
     }
     if (root == null || !root.isObject() || root.path("version").asInt() != 1) {
-      throw invalid("it is no schedule of version 1");
+      throw invalid("it is not a schedule of version 1");
     }
     if (root.path("steps").size() > MAX_STEPS) {
       throw invalid("more than " + MAX_STEPS + " steps");
@@ -99,14 +99,14 @@ public record Schedule(
   /** The position of a syntax error. */
   private static String place(@Nullable JsonLocation location) {
     return location == null
-        ? "it is no JSON: "
-        : "line " + location.getLineNr() + ", column " + location.getColumnNr() + " is no JSON: ";
+        ? "it is not JSON: "
+        : "line " + location.getLineNr() + ", column " + location.getColumnNr() + " is not JSON: ";
   }
 
   private static double seconds(JsonNode parent, String name) {
     double seconds = parent.path(name).asDouble(-1);
     if (!(seconds >= 0 && seconds <= MAX_SECONDS)) {
-      throw invalid("\"" + name + "\" is a number of seconds, at most a day");
+      throw invalid("\"" + name + "\" must be a number of seconds, at most a day");
     }
     return seconds;
   }
@@ -114,7 +114,7 @@ public record Schedule(
   private static List<String> words(JsonNode parent, String name) {
     JsonNode array = parent.path(name);
     if (!array.isArray() || array.size() > MAX_LINES) {
-      throw invalid("\"" + name + "\" is a list of at most " + MAX_LINES + " lines");
+      throw invalid("\"" + name + "\" must be a list of at most " + MAX_LINES + " lines");
     }
     List<String> words = new ArrayList<>();
     array.forEach(line -> words.add(line.asText()));
@@ -128,7 +128,8 @@ public record Schedule(
       String verb = line.strip().split("\\s", 2)[0];
       if (!COMMANDS.contains(verb) || line.matches("(?s).*[;&#\\v].*")) {
         String allowed = String.join(", ", COMMANDS);
-        throw invalid("\"" + line + "\" is not allowed; a line has one command out of " + allowed);
+        throw invalid(
+            "\"" + line + "\" is not allowed; each line must be one of these commands: " + allowed);
       }
     }
     return lines;
@@ -136,7 +137,7 @@ public record Schedule(
 
   private static UsageException invalid(String problem) {
     return new UsageException(
-        "this is no schedule: " + Style.sanitize(problem),
+        "this is not a schedule: " + Style.sanitize(problem),
         "nemesis start .. --save FILE writes one");
   }
 }

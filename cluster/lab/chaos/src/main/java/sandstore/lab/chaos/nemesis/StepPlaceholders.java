@@ -126,7 +126,7 @@ record StepPlaceholders(Cluster cluster, Random random) {
           return chunk;
         }
       }
-      throw new NoValueException("there is no file with several sound copies");
+      throw new NoValueException("there is no file with several intact copies");
     } catch (StoreException e) {
       throw new NoValueException(String.valueOf(e.getMessage()));
     }

@@ -155,16 +155,19 @@ public final class SoakCommand implements LabCommand {
       throw new UsageException("sites need the topology raft", "soak --nemesis sites");
     }
     if (nodes() < 3 || nodes() > 5) {
-      throw new UsageException("3 to 5 nodes", "--nodes 5");
+      throw new UsageException("a soak needs 3 to 5 nodes", "--nodes 5");
     }
     if (!(seconds >= MIN_SECONDS && seconds <= MAX_SECONDS)) {
-      throw new UsageException("things break for 5 s to an hour", "--seconds 15");
+      throw new UsageException(
+          "the faults of a trial must last between 5 s and 1 hour", "--seconds 15");
     }
     if (hours != null && seeds != null) {
-      throw new UsageException("either --seeds or --hours", "soak --hours 8");
+      throw new UsageException("use either --seeds or --hours", "soak --hours 8");
     }
     if ((hours != null && !(hours > 0 && hours < 1000)) || !(slack >= 1 && slack <= 100)) {
-      throw new UsageException("hours are 0 to 1000, slack 1 to 100", "soak --hours 8 --slack 3");
+      throw new UsageException(
+          "--hours must be between 0 and 1000, and --slack between 1 and 100",
+          "soak --hours 8 --slack 3");
     }
   }
 

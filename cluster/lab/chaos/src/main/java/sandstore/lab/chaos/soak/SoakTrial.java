@@ -173,7 +173,7 @@ public final class SoakTrial {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     if (acknowledged(loads) < target) {
-      inconclusive.add("nothing was acknowledged any more after the heal");
+      inconclusive.add("no write was acknowledged after the heal");
     }
   }
 
@@ -214,7 +214,7 @@ public final class SoakTrial {
     }
     long during = HistoryStatistics.writesDuringFaults(operations, played);
     if (during == 0) {
-      vacuous.add("no write was acknowledged while something was wrong");
+      vacuous.add("no write was acknowledged during a fault");
     }
     return new TrialResult(
         plan.name(),

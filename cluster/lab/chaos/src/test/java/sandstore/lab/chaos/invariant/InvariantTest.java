@@ -81,7 +81,7 @@ final class InvariantTest {
         Event.newBuilder()
             .setChunkLost(
                 ChunkLost.newBuilder().setId(ChunkId.newBuilder().setUpload("0123456789abcdef"))));
-    assertThat(found).hasSize(1).first().asString().contains("no sound copy").endsWith("[1]");
+    assertThat(found).hasSize(1).first().asString().contains("no intact copy").endsWith("[1]");
   }
 
   @Test

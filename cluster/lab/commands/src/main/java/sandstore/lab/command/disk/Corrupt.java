@@ -19,6 +19,7 @@ import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.process.DiskDamage;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
@@ -103,7 +104,7 @@ public final class Corrupt implements LabCommand {
     boolean exited = context.view().hasNode(node, n -> n.process() == NodeView.Process.EXITED);
     String detected =
         "detected when " + node + " starts: " + (exited ? "start " : "restart ") + node;
-    String hint = "up raft has all three";
+    String hint = "only raft nodes have all of log, meta and snapshot";
     if ((how == DiskDamage.Kind.FORGE || fragment != null)
         && Set.of("log", "meta", "snapshot").contains(what)) {
       throw new UsageException(
@@ -128,7 +129,7 @@ public final class Corrupt implements LabCommand {
         hint = "chunks FILE shows which nodes have it";
         detected =
             how == DiskDamage.Kind.FORGE
-                ? "its own checksums fit; only the checksum in the metadata can reveal it"
+                ? "the copy's own checksums still match; only the checksum in the metadata reveals the damage"
                 : "detected when a client or the scrubber reads the chunk there";
       }
     }
@@ -142,18 +143,30 @@ public final class Corrupt implements LabCommand {
               + " on its disk",
           hint);
     }
-    String done =
-        how == DiskDamage.Kind.FLIP || how == DiskDamage.Kind.FORGE ? "flipped" : "removed";
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     for (DiskDamage.Place place : places) {
-      text.add(
-          "%s %s bytes of %s/%s from %s on"
-              .formatted(done, place.bytes(), Style.NODE.of(node), place.file(), place.offset()));
+      text.add(describe(node, place));
       fields.add(Map.of("file", place.file(), "offset", place.offset(), "bytes", place.bytes()));
     }
     text.add(Style.DIM.of(detected));
     context.result("corrupt", Map.of("node", node.name(), "places", fields), text);
+  }
+
+  private String describe(NodeId node, DiskDamage.Place place) {
+    String name = place.file().substring(place.file().lastIndexOf('/') + 1);
+    String file = Style.NODE.of(node) + "/" + place.file();
+    if (ChunkKey.isName(name)) {
+      ChunkKey key = ChunkKey.parse(name);
+      String part = key.fragment() == 0 ? "" : "fragment " + key.fragment() + " of ";
+      file = part + "chunk " + key.index() + " (" + file + ")";
+    }
+    return switch (how) {
+      case DELETE -> "deleted " + file;
+      case TRUNCATE -> "cut the last " + ByteSizes.of(place.bytes()) + " off " + file;
+      case FLIP, FORGE ->
+          "flipped %s bytes at offset %s in %s".formatted(place.bytes(), place.offset(), file);
+    };
   }
 
   /** The chunk of this id, or all chunks of this file. */

@@ -102,14 +102,16 @@ public final class DiskCommand implements LabCommand {
         long millis = arguments.isEmpty() ? 0 : Quantities.duration(arguments.get(0)).toMillis();
         if (millis < 1 || millis > MAX_SLOW_MILLIS) {
           throw new UsageException(
-              "a disk is slow by 1 ms to one minute", "like this: disk node2 slow 200ms");
+              "the delay of a disk must be between 1 ms and 1 minute",
+              "like this: disk node2 slow 200ms");
         }
         return rule -> rule.setDiskSlowMillis((int) millis);
       }
       case "limit" -> {
         if (arguments.isEmpty() || !arguments.get(0).matches("[1-9][0-9]{0,2}")) {
           throw new UsageException(
-              "a limit is 1 to 999 chunks a second", "like this: disk all limit 10");
+              "the limit must be between 1 and 999 chunks per second",
+              "like this: disk all limit 10");
         }
         return rule -> rule.setDiskLimit(Integer.parseInt(arguments.get(0)));
       }

@@ -61,13 +61,18 @@ public final class PowerLoss implements LabCommand {
   }
 
   private static String describe(PowerFailure loss) {
-    if (loss.files() == 0 && loss.names() == 0) {
-      return "everything on its disk had been forced";
+    List<String> lost = new ArrayList<>();
+    if (loss.files() > 0) {
+      lost.add(
+          "writes to "
+              + Quantities.count(loss.files(), "file", "files")
+              + (loss.bytes() == 0 ? "" : " (" + ByteSizes.of(loss.bytes()) + ")"));
     }
-    return "undone: unforced writes to %s (%s), and unforced changes of %s"
-        .formatted(
-            Quantities.count(loss.files(), "file", "files"),
-            ByteSizes.of(loss.bytes()),
-            Quantities.count(loss.names(), "file name", "file names"));
+    if (loss.names() > 0) {
+      lost.add(Quantities.count(loss.names(), "directory change", "directory changes"));
+    }
+    return lost.isEmpty()
+        ? "nothing was lost, because all its writes were fsynced"
+        : "it lost " + String.join(" and ", lost) + " that it had not fsynced";
   }
 }

@@ -65,7 +65,7 @@ public final class Skew implements LabCommand {
     String text = TypographicCharacters.signed(typed);
     long millis = Quantities.duration(text.replaceFirst("^[+-]", "")).toMillis();
     if (millis > MAX_MILLIS) {
-      throw new UsageException("a clock is wrong by 10 years at most", USAGE);
+      throw new UsageException("the clock skew can be at most 10 years", USAGE);
     }
     return text.startsWith("-") ? -millis : millis;
   }

@@ -115,7 +115,7 @@ public final class Unsafe implements LabCommand {
     if (setting == SafetySetting.READS && !view.runs(TopologyKind.RAFT)) {
       throw new UsageException(
           "in " + topology + ", a node never asks other nodes before it answers a read",
-          "up raft asks a majority; unsafe reads off there");
+          "this switch needs raft: up raft; unsafe reads off");
     }
     if (RAFT_ONLY.contains(setting) && !view.runs(TopologyKind.RAFT)) {
       throw new UsageException(
@@ -125,7 +125,7 @@ public final class Unsafe implements LabCommand {
     if (setting == SafetySetting.FENCING && !view.runs(TopologyKind.REPLICATED)) {
       throw new UsageException(
           "in " + topology + ", there are no backups that could accept a deposed primary",
-          "up replicated has some; unsafe fencing off there");
+          "this switch needs backups: up replicated; unsafe fencing off");
     }
   }
 
@@ -139,8 +139,8 @@ public final class Unsafe implements LabCommand {
     if (off.isEmpty()) {
       text.add(
           context.cluster().hasOwnRaft()
-              ? "everything is on, but " + NodeText.OWN_RAFT
-              : "everything is on: acknowledged data is safe");
+              ? "all safety mechanisms are on, but " + NodeText.OWN_RAFT
+              : "all safety mechanisms are on");
     }
     context.result("unsafe", Map.of("off", off.stream().map(SafetySetting::word).toList()), text);
   }

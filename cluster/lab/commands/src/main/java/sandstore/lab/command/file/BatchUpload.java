@@ -51,7 +51,9 @@ final class BatchUpload {
     boolean into = isFolder(folder);
     if (!into && (sources.size() > 1 || to.endsWith("/"))) {
       throw new UsageException(
-          "the last word must be a folder of the store, and " + Style.sanitize(folder) + " is none",
+          "the last argument must be a folder of the store, but "
+              + Style.sanitize(folder)
+              + " is not",
           "end the line with . or /, or make the folder: mkdir " + RemoteFiles.typed(folder));
     }
     Map<String, Path> byTarget = new LinkedHashMap<>();
@@ -107,7 +109,7 @@ final class BatchUpload {
         batch.addRefused(path, "it is a folder; add -r");
       } else if (Files.isSameFile(local, context.lab().home())) {
         // It has the lab's keys, and reading its lock file would release the lock.
-        context.note("left out the lab's own home, " + Style.sanitize(local.toString()));
+        context.note("skipped the lab's home folder, " + Style.sanitize(local.toString()));
       } else {
         addFolder(local, path);
       }
@@ -123,7 +125,7 @@ final class BatchUpload {
     for (Path entry : entries) {
       String below = RemoteFiles.in(path, String.valueOf(entry.getFileName()));
       if (Files.isSymbolicLink(entry)) {
-        batch.addRefused(below, "it is a symbolic link, and the store has none");
+        batch.addRefused(below, "the store does not support symbolic links");
       } else {
         add(entry, below);
       }

@@ -112,7 +112,7 @@ final class Conversion {
       String why = failure == null ? "they change too often" : String.valueOf(failure.getMessage());
       throw new DefiniteFailure(
           failure == null ? Failure.Code.ETAG_MISMATCH : failure.code(),
-          "%s not converted (%s); the policy is set, and --convert goes on from here"
+          "%s not converted (%s); the policy is set, and running --convert again continues the conversion"
               .formatted(Quantities.count(tasks.size() + unshared, "file is", "files are"), why));
     }
   }
@@ -123,9 +123,9 @@ final class Conversion {
     if (shared > 0) {
       return (files == 0 ? "" : converted + "; ")
           + Quantities.count(shared, "file now shares", "files now share")
-          + " the chunks of an equal one";
+          + " the chunks of an identical file";
     }
-    return files == 0 && left == 0 ? "all files are stored by their policy already" : converted;
+    return files == 0 && left == 0 ? "all files already match their policy" : converted;
   }
 
   /** Lets equal files share their chunks. Returns how many have failed, or were not tried. */

@@ -72,7 +72,7 @@ public final class Df implements LabCommand {
                   .map(bytes -> "  " + ByteSizes.of(bytes) + " free")
                   .orElse("")
               + (node.diskFull() ? Style.BAD.of("  too full for new chunks") : "")
-              + (node.alive() ? "" : Style.DIM.of("  when it last ran"))
+              + (node.alive() ? "" : Style.DIM.of("  as last reported"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
       Map<String, Object> fields =
           new HashMap<>(
@@ -95,8 +95,8 @@ public final class Df implements LabCommand {
             : Files.getFileStore(context.lab().home()).getUsableSpace();
     text.add(
         joined
-            ? ByteSizes.of(used) + " in all"
-            : "%s in all; the nodes share one real disk, with %s free"
+            ? ByteSizes.of(used) + " in total"
+            : "%s in total; the nodes share one real disk, with %s free"
                 .formatted(ByteSizes.of(used), ByteSizes.of(free)));
     long blocks = onDisk.values().stream().mapToLong(Long::longValue).sum();
     if (blocks > used) {

@@ -129,7 +129,7 @@ public interface LocalSource extends AutoCloseable {
     boolean descriptor = DESCRIPTOR_FOLDERS.stream().anyMatch(file::startsWith);
     if (descriptor && (context.input().isEmpty() || kind != LocalFileKind.PIPE)) {
       throw new UsageException(
-          file + " is another file in each process, and the lab is a process of its own",
+          file + " cannot be read: it names a file descriptor, and the lab is a separate process",
           "copy it into a file first");
     }
   }

@@ -127,7 +127,7 @@ public final class PolicyCommand implements LabCommand {
     StatResponse folder = client.stat(path, options.call(context));
     if (!folder.getInfo().getFolder()) {
       throw new UsageException(
-          Style.sanitize(path) + " is a file; a folder has a policy",
+          Style.sanitize(path) + " is a file; only a folder has a policy",
           "stat shows how a file is stored");
     }
     StoragePolicy before = StoragePolicy.of(folder.getPolicy());
@@ -138,7 +138,7 @@ public final class PolicyCommand implements LabCommand {
             .redundancy()
             .isCoded()) {
       throw new UsageException(
-          "--async does not go with a code: one site has too few fragments to give the chunk",
+          "--async cannot be used with an erasure code: one site has too few fragments to rebuild a chunk",
           async ? "use copies: --async --no-code" : "add --no-async");
     }
     StoragePolicy after = before.with(changes);
@@ -160,6 +160,7 @@ public final class PolicyCommand implements LabCommand {
     show(
         context,
         path,
+        !convert && !inherit && changes.equals(Policy.getDefaultInstance()),
         !convert
             && (!after.withoutVersions().equals(before.withoutVersions())
                 || (after.dedup() && !before.dedup())));
@@ -204,13 +205,13 @@ public final class PolicyCommand implements LabCommand {
   private static void requirePossible(StoragePolicy policy, ClusterSpec spec) {
     if (policy.async() && spec.sites().isEmpty()) {
       throw new UsageException(
-          "--async says when a second site gets a write, and this cluster has no sites",
-          "a new one can have them: up raft --sites 2+2+1");
+          "--async needs a second site, but this cluster has no sites",
+          "start a new cluster with sites: up raft --sites 2+2+1");
     }
     if (policy.dedup() && !spec.isRaft()) {
       throw new UsageException(
           "--dedup needs the topology raft: one log must decide which files own a chunk",
-          "a new cluster can have it: up raft");
+          "start a new cluster: up raft");
     }
     Redundancy code = policy.redundancy();
 
@@ -241,10 +242,31 @@ public final class PolicyCommand implements LabCommand {
         : FaultTolerance.worst(zones, nodes, redundancy.needed());
   }
 
+  private static List<String> details(Redundancy redundancy, Survival survival, ClusterView view) {
+    List<String> lines = new ArrayList<>();
+    SurvivalText.availability(survival, view)
+        .ifPresent(
+            limit -> {
+              lines.add(
+                  "with all nodes up, the data survives the loss of "
+                      + survival.bytes().losses(view.failureUnit())
+                      + ",");
+              lines.add("and " + limit);
+            });
+    if (redundancy.isCoded()) {
+      lines.add(
+          "a chunk under %s is too small to code, and gets %s"
+              .formatted(
+                  ByteSizes.of(redundancy.minCodedBytes()), redundancy.forLength(1).describe(0)));
+    }
+    return lines;
+  }
+
   /**
+   * @param detailed whether the user asked for the policy, and did not change it
    * @param changed whether existing files are stored in another way now
    */
-  private void show(CommandContext context, String path, boolean changed)
+  private void show(CommandContext context, String path, boolean detailed, boolean changed)
       throws InterruptedException {
     StoreClient client = context.cluster().client();
     ClusterSpec spec = context.cluster().spec();
@@ -263,23 +285,20 @@ public final class PolicyCommand implements LabCommand {
             : from.equals(folder.getInfo().getPath()) ? "" : " (from " + Style.sanitize(from) + ")";
     List<String> text = new ArrayList<>();
     text.add(
-        Style.STRONG.of(Style.sanitize(path)) + ": " + StorageText.describe(policy, spec) + source);
-    text.add(
-        "a byte takes %s on disks%s"
-                .formatted(
-                    new BigDecimal(cost, new MathContext(3)).stripTrailingZeros().toPlainString(),
-                    policy.compress() ? ", or less if it compresses" : "")
-            + (redundancy.isCoded()
-                ? "; a chunk under %s gets %s"
-                    .formatted(
-                        ByteSizes.of(redundancy.minCodedBytes()),
-                        redundancy.forLength(1).describe(0))
-                : ""));
-    text.addAll(
-        SurvivalText.inNumbers(
-            policy.async() ? "after its lag, a file" : "with all nodes up, a file",
-            survival,
-            view));
+        "%s: %s%s; storage overhead %s%sx; %s"
+            .formatted(
+                Style.STRONG.of(Style.sanitize(path)),
+                StorageText.describe(policy, spec),
+                source,
+                policy.compress() ? "up to " : "",
+                new BigDecimal(cost, new MathContext(3)).stripTrailingZeros().toPlainString(),
+                (Survival.now(survival.bytes(), view).equals(survival)
+                        ? ""
+                        : "with all nodes up, it ")
+                    + SurvivalText.tolerates(survival.available(), view)));
+    if (detailed) {
+      text.addAll(details(redundancy, survival, view));
+    }
     if (folder.getInfo().getBucket().getSuspended()) {
       text.add(
           Style.WARN.of(
@@ -288,9 +307,9 @@ public final class PolicyCommand implements LabCommand {
     if (policy.async()) {
       text.add(
           Style.WARN.of(
-              "a write is answered before a second site has it; until then it depends on one"));
+              "a site failure can lose the newest writes: they are acknowledged before a second site has them"));
     }
-    if (usage.getFiles() + usage.getOlderVersions() > 0) {
+    if ((detailed || convert) && usage.getFiles() + usage.getOlderVersions() > 0) {
       text.add(
           Quantities.count(usage.getFiles(), "file", "files")
               + ": "
@@ -299,7 +318,7 @@ public final class PolicyCommand implements LabCommand {
     if (changed && usage.getFileBytes() > 0) {
       text.add(
           Style.DIM.of(
-              "existing files stay as they are until: policy "
+              "existing files are unchanged; to convert them: policy "
                   + RemoteFiles.typed(path)
                   + " --convert"));
     }

@@ -59,7 +59,8 @@ public final class QuotaCommand implements LabCommand {
     Quota.Builder quota = Quota.newBuilder();
     if (files != null) {
       if (files < 0) {
-        throw new UsageException("a quota is not negative", "quota " + path + " --off removes it");
+        throw new UsageException(
+            "a quota cannot be negative", "quota " + path + " --off removes it");
       }
       quota.setFiles(files);
     }

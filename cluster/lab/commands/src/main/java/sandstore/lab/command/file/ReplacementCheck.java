@@ -19,6 +19,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.proto.Consistency;
@@ -80,30 +81,26 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
       FaultTolerance before = survives(target, rule);
       FaultTolerance now = survives(source, rule);
       if (!rule.allowsReplacement(before, now, stored, asked, spec.minReplicas())) {
-        String unit = view.failureUnit();
+
         throw new UsageException(
-            "%s survives %s, and %s, which would replace it, %s"
+            "the replacement is less safe: %s %s, but %s %s"
                 .formatted(
                     Style.sanitize(to),
-                    losses(before, unit),
+                    SurvivalText.tolerates(before, view),
                     Style.sanitize(from),
                     now.isAvailable()
-                        ? "survives " + losses(now.and(stored), unit)
+                        ? SurvivalText.tolerates(now.and(stored), view)
                         : "cannot be read now"),
-            "chunks " + RemoteFiles.typed(from) + " shows why; --force replaces it all the same");
+            "chunks " + RemoteFiles.typed(from) + " shows why; --force replaces the file anyway");
       }
     }
     return stored.covers(rule.goal(asked))
             || RemoteFiles.parent(from).equals(RemoteFiles.parent(to))
         ? Optional.empty()
         : Optional.of(
-            "it stays stored as it was, and survives less than the %s of its new folder; policy %s --convert changes that"
+            "the file has less redundancy than its new folder requires (%s); to convert it: policy %s --convert"
                 .formatted(
                     asked.describe(cluster.copies()), RemoteFiles.typed(RemoteFiles.parent(to))));
-  }
-
-  private static String losses(FaultTolerance tolerance, String unit) {
-    return tolerance.nodes() == 0 ? "no loss" : "the loss of " + tolerance.losses(unit);
   }
 
   /** Counts only the replicas that running nodes confirm. */

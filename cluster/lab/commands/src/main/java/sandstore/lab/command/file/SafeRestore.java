@@ -84,7 +84,7 @@ record SafeRestore(CommandContext context, CallOptions options) {
             () ->
                 new DefiniteFailure(
                     Failure.Code.UNREACHABLE,
-                    "no node lists the unavailable files; the same command goes on from here"));
+                    "no node could list the unavailable files; run the command again to continue"));
   }
 
   private void restore(String path) throws InterruptedException {
@@ -99,6 +99,6 @@ record SafeRestore(CommandContext context, CallOptions options) {
         "restore",
         RemoteFiles.fields(info),
         "restored " + RemoteFiles.describe(info),
-        Style.DIM.of("the version that lagged stays as an older one"));
+        Style.DIM.of("the unreadable version is kept as an older version"));
   }
 }

@@ -60,14 +60,14 @@ public final class Sample implements LabCommand {
     if (kind == SampleKind.ZIP
         && (size < SampleKind.MIN_ZIP_BYTES || size > SampleKind.MAX_ZIP_BYTES)) {
       throw new UsageException(
-          "a sample zip has 64 KiB to 256 MiB", "sample 2MiB logs.zip --kind zip");
+          "a sample zip must be between 64 KiB and 256 MiB", "sample 2MiB logs.zip --kind zip");
     }
     Path file = context.local(name);
     if (!Files.exists(file)) {
       make(context, file);
     } else if (!isThisSample(context, file)) {
       throw new UsageException(
-          file + " exists already, and is another file",
+          file + " already exists with different content",
           "give another name: sample 20MiB other.bin");
     }
     context.result(

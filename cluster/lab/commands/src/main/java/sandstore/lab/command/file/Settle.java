@@ -59,7 +59,7 @@ public final class Settle implements LabCommand {
       try {
         var unused = client.settle(question, options.call(context));
         outcome = "ok";
-        text.add(numbered + ": it has happened, once");
+        text.add(numbered + ": it happened exactly once");
       } catch (DefiniteFailure e) {
         outcome = "failed";
         boolean changed = e.code() == Failure.Code.ETAG_MISMATCH;

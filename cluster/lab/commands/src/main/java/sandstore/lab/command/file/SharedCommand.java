@@ -109,7 +109,7 @@ public final class SharedCommand implements LabCommand {
                 ByteSizes.of(b.length),
                 Style.sanitize(one.getPath())),
         row("as a whole file", List.of(equal ? "100 %" : "0 %"))
-            + Style.DIM.of("   this store matches only that"),
+            + Style.DIM.of("   this store deduplicates only whole files"),
         Style.DIM.of(row("in pieces of", Lists.transform(SIZES, size -> ByteSizes.of(size)))),
         row("fixed blocks", Lists.transform(fixed, bytes -> percent(bytes, b.length))),
         row("cut by content", Lists.transform(byContent, bytes -> percent(bytes, b.length))));

@@ -55,7 +55,7 @@ public final class Stat implements LabCommand {
       text.add("etag " + info.getEtag() + ", modified " + modified + ", chunks of " + chunkSize);
       if (info.hasPolicy()) {
         StoragePolicy policy = StoragePolicy.of(info.getPolicy());
-        text.add("stored by the policy: " + StorageText.describe(policy, context.cluster().spec()));
+        text.add("storage policy: " + StorageText.describe(policy, context.cluster().spec()));
         fields.put("policy", StorageText.fields(policy, context.cluster().spec()));
       }
       if (!info.getSha256().isEmpty()) {

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.state.ClusterSpec;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.explain.UploadTimeText;
@@ -66,7 +65,7 @@ final class TransferReport implements Progress {
 
   @Override
   public synchronized void hashed(long bytes, long total) {
-    show(bytes, total, "looking for an equal file");
+    show(bytes, total, "looking for an identical file");
   }
 
   private void show(long bytes, long total, String detail) {
@@ -100,7 +99,7 @@ final class TransferReport implements Progress {
   synchronized void uploaded(String kind, FileInfo info, String remark) {
     Map<String, Object> fields = RemoteFiles.fields(info);
     List<String> text = new ArrayList<>();
-    text.add(RemoteFiles.describe(info) + timing());
+    text.add(RemoteFiles.describe(info) + storage(info) + timing());
     fields.put("seconds", seconds());
     int replicas = context.cluster().spec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
@@ -115,19 +114,15 @@ final class TransferReport implements Progress {
                             Lists.transform(ChunkRefs.nodes(chunk), NodeId::new),
                             Redundancy.of(chunk).needed()));
     if (info.getShared()) {
-      text.add(
-          "it shares the chunks of an equal file; "
-              + (chunks.isEmpty() ? "none was sent" : "its own are deleted"));
       fields.put("shared", true);
       fields.remove("copies");
     } else if (lags) {
-      text.add(Style.WARN.of("in one site so far; sites shows the lag"));
+      text.add(
+          Style.WARN.of("stored in only one site so far; \"sites\" shows the replication lag"));
     } else if (info.hasPolicy() && !chunks.isEmpty()) {
       describeStorage(info, text, fields);
     } else if (copies.orElse(replicas) < replicas) {
-      String nodes = Quantities.count(copies.getAsInt(), "node", "nodes");
-      text.add(
-          Style.WARN.of("on " + nodes + " so far, of " + replicas + ": repair makes the others"));
+      text.add(incomplete(copies.getAsInt(), replicas, "copies"));
     }
     if (!chunks.isEmpty() && !info.getShared()) {
       describeSurvival(info, text, fields);
@@ -136,7 +131,7 @@ final class TransferReport implements Progress {
     if (!info.getShared()
         && !context.isInLesson()
         && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
-      context.note(UploadTimeText.of(chunkMicros, micros));
+      context.note("slow write: " + UploadTimeText.of(chunkMicros, micros));
     }
     if (!remark.isEmpty()) {
       text.add(Style.WARN.of(Style.sanitize(remark)));
@@ -145,19 +140,37 @@ final class TransferReport implements Progress {
     context.result(kind, fields, text);
   }
 
+  /** How the new chunks are stored; empty for the cluster's default. */
+  private String storage(FileInfo info) {
+    if (info.getShared()) {
+      return "; deduplicated" + (chunks.isEmpty() ? ", no data was sent" : " after the upload");
+    }
+    if (!info.hasPolicy() || chunks.isEmpty()) {
+      return "";
+    }
+    return "; %s, %s%s on all disks"
+        .formatted(
+            StorageText.asStored(
+                StoragePolicy.of(info.getPolicy()), chunks, context.cluster().spec()),
+            uploadedBytes() == info.getLength() ? "" : "the new chunks take ",
+            ByteSizes.of(StorageText.storedBytes(chunks)));
+  }
+
+  private static String incomplete(int stored, int wanted, String parts) {
+    return Style.WARN.of(
+        "only %s of %s %s %s stored; repair adds the rest when enough nodes are available"
+            .formatted(stored, wanted, parts, stored == 1 ? "is" : "are"));
+  }
+
   private void describeStorage(FileInfo info, List<String> text, Map<String, Object> fields) {
     ClusterSpec spec = context.cluster().spec();
     StoragePolicy policy = StoragePolicy.of(info.getPolicy());
-    text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
     ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::spare));
 
     int wanted = Redundancy.of(worst).nodes(spec.replicas());
     int have = ChunkRefs.nodes(worst).size();
     if (have < wanted) {
-      text.add(
-          Style.WARN.of(
-              "%s of %s %s so far; repair makes the others when it has nodes for them"
-                  .formatted(have, wanted, worst.getData() > 1 ? "fragments" : "copies")));
+      text.add(incomplete(have, wanted, worst.getData() > 1 ? "fragments" : "copies"));
     }
 
     fields.put("policy", StorageText.fields(policy, spec));
@@ -176,8 +189,7 @@ final class TransferReport implements Progress {
     }
     Survival survival = Survival.now(bytes, view);
     if (info.hasPolicy() || view.hasSharedZones()) {
-      boolean whole = chunks.stream().mapToLong(ChunkRefs::plainLength).sum() == info.getLength();
-      text.addAll(SurvivalText.inNumbers(whole ? "it now" : "the new part", survival, view));
+      SurvivalText.warning(bytes, view).map(Style.WARN::of).ifPresent(text::add);
     }
     fields.put("survivesNodes", survival.available().nodes());
     fields.put("survives", survival.fields(view));

@@ -160,7 +160,7 @@ public final class Check implements LabCommand {
     if (file == null) {
       throw new UsageException(
           "FILE is missing",
-          "lab check FILE judges a saved history; at the prompt, check judges the operations since"
+          "lab check FILE checks a saved history; at the prompt, check uses the operations since"
               + " up");
     }
     return judgeFile(file, new Caller(local, json, replies, WIDTH));
@@ -175,9 +175,9 @@ public final class Check implements LabCommand {
     try {
       SavedHistory saved = read(path, name, caller);
       HistoryValue start = init == null ? saved.start() : HistoryValue.parse(init);
-      String about = name + ", " + saved.format().word();
+      String about = name + " (" + saved.format().word() + ")";
       if (hasValues(saved.history())) {
-        about += ", from " + start.shown() + (init == null ? " (--init changes it)" : "");
+        about += ", initial value " + start.shown() + (init == null ? " (--init changes it)" : "");
       }
       return judge(saved.history(), start, true, about, caller);
     } catch (HistoryException e) {
@@ -303,8 +303,8 @@ public final class Check implements LabCommand {
     String operations = Quantities.count(result.operations(), "operation", "operations");
     String clients = Quantities.count(history.clients(), "client", "clients");
     String size =
-        operations + " of " + clients + (result.keys() > 1 ? " on " + result.keys() + " keys" : "");
-    String time = ", judged in " + Math.round(seconds * 10) / 10.0 + " s";
+        operations + " by " + clients + (result.keys() > 1 ? " on " + result.keys() + " keys" : "");
+    String time = ", checked in " + Math.round(seconds * 10) / 10.0 + " s";
     text.add(Style.DIM.of(Style.sanitize(about) + ": " + size + time));
     history.remarks().forEach(r -> text.add(Style.DIM.of(Style.sanitize(r))));
     if (result.counterexample().isPresent()) {

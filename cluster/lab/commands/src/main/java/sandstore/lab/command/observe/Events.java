@@ -76,7 +76,7 @@ public final class Events implements LabCommand {
       boolean routine = !latest.in(log, this::matches).events().isEmpty();
       String none =
           found.dropped().isPresent()
-              ? "no event that the lab still has matches"
+              ? "no event matches (older events were dropped)"
               : "no event matches";
       context.note(routine ? "only routine events match; --all shows them" : none);
     }

@@ -79,9 +79,21 @@ final class FaultToleranceText {
 
   /** What the bytes survive. It says "the data" if the file's availability is another answer. */
   String words(FaultTolerance tolerance, boolean coded) {
-    String subject =
-        tolerance.nodes() > 0 && availability(tolerance).isPresent() ? "the data " : "";
-    return style(tolerance).of(subject + withLoss(describe(tolerance, coded)));
+    String text;
+    if (tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
+      text = "empty: nothing to lose";
+    } else if (!tolerance.isAvailable()) {
+      text =
+          "unreadable: a chunk has "
+              + (coded ? "too few intact fragments" : "no intact copy")
+              + " on reachable nodes";
+    } else if (tolerance.nodes() == 0) {
+      text = "no redundancy: a chunk has " + (coded ? "no spare fragment" : "only one copy");
+    } else {
+      String subject = availability(tolerance).isPresent() ? "the data " : "";
+      text = subject + "survives the loss of " + tolerance.losses(view.failureUnit());
+    }
+    return style(tolerance).of(text);
   }
 
   /** The second answer, if the metadata survives less than these chunks. */
@@ -89,19 +101,14 @@ final class FaultToleranceText {
     return SurvivalText.availability(Survival.now(tolerance, view), view);
   }
 
-  /** A coded chunk is lost before its last fragment is, so it needs other words than copies. */
-  private String describe(FaultTolerance tolerance, boolean coded) {
+  /** The value of the JSON field {@code promise}. Programs compare it, so it cannot change. */
+  private String promise(FaultTolerance tolerance, boolean coded) {
     if (!coded || tolerance.nodes() > 0) {
       return tolerance.describe(view.failureUnit());
     }
     return tolerance.isAvailable()
         ? "readable, but survives no further loss"
         : "lost for now: too little of a chunk is on live nodes";
-  }
-
-  /** The shorter words are a value in JSON, so they stay there. */
-  private static String withLoss(String words) {
-    return words.replace("survives any", "survives the loss of any");
   }
 
   private static Style style(FaultTolerance tolerance) {
@@ -115,7 +122,7 @@ final class FaultToleranceText {
   Map<String, Object> fields(FaultTolerance tolerance, boolean coded) {
     boolean empty = tolerance.equals(FaultTolerance.NOTHING_TO_LOSE);
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("promise", describe(tolerance, coded));
+    fields.put("promise", promise(tolerance, coded));
     fields.put("survivesNodes", empty ? zones.size() : tolerance.nodes());
     fields.put("survivesZones", empty ? Set.copyOf(zones.values()).size() : tolerance.zones());
     fields.put("survives", Survival.now(tolerance, view).fields(view));
@@ -157,7 +164,7 @@ final class FaultToleranceText {
     }
     text.add(
         Style.DIM.of(
-            "files as of entry %s, counted by %s over the copies on running nodes"
+            "as of entry %s, counted by %s; only copies on reachable nodes count"
                 .formatted(answer.getStamp().getAppliedIndex(), node.get().id())));
     return new Summary(text, files);
   }
@@ -167,10 +174,8 @@ final class FaultToleranceText {
     long alive = voters.stream().filter(v -> view.hasNode(v, NodeView::alive)).count();
     FaultTolerance tolerance = Survival.now(FaultTolerance.NOTHING_TO_LOSE, view).metadata();
     String words =
-        tolerance.isAvailable()
-            ? "survives " + tolerance.losses(view.failureUnit())
-            : "no majority";
+        tolerance.isAvailable() ? SurvivalText.tolerates(tolerance, view) : "no majority";
     return "metadata: %s of %s voters run, %s"
-        .formatted(alive, voters.size(), style(tolerance).of(withLoss(words)));
+        .formatted(alive, voters.size(), style(tolerance).of(words));
   }
 }

@@ -145,7 +145,7 @@ public final class Help implements LabCommand {
     return new UsageException(
         "there is no command or word " + CommandSearch.shortened(typed),
         near.isEmpty()
-            ? "help all lists the commands, and help words the words"
+            ? "help all lists the commands, and help words lists the glossary"
             : "did you mean " + String.join(", ", near) + "?");
   }
 

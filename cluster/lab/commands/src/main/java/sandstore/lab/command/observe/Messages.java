@@ -83,7 +83,7 @@ public final class Messages implements LabCommand {
       requireKnownKind();
       text.add(
           found.dropped().isPresent()
-              ? "no message that the lab still has matches"
+              ? "no message matches (older messages were dropped)"
               : "the lab has seen no such message");
     }
     found.dropped().ifPresent(context::note);

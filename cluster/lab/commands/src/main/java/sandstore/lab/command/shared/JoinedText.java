@@ -26,7 +26,7 @@ public final class JoinedText {
             + Style.sanitize(cluster.file().file().toString())
             + (holder.isEmpty() ? "" : "; " + holder + " holds the faults"));
     if (cluster.needsInit()) {
-      lines.add(Style.WARN.of("the nodes are empty") + "; init founds the cluster");
+      lines.add(Style.WARN.of("the nodes are empty") + "; init creates the cluster");
     }
     cluster
         .clockOffsets()
@@ -42,7 +42,7 @@ public final class JoinedText {
                                 + " s "
                                 + (millis > 0 ? "ahead of" : "behind")
                                 + " this machine's")
-                        + "; a fast leader ends sessions early");
+                        + "; a leader whose clock is ahead expires sessions early");
               }
             });
     return lines;
@@ -62,7 +62,7 @@ public final class JoinedText {
 
   /** What happens when the lab leaves now. */
   public static String leaving(JoinedCluster cluster) {
-    return "left the cluster; it goes on running"
-        + (cluster.hasOwnFaults() ? ", and the faults of this lab end" : "");
+    return "left the cluster; it is still running"
+        + (cluster.hasOwnFaults() ? ", without the faults of this lab" : "");
   }
 }

@@ -83,7 +83,7 @@ public final class Quantities {
   private static int millis(String text) {
     long millis = duration(text).toMillis();
     if (millis > 600_000) {
-      throw new UsageException("a link is delayed by 10 minutes at most");
+      throw new UsageException("the delay of a link can be at most 10 minutes");
     }
     return (int) millis;
   }

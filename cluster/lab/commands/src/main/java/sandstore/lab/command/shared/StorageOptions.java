@@ -57,8 +57,7 @@ public final class StorageOptions {
     SiteFit sites = new SiteFit(cluster.view().sites());
     Policy.Builder changes = Policy.newBuilder();
     if (copies != null && code != null) {
-      throw new UsageException(
-          "a chunk has copies or a code, not both", "--copies 3, or --code 3+2");
+      throw new UsageException("use --copies or --code, not both", "--copies 3, or --code 3+2");
     }
     if (compress && noCompress) {
       throw new UsageException("--compress and --no-compress contradict each other");
@@ -82,7 +81,8 @@ public final class StorageOptions {
     }
     if (chunkSize != null) {
       if (chunkSize < StoragePolicy.MIN_CHUNK_SIZE || chunkSize > StoragePolicy.MAX_CHUNK_SIZE) {
-        throw new UsageException("a chunk size is 64 KiB to 64 MiB", "--chunk-size 8MiB");
+        throw new UsageException(
+            "the chunk size must be between 64 KiB and 64 MiB", "--chunk-size 8MiB");
       }
       changes.setChunkSize(chunkSize.intValue());
     }

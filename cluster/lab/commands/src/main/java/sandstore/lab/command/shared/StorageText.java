@@ -16,13 +16,14 @@ import sandstore.wire.chunk.StoragePolicy;
 public final class StorageText {
   private StorageText() {}
 
-  /** {@code 3+2, compressed, chunks of 1.0 MiB}. */
+  /** {@code erasure code 3+2, compressed, chunks of 1.0 MiB}. */
   public static String describe(StoragePolicy policy, ClusterSpec spec) {
-    return policy.redundancy().describe(spec.replicas())
+    return (policy.redundancy().isCoded() ? "erasure code " : "")
+        + policy.redundancy().describe(spec.replicas())
         + (policy.compress() ? ", compressed" : "")
         + (policy.chunkSize() == 0 ? "" : ", chunks of " + ByteSizes.of(policy.chunkSize()))
         + (policy.async() ? ", asynchronous" : "")
-        + (policy.dedup() ? ", equal files once" : "")
+        + (policy.dedup() ? ", deduplicated" : "")
         + (policy.versions() == 0
             ? ""
             : ", keeps " + Quantities.count(policy.versions(), "older version", "older versions"));
@@ -36,9 +37,7 @@ public final class StorageText {
     String compression =
         compressed == chunks.size()
             ? ", compressed"
-            : compressed > 0
-                ? ", partly compressed"
-                : policy.compress() ? ", does not compress" : "";
+            : compressed > 0 ? ", partly compressed" : policy.compress() ? ", incompressible" : "";
     return (tooSmall
             ? wanted.forLength(1).describe(0) + " (too small for " + wanted.describe(0) + ")"
             : wanted.describe(spec.replicas()))

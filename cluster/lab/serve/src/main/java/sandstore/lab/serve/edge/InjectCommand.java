@@ -215,7 +215,8 @@ public final class InjectCommand implements LabCommand {
 
   private static double share(String typed) {
     if (!typed.matches("(100|[1-9][0-9]?)%")) {
-      throw new UsageException("a rate is 1% to 100%", "like this: inject 503 --rate 20%");
+      throw new UsageException(
+          "the rate must be between 1% and 100%", "like this: inject 503 --rate 20%");
     }
     return Quantities.percent(List.of(typed));
   }
@@ -256,7 +257,7 @@ public final class InjectCommand implements LabCommand {
   private int millis() {
     long millis = Quantities.duration(amount).toMillis();
     if (millis < 1 || millis > MAX_MILLIS) {
-      throw new UsageException("the time is 1ms to 10m");
+      throw new UsageException("the time must be between 1ms and 10m");
     }
     return (int) millis;
   }
@@ -264,7 +265,7 @@ public final class InjectCommand implements LabCommand {
   private long bytesPerSecond() {
     long bytes = Quantities.size(amount.replaceFirst("/s$", ""));
     if (bytes < 1024) {
-      throw new UsageException("a bandwidth is 1KiB or more");
+      throw new UsageException("the bandwidth must be at least 1KiB");
     }
     return bytes;
   }

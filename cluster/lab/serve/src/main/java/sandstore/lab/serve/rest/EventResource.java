@@ -34,7 +34,7 @@ record EventResource(Lab lab, Exchange exchange) {
   private static boolean flag(Map<String, String> query, String name, boolean otherwise) {
     String value = query.getOrDefault(name, Boolean.toString(otherwise));
     Preconditions.checkArgument(
-        value.matches("(?i)true|1|yes|on|false|0|no|off"), "%s is true or false", name);
+        value.matches("(?i)true|1|yes|on|false|0|no|off"), "%s must be true or false", name);
     return value.matches("(?i)true|1|yes|on");
   }
 
@@ -59,7 +59,8 @@ record EventResource(Lab lab, Exchange exchange) {
             .headers()
             .getOrDefault(
                 "last-event-id", query.getOrDefault("after", follow ? Long.toString(end) : "0"));
-    Preconditions.checkArgument(from.matches("[0-9]{1,18}"), "after is the number of an event");
+    Preconditions.checkArgument(
+        from.matches("[0-9]{1,18}"), "after must be the number of an event");
     long after = Math.min(end, Long.parseLong(from));
     OutputStream out =
         exchange

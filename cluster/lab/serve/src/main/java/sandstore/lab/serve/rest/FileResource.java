@@ -78,7 +78,7 @@ record FileResource(
           RestApi.refuse(
               exchange.set("allow", "GET, HEAD, PUT, DELETE"),
               405,
-              "a file has GET, HEAD, PUT and DELETE");
+              "a file allows only GET, HEAD, PUT and DELETE");
     }
   }
 
@@ -218,7 +218,7 @@ record FileResource(
         return 0;
       }
     }
-    throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, "the condition is false");
+    throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, "the precondition failed");
   }
 
   private void delete() throws IOException, InterruptedException {
