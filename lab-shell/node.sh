@@ -272,6 +272,13 @@ case $verb in
     await_exit
     while loop_runs; do tick; done
     ;;
+  keep-chunks)
+    require_exited
+    [ ! -d "$folder/data/chunks" ] || {
+      [ ! -e "$folder/data.chunks" ] || refuse "$folder/data.chunks exists already; start the node first"
+      mv "$folder/data/chunks" "$folder/data.chunks" && sync
+    }
+    ;;
   wipe)
     require_exited
     rm -rf "$folder/wiped"

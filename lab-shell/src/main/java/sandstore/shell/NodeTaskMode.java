@@ -31,7 +31,7 @@ import sandstore.wire.standalone.ClusterFile;
       "  check          test the node's certificate, port and folder",
       "  log [N]        print the last N lines of the node's text log",
       "A lab that has joined the cluster also uses the verbs kill, stop, pause, resume,",
-      "renew, release, wipe, retire, powerloss, corrupt and next."
+      "renew, release, keep-chunks, wipe, retire, powerloss, corrupt and next."
     })
 final class NodeTaskMode implements MachineMode {
   private static final int MAX_INPUT_BYTES = 16 << 20;

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.nemesis.NodeRecovery;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.ConfigureRequest;
 import sandstore.wire.NodeId;
@@ -30,9 +29,7 @@ final class NodeRecoveryTest {
       lab.ok("start node3 &");
       lab.ok("wait 'node3' in learners within 30s");
       lab.ok("cancel 1; heal");
-      CommandResult again = lab.run("start node3");
-      assertThat(again.status()).as("it runs").isEqualTo(2);
-      assertThat(again.hint()).startsWith("member add node3");
+
       assertThat(lab.view().voters()).hasSize(2);
       assertThat(NodeRecovery.recover(lab.lab(), lab.cluster(), Duration.ofSeconds(60))).isTrue();
       assertThat(lab.view().voters()).hasSize(3);

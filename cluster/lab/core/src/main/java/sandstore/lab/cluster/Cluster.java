@@ -168,7 +168,7 @@ public final class Cluster implements AutoCloseable {
     processes = mode.hosts();
     processes.expiries().load(NodeId.LAB);
     control = new ProcessControl(processes, feed, faults, labEvents);
-    disks = new DiskCommands(processes, control, stateFile, labEvents);
+    disks = new DiskCommands(processes, control, stateFile, feed, labEvents);
     membershipChanges =
         new MembershipChanges(
             control, processes, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
@@ -322,6 +322,11 @@ public final class Cluster implements AutoCloseable {
   /** Whether the node must rejoin as a new generation. */
   public boolean isWiped(NodeId node) {
     return stateFile.nodeList().member(node).wiped();
+  }
+
+  /** Whether the node's join was interrupted. {@link #start} completes it, also if it runs. */
+  public boolean isJoining(NodeId node) {
+    return stateFile.nodeList().member(node).isJoining();
   }
 
   public String zoneOf(NodeId node) {

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.lab.cluster.hosts.FirstElection;
 import sandstore.lab.cluster.hosts.ProgressWait;
 import sandstore.lab.cluster.members.RecoveryPlan;
@@ -70,9 +71,18 @@ public record ForcedRecovery(
     ClusterView view = cluster.view();
     requireLostMajority(view);
     List<NodeId> survivors = view.nodeIds(NodeView::alive);
+    List<NodeId> lost = cluster.nodes().stream().filter(node -> !survivors.contains(node)).toList();
+    List<NodeId> quarantined =
+        lost.stream()
+            .filter(
+                node ->
+                    view.hasNode(node, DiskCommands::hasBadMetadata)
+                        || home.keptChunks(node).exist())
+            .toList();
     var request =
         InspectRequest.newBuilder()
             .addAllSurvivors(survivors.stream().map(NodeId::name).toList())
+            .addAllSurvivors(NodeId.names(view.nodeIds(ForcedRecovery::hasOnlyDamagedMetadata)))
             .build();
     SortedMap<NodeId, InspectResponse> logs = new TreeMap<>();
     for (NodeId node : survivors) {
@@ -80,11 +90,19 @@ public record ForcedRecovery(
         logs.put(node, cluster.calls().members(node, TIMEOUT).inspect(request));
       } catch (StatusRuntimeException e) {
         throw new DefiniteFailure(
-            Failure.Code.UNREACHABLE, node + " did not show its log; nothing was changed", e);
+            Failure.Code.UNREACHABLE, node + " did not report its log; nothing was changed", e);
       }
     }
-    List<NodeId> lost = cluster.nodes().stream().filter(node -> !survivors.contains(node)).toList();
-    return RecoveryPlan.of(logs, lost, view, cluster.events().snapshot().available().toList());
+
+    return RecoveryPlan.of(
+        logs, lost, quarantined, view, cluster.events().snapshot().available().toList());
+  }
+
+  /** A folder that was refused as too old may lack chunks that the log lists on it. */
+  private static boolean hasOnlyDamagedMetadata(NodeView node) {
+    return !node.quarantined().isEmpty()
+        && node.quarantined().stream()
+            .noneMatch(why -> why.startsWith("peer:") || why.startsWith("history:"));
   }
 
   private void requireLostMajority(ClusterView view) {
@@ -100,6 +118,11 @@ public record ForcedRecovery(
             "resume " + node.id() + ", or kill it");
       }
     }
+    if (view.nodes().values().stream().allMatch(n -> n.wiped() || DiskCommands.hasBadMetadata(n))) {
+      throw new UsageException(
+          "nothing can be recovered: no node has an intact log",
+          "restore the home folder from a backup, or begin with an empty store: down; reset; up");
+    }
     if (view.running().isEmpty()) {
       throw new UsageException(
           "no node runs, so there is no log to recover from",
@@ -109,7 +132,7 @@ public record ForcedRecovery(
     if (running >= view.majority()) {
       throw new UsageException(
           "%s of %s voters run: the majority is not lost".formatted(running, view.voters().size()),
-          "why says what is wrong");
+          "to see what is wrong, run \"why\"");
     }
   }
 
@@ -130,11 +153,11 @@ public record ForcedRecovery(
       Path copy = stopAndCopy(plan);
       evict(plan);
       startSource(plan);
-      report.accept(plan.source() + " leads alone");
+      report.accept(plan.source() + " leads as the only voter");
       for (NodeId node : plan.survivors()) {
         if (!node.equals(plan.source())) {
           cluster.membershipChanges().add(node, null, false, step -> {});
-          report.accept(node + " has joined it");
+          report.accept(node + " has rejoined");
         }
       }
       return copy;
@@ -143,7 +166,7 @@ public record ForcedRecovery(
           Failure.Code.INTERNAL,
           "the recovery may be half done ("
               + (e instanceof InterruptedException ? "cancelled" : ErrorText.of(e))
-              + "). Start the survivors. If none leads, run recover again; otherwise member add NODE gives each its vote",
+              + "). Start the survivors. If none becomes leader, run recover again; otherwise run start all",
           e);
     }
   }
@@ -195,12 +218,17 @@ public record ForcedRecovery(
   }
 
   private void evict(RecoveryPlan plan) throws IOException {
+    for (NodeId node : plan.quarantined()) {
+      home.keptChunks(node).setAside();
+    }
     TreeMap<NodeId, NodeList.Member> members = new TreeMap<>(stateFile.nodeList().members());
     members.replaceAll(
         (node, member) ->
             plan.lost().contains(node)
                 ? member.asEvicted()
-                : member.withVote(node.equals(plan.source())));
+                : node.equals(plan.source())
+                    ? member.withVote(true)
+                    : member.withVote(false).joiningAs(NodeList.PendingRole.VOTER));
     stateFile.change(before -> new NodeList(members));
     for (NodeId node : plan.lost()) {
       home.retire(node, stateFile.nodeList().member(node).generation());
@@ -220,7 +248,7 @@ public record ForcedRecovery(
         () -> cluster.await(FirstElection::settled, TIMEOUT),
         () -> ProgressWait.appliedEntries(cluster.view()),
         1)) {
-      throw new DefiniteFailure(Failure.Code.TIMEOUT, plan.source() + " does not lead");
+      throw new DefiniteFailure(Failure.Code.TIMEOUT, plan.source() + " did not become leader");
     }
   }
 

@@ -43,6 +43,7 @@ final class LocalMode implements ClusterMode {
   private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+  private final LabHome home;
   private final ClusterStateFile stateFile;
   private final EventFeed feed;
   private final FaultPublisher faults;
@@ -61,6 +62,7 @@ final class LocalMode implements ClusterMode {
     feed = lab.feed();
     faults = lab.faults();
     this.start = start;
+    this.home = home;
     calls = new NodeCalls(lab.channels());
     addresses = new AddressPublisher(home, endpoints.certificates());
 
@@ -85,12 +87,23 @@ final class LocalMode implements ClusterMode {
   @Override
   public void open(Controls cluster, StartupListener progress)
       throws IOException, InterruptedException {
+    completeRemovals();
     cluster.recovery().publish();
     switch (start) {
       case SERVING -> startNodes(cluster, progress);
       case SURVIVORS -> startSurvivors(cluster, progress);
       case SCRIPTED ->
           new ClusterStartup(stateFile, processes, feed, progress).runWithoutElection();
+    }
+  }
+
+  /** An earlier lab may have ended before the last step of {@code member remove}. */
+  private void completeRemovals() throws IOException {
+    for (NodeId node : stateFile.nodeList().nodes()) {
+      NodeList.Member member = stateFile.nodeList().member(node);
+      if (!member.wiped() && !member.voter() && home.isRetired(node, member.generation())) {
+        stateFile.change(list -> list.without(node));
+      }
     }
   }
 
@@ -115,7 +128,7 @@ final class LocalMode implements ClusterMode {
     new ClusterStartup(stateFile, processes, feed, progress)
         .run(new FirstElection(stateFile, feed, faults, calls));
     for (NodeId wiped : stateFile.nodeList().wiped()) {
-      progress.onProgress(0, 1, wiped + " comes back as a new peer");
+      progress.onProgress(0, 1, wiped + " rejoins as a new member");
       cluster.membershipChanges().rejoin(wiped);
     }
     if (stateFile.spec().manual()) {
@@ -146,7 +159,9 @@ final class LocalMode implements ClusterMode {
   @Override
   public void start(Controls cluster, NodeId node) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
-    if (!member.wiped()) {
+    if (member.isJoining()) {
+      cluster.membershipChanges().completeJoin(node);
+    } else if (!member.wiped()) {
       cluster.processes().launch(node);
     } else if (!member.evicted()
         && SafetySetting.off(feed.view()).contains(SafetySetting.IDENTITY)) {

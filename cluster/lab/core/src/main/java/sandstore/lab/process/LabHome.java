@@ -32,6 +32,7 @@ import sandstore.wire.Token;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.file.DurableFiles;
 import sandstore.wire.file.HomeIdentity;
+import sandstore.wire.file.KeptChunks;
 import sandstore.wire.settings.AddressFile;
 import sandstore.wire.settings.NodeSettings;
 
@@ -54,6 +55,7 @@ import sandstore.wire.settings.NodeSettings;
  * before-recovery/    copies of the metadata that recover has replaced
  * nodeN.born          this node has served in this cluster
  * nodeN.generationG/  the folder of a removed generation of this node
+ * nodeN.chunks/       the chunks of a quarantined node, between its wipe and its next start
  * nodeN/              one node: node.properties, orders, logs/, and what the node keeps
  * </pre>
  */
@@ -346,6 +348,18 @@ public final class LabHome implements AutoCloseable {
         ("generation " + generation + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
+  /** Whether {@link #retire} has marked the node's folder with this generation. */
+  public boolean isRetired(NodeId node, long generation) throws IOException {
+    Path retired = folder(node).resolve(NodeSettings.RETIRED_FILE);
+    return Files.exists(retired)
+        && Files.readString(retired).strip().equals("generation " + generation);
+  }
+
+  /** The chunks that the node gets back at its next start. */
+  public KeptChunks keptChunks(NodeId node) {
+    return new KeptChunks(folder(node));
+  }
+
   /**
    * Renames a retired folder to {@code nodeN.generationG}, so that the next generation starts
    * empty.
@@ -378,7 +392,7 @@ public final class LabHome implements AutoCloseable {
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {
         String name = entry.getFileName().toString();
-        int aside = name.indexOf(ARCHIVE_SUFFIX);
+        int aside = Math.max(name.indexOf(ARCHIVE_SUFFIX), name.indexOf(KeptChunks.SUFFIX));
         if (aside > 0 && new NodeId(name.substring(0, aside)).isNode()) {
           removeTree(entry);
           continue;

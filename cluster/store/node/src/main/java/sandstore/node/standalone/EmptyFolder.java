@@ -27,6 +27,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.error.Failures;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.file.KeptChunks;
 import sandstore.wire.member.JoinProtocol;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.EmptyFolderWait;
@@ -124,7 +125,7 @@ final class EmptyFolder {
             .filter(holding -> holding.getNode().equals(name))
             .mapToLong(Holding::getOnlyCopies)
             .sum();
-    if (only > 0) {
+    if (only > 0 && !new KeptChunks(data).exist()) {
       waits =
           "%s%s %s; put it back, or give them up: member remove %s --force"
               .formatted(

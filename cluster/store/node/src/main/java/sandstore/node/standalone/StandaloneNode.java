@@ -39,6 +39,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.file.DurableFiles;
+import sandstore.wire.file.KeptChunks;
 import sandstore.wire.member.JoinProtocol;
 import sandstore.wire.server.ClientRights;
 import sandstore.wire.server.GrpcServers;
@@ -130,6 +131,7 @@ public final class StandaloneNode implements AutoCloseable {
     Files.deleteIfExists(readyFile);
     Optional<Seat> found = Seat.read(data, NodeSettings.NEWEST_FORMAT);
     Seat seat = found.isPresent() ? found.get() : awaitSeat();
+    new KeptChunks(data).restore();
     format = seat.format();
     configuration.setFormat(format);
     Node running =

@@ -33,7 +33,7 @@ import sandstore.wire.NodeId;
     description = "Lists the members of a Raft cluster, adds one, or removes one.",
     footer = {
       "A new node joins as a learner, and becomes a voter when it has caught up with the log. At",
-      "most five nodes vote.",
+      "most five nodes vote. If a change is interrupted, repeat the command to complete it.",
       "To remove a node, the lab takes it out of the Raft configuration, and then stops its",
       "process. No later member can reuse its folder. Before the removal, the other nodes verify",
       "their copies of its chunks. If a chunk would be less safe than the remaining nodes allow,",
@@ -139,7 +139,7 @@ public final class Member implements LabCommand {
       }
       default ->
           throw new UsageException(
-              "member adds or removes, and cannot " + Style.sanitize(verb),
+              "the action must be add or remove, not " + Style.sanitize(verb),
               "member add, member remove node2");
     }
     ClusterView view = context.view();
@@ -157,6 +157,18 @@ public final class Member implements LabCommand {
     List<String> lines = new ArrayList<>(List.of(reported ? text : text + "; " + quorum));
     warnings.forEach(warning -> lines.add(Style.WARN.of("warning: " + warning)));
     context.result("member", fields, lines);
+  }
+
+  /** Explains a row whose node does not get the log, or does not have its role yet. */
+  private static String attention(Cluster cluster, NodeId node, boolean inGroup) {
+    if (cluster.isWiped(node)) {
+      return Style.WARN.of("; to rejoin: start " + node);
+    }
+    if (cluster.joined().isPresent() || (inGroup && !cluster.isJoining(node))) {
+      return "";
+    }
+    return Style.WARN.of(
+        (inGroup ? "; half added" : "; gets no log") + ", run \"member add " + node + "\"");
   }
 
   private static void list(CommandContext context) throws InterruptedException {
@@ -187,7 +199,8 @@ public final class Member implements LabCommand {
       String name = Style.NODE.of("%-7s".formatted(id));
       String place = "%-8s %s".formatted(fields.get("zone"), fields.get("process"));
       text.add(
-          "  %s %-8s generation %-3s %s".formatted(name, fields.get("vote"), generation, place));
+          "  %s %-8s generation %-3s %s".formatted(name, fields.get("vote"), generation, place)
+              + attention(cluster, id, votes || learns));
     }
     text.add(cluster.membershipChanges().quorumText());
     context.result("member", Map.of("members", members, "voters", table.getVotersList()), text);

@@ -34,6 +34,7 @@ import sandstore.wire.NodeId;
       "Without --force, the command only reports what would be lost. With --force, the most",
       "up-to-date log among the survivors becomes the log of the cluster. The other nodes can",
       "return only as new members; their old folders are not deleted.",
+      "A quarantined node is no survivor, but it rejoins with its chunks.",
       "The chunks of lost files cannot be distinguished from orphans, so garbage collection is",
       "suspended until you use --confirm.",
       "",
@@ -68,11 +69,16 @@ public final class Recover implements LabCommand {
     RecoveryPlan plan = new ForcedRecovery(context.cluster()).plan();
     List<String> text = describe(plan);
     if (!force) {
-      List<NodeId> intact = recovery.withData(plan.lost());
+      List<NodeId> intact =
+          recovery.withData(plan.lost()).stream()
+              .filter(node -> !plan.quarantined().contains(node))
+              .toList();
       if (!intact.isEmpty()) {
-        text.add("there is still data of " + NodeText.joined(intact) + ": try start first");
+        text.add(
+            "the data of %s is still on disk; try this first: start %s"
+                .formatted(NodeText.joined(intact), String.join(" ", NodeId.names(intact))));
       }
-      text.add("nothing was changed; recover --force does it");
+      text.add("nothing was changed; to accept these losses, run \"recover --force\"");
     }
     context.result("recovery", fields(plan), text);
     if (force) {
@@ -82,21 +88,31 @@ public final class Recover implements LabCommand {
           Map.of("voters", NodeId.names(context.view().voters()), "copy", copy.toString()),
           Style.GOOD.of("recovered: ") + context.cluster().membershipChanges().quorumText(),
           "the old metadata is in the lab's home, in " + recovery.home().root().relativize(copy),
-          "start "
-              + String.join(" ", NodeId.names(plan.lost()))
-              + " adds new, empty members"
-              + (plan.survivors().size() < context.cluster().spec().minReplicas()
-                  ? "; a put needs two nodes"
-                  : ""),
+          nextStep(plan, context.cluster().spec().minReplicas()),
           Style.WARN.of("garbage collection is off") + " until recover --confirm");
     }
+  }
+
+  private static String nextStep(RecoveryPlan plan, int minReplicas) {
+    List<String> harm = new ArrayList<>();
+    if (plan.survivors().size() < minReplicas) {
+      harm.add("puts fail");
+    }
+    if (!plan.quarantined().isEmpty()) {
+      harm.add("the chunks on " + NodeText.joined(plan.quarantined()) + " cannot be read");
+    }
+    return "to replace the lost members, run \"start "
+        + String.join(" ", NodeId.names(plan.lost()))
+        + "\""
+        + (harm.isEmpty() ? "" : "; until then, " + String.join(" and ", harm));
   }
 
   private void confirm(CommandContext context, RecoveryState recovery)
       throws InterruptedException, IOException {
     if (force) {
       throw new UsageException(
-          "--confirm comes after --force, in a line of its own", "look at the files in between");
+          "--force and --confirm cannot be combined",
+          "run recover --force, check the files, and then run recover --confirm");
     }
     if (!recovery.isUnconfirmed()) {
       throw new UsageException("no recovery waits for a confirmation");
@@ -114,7 +130,7 @@ public final class Recover implements LabCommand {
     text.add(
         "survivors: "
             + NodeText.joined(plan.survivors())
-            + "; given up: "
+            + "; to be replaced: "
             + NodeText.joined(plan.lost()));
     text.add(
         Style.GOOD.of("kept: ")
@@ -123,6 +139,13 @@ public final class Recover implements LabCommand {
                     plan.source(),
                     plan.log().getLastIndex(),
                     Quantities.count(plan.log().getFiles(), "file", "files")));
+    if (!plan.quarantined().isEmpty()) {
+      text.add(
+          Style.GOOD.of("kept: ")
+              + "the chunks of the quarantined "
+              + NodeText.joined(plan.quarantined())
+              + ", whose metadata will be replaced");
+    }
     if (unreadable > 0) {
       text.add(
           Style.BAD.of("unreadable: ")
@@ -139,10 +162,7 @@ public final class Recover implements LabCommand {
                   : ", with changes of " + named(plan.lostPaths(), plan.lostPaths().size())));
     }
     text.add(
-        Style.WARN.of("may be lost: ")
-            + "each write that "
-            + plan.source()
-            + " has missed, even with an OK");
+        Style.WARN.of("may be lost: ") + "acknowledged writes that " + plan.source() + " lacks");
     text.add(Style.WARN.of("may appear: ") + "writes in that log whose outcome was unknown");
     return text;
   }

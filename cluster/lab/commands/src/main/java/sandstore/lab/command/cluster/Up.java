@@ -239,7 +239,10 @@ public final class Up implements LabCommand {
       text.addAll(SiteReport.layout(view));
       text.addAll(SiteText.losses(view.sites(), view.voters()));
     }
-    List<NodeId> learners = view.nodeIds(n -> !view.voters().contains(n.id()));
+    List<NodeId> learners =
+        view.leader().map(NodeView::learners).orElse(List.of()).stream()
+            .filter(node -> view.hasNode(node, NodeView::alive))
+            .toList();
     if (!view.voters().isEmpty() && !learners.isEmpty()) {
       text.add(
           "only %s of the %s nodes vote, so a majority is %s of these; %s %s the log without a vote (help learner)"

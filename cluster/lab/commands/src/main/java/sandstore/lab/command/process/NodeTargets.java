@@ -70,17 +70,26 @@ public final class NodeTargets {
     }
   }
 
-  /** Makes those of the nodes run that have exited (or are paused), and leaves the others alone. */
+  /**
+   * Makes those of the nodes run that have exited (or are paused). A start also completes an
+   * interrupted join.
+   */
   void run(CommandContext context, String verb, NodeView.Process state, Change change)
       throws InterruptedException {
     List<NodeId> named = nodes(context);
+    Cluster cluster = context.cluster();
     ClusterView view = context.view();
     List<NodeId> stopped =
         named.stream()
             .filter(
-                id -> view.node(id).map(NodeView::process).orElse(NodeView.Process.EXITED) == state)
+                id ->
+                    view.node(id).map(NodeView::process).orElse(NodeView.Process.EXITED) == state
+                        || (state == NodeView.Process.EXITED
+                            && view.hasNode(id, NodeView::alive)
+                            && cluster.isJoining(id)))
             .sorted(
-                Comparator.comparing(context.cluster()::isWiped)) // a wiped node needs the others
+                Comparator.comparing(cluster::isWiped)
+                    .thenComparing(cluster::isJoining)) // they need the others
             .toList();
     String otherwise = state == NodeView.Process.PAUSED ? " is not paused" : " is running already";
     if (!stopped.isEmpty()) {
@@ -92,7 +101,12 @@ public final class NodeTargets {
       throw new UsageException(
           named.get(0) + (unreachable ? " is unreachable, and may be running" : otherwise));
     } else {
-      context.result(verb, Map.of("nodes", List.of()), "each of them" + otherwise);
+      context.result(
+          verb,
+          Map.of("nodes", List.of()),
+          state == NodeView.Process.PAUSED
+              ? "none of these nodes is paused"
+              : "none of these nodes is down");
     }
   }
 

@@ -21,6 +21,8 @@ import sandstore.wire.settings.TopologyKind;
     headerHeading = "Processes",
     description = "Starts stopped or killed nodes again, with their data.",
     footer = {
+      "A wiped node rejoins as a new member. If that is interrupted, repeat the command.",
+      "",
       "  start node2",
       "  start all",
       "",
@@ -32,7 +34,9 @@ public final class Start implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<NodeId> named = targets.nodes(context);
-    if (named.size() == 1 && lacksVote(context.view(), named.get(0))) {
+    if (named.size() == 1
+        && lacksVote(context.view(), named.get(0))
+        && !context.cluster().isJoining(named.get(0))) {
       throw new UsageException(
           named.get(0) + " is running already, and has no vote",
           "member add " + named.get(0) + " makes it a voter");

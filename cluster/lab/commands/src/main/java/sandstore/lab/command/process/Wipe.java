@@ -1,6 +1,7 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -8,6 +9,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.faults.DiskCommands;
+import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
@@ -20,6 +22,8 @@ import sandstore.wire.NodeId;
       "In raft, a wiped node has lost its log and its record of votes. Under its old identity, it",
       "could help to elect a leader that lacks committed entries. So the command start gives it a",
       "new generation: the node joins as a learner, and becomes a voter when it has caught up.",
+      "If the node was quarantined, its chunks are kept, because it may have the only copy of some.",
+      "When the node starts, repair verifies them. On basic, wipe always deletes all files.",
       "",
       "  kill node2; wipe node2; start node2",
       "",
@@ -33,6 +37,21 @@ public final class Wipe implements LabCommand {
     DiskCommands disks = context.cluster().disks();
     List<NodeId> nodes = targets.nodes(context);
     nodes.forEach(disks::requireWipeable);
-    NodeTargets.each(context, "wipe", nodes, disks::wipe, "wiped");
+    List<NodeId> kept = new ArrayList<>();
+    for (NodeId node : nodes) {
+      if (disks.wipe(node)) {
+        kept.add(node);
+      }
+      context.changed("wipe", node);
+    }
+    NodeTargets.reply(
+        context,
+        "wipe",
+        nodes,
+        kept.isEmpty()
+            ? "wiped"
+            : "wiped; the chunks of the quarantined "
+                + NodeText.joined(kept)
+                + " are kept for the next start");
   }
 }

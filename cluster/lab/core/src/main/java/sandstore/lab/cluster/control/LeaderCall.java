@@ -62,7 +62,9 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
       return send(what, call);
     } catch (UnknownOutcome e) {
       throw new DefiniteFailure(
-          Failure.Code.NO_LEADER, what + ": nothing was changed, no leader answers in time", e);
+          Failure.Code.NO_LEADER,
+          what + " failed: no leader answered in time; nothing was changed",
+          e);
     }
   }
 
@@ -82,8 +84,8 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
       String what, @Nullable StoreException last, boolean begun) {
     String why = last == null ? "no node leads" : String.valueOf(last.failure().getMessage());
     return begun
-        ? new UnknownOutcome(Failure.Code.TIMEOUT, what + ": it may have happened: " + why)
+        ? new UnknownOutcome(Failure.Code.TIMEOUT, what + " may have happened: " + why)
         : new DefiniteFailure(
-            Failure.Code.NO_LEADER, what + ": nothing was changed, no majority decides: " + why);
+            Failure.Code.NO_LEADER, what + " needs a leader, so nothing was changed: " + why);
   }
 }

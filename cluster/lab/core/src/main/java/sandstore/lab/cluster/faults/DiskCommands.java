@@ -9,10 +9,13 @@ import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
+import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
+import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.BytesFlipped;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -21,6 +24,7 @@ import sandstore.proto.PowerLost;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.unsynced.PowerFailure;
 
 /** Damages and wipes the disks of nodes. */
@@ -28,6 +32,7 @@ public record DiskCommands(
     NodeHosts processes,
     ProcessControl control,
     ClusterStateFile stateFile,
+    EventFeed feed,
     LocalEvents labEvents) {
 
   /**
@@ -59,7 +64,7 @@ public record DiskCommands(
         labEvents.report(Event.newBuilder().setPowerLost(event));
       } catch (IOException e) {
         throw failed(
-            "the power of " + node + " was cut, but not everything was taken from its disk", e);
+            node + " lost power, but some writes without fsync may still be on its disk", e);
       }
     }
     return lost;
@@ -91,10 +96,23 @@ public record DiskCommands(
 
   /**
    * Deletes the data of an exited node. A Raft node loses its vote and its log, so it must rejoin
-   * as a new generation.
+   * as a new generation. For a quarantined node this is the remedy and not a fault, so its chunks
+   * are kept.
+   *
+   * @return whether the node gets its chunks back when it starts
    */
-  public void wipe(NodeId node) throws InterruptedException {
+  public boolean wipe(NodeId node) throws InterruptedException {
     requireWipeable(node);
+    boolean kept;
+    try {
+      // On basic, no other node has the metadata that names the chunks.
+      kept =
+          stateFile.spec().topology() != TopologyKind.BASIC
+              && feed.view().hasNode(node, DiskCommands::hasBadMetadata)
+              && processes.keepChunks(node);
+    } catch (IOException e) {
+      throw failed(node + " was not wiped, because its chunks could not be saved", e);
+    }
     if (stateFile.spec().isRaft()) {
       stateFile.change(
           nodeList -> nodeList.changed(node, NodeList.Member::asWiped)); // before the data is gone
@@ -104,8 +122,17 @@ public record DiskCommands(
       labEvents.report(
           Event.newBuilder().setNodeWiped(NodeWiped.newBuilder().setNode(node.name())));
     } catch (IOException e) {
-      throw failed("the data of " + node + " cannot be removed", e);
+      throw failed("the data of " + node + " may be only partly deleted", e);
     }
+    return kept;
+  }
+
+  /** Whether the node's last process was quarantined, or refused its incomplete folder. */
+  public static boolean hasBadMetadata(NodeView node) {
+    return !node.quarantined().isEmpty()
+        || ExitCause.refusal(node.exitCause())
+            .filter(refusal -> refusal.kind() == ExitCause.Kind.LOST_FOLDER)
+            .isPresent();
   }
 
   /** Throws a usage error if the node runs. */

@@ -35,6 +35,13 @@ public interface NodeHosts {
   List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage)
       throws IOException, InterruptedException;
 
+  /**
+   * Protects the chunks of an exited node from {@link #wipe}. It gets them back when it starts.
+   *
+   * @return false if it has no chunks, or if its host cannot keep them and no file needs them
+   */
+  boolean keepChunks(NodeId node) throws IOException, InterruptedException;
+
   /** Deletes the data of an exited node. */
   void wipe(NodeId node) throws IOException, InterruptedException;
 

@@ -111,10 +111,12 @@ public final class NodeProcesses implements NodeHosts {
   @Override
   public synchronized NodeProcess spawn(NodeId node) throws IOException {
     if (children.containsKey(node)) {
-      throw new UsageException(node + " is running already", "restart " + node + " ends it first");
+      throw new UsageException(
+          node + " is running already", "to kill it and start it again: restart " + node);
     }
     home.requireInPlace();
     Files.createDirectories(home.folder(node));
+    home.keptChunks(node).restore();
     writeSettings(node);
     if (ports.containsKey(node)) {
       faults.expect(List.of(address(node, port(node))));
@@ -331,6 +333,13 @@ public final class NodeProcesses implements NodeHosts {
   @Override
   public void restorePauses() {
     children.values().forEach(child -> signalIfAlive(child, child.process::restorePause));
+  }
+
+  @Override
+  public boolean keepChunks(NodeId node) throws IOException {
+    home.requireInPlace();
+    home.keptChunks(node).setAside();
+    return home.keptChunks(node).exist();
   }
 
   @Override

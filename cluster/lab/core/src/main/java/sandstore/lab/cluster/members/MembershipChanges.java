@@ -77,6 +77,11 @@ public final class MembershipChanges {
     nodeJoin.rejoin(node, step -> {});
   }
 
+  /** Starts a node whose join was interrupted, and completes the join if a majority runs. */
+  public void completeJoin(NodeId node) throws InterruptedException {
+    nodeJoin.complete(node);
+  }
+
   /**
    * Removes a node permanently: its vote, then its process, then its entry in the table. Its folder
    * stays.
@@ -96,9 +101,11 @@ public final class MembershipChanges {
         joined.ownership().acquire();
       }
     }
-    Optional<String> warning = nodeRemoval.remove(node, force, report, progress);
-    faults.publishLayout();
-    return warning;
+    try {
+      return nodeRemoval.remove(node, force, report, progress);
+    } finally {
+      faults.publishLayout();
+    }
   }
 
   /** Transfers leadership to a voter. Returns when the view shows it as leader. */

@@ -1,9 +1,11 @@
 package sandstore.lab.cluster.members;
 
+import com.google.common.base.Stopwatch;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import sandstore.lab.cluster.control.LeaderCall;
@@ -13,6 +15,7 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.ExposedRequest;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.proto.Operation;
@@ -42,12 +45,17 @@ record MembershipSteps(
 
   private static final int TRANSFER_ATTEMPTS = 5;
 
+  /** Nodes repeat the report of their unlisted chunks every two seconds. */
+  private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration LISTING_POLL = Duration.ofMillis(200);
+
   void requireRaft() {
     stateFile.refuseOwnRaft("a command for members, transfers or snapshots");
     if (!stateFile.spec().isRaft()) {
       throw new UsageException(
-          "the nodes of " + stateFile.spec().topology() + " are always the same ones",
-          "up raft has members that come and go");
+          "the topology " + stateFile.spec().topology() + " has fixed members",
+          "only raft can add or remove nodes, transfer leadership, or take a snapshot on request");
     }
   }
 
@@ -65,7 +73,7 @@ record MembershipSteps(
 
   private TableResponse readTable() throws InterruptedException {
     return leader.read(
-        "the table of members", stub -> stub.table(TableRequest.getDefaultInstance()));
+        "reading the membership", stub -> stub.table(TableRequest.getDefaultInstance()));
   }
 
   /**
@@ -83,8 +91,7 @@ record MembershipSteps(
     while (true) {
       RemovalResponse page =
           leader.read(
-              "the check of the chunks of " + node,
-              stub -> checkPage(stub, request.build(), table));
+              "checking the chunks of " + node, stub -> checkPage(stub, request.build(), table));
       cost = cost.plus(page);
       if (!page.hasNext()) {
         return cost;
@@ -137,7 +144,7 @@ record MembershipSteps(
         return;
       }
       // Retry only when a node leads. Until then the transfer may still succeed.
-      awaitView("the transfer to " + to + " is not over", view -> view.leader().isPresent());
+      awaitView("the transfer to " + to + " has not finished", view -> view.leader().isPresent());
       if (leads(feed.view(), to)) {
         return;
       }
@@ -161,6 +168,47 @@ record MembershipSteps(
     feed.awaitOrFail(condition, VIEW_TIMEOUT, otherwise);
   }
 
+  /**
+   * Waits while repair makes files readable again with the chunks that a new generation has
+   * brought. Files that stay unreadable are no failure of the join.
+   */
+  void awaitListedChunks() throws InterruptedException {
+    var request =
+        ExposedRequest.newBuilder()
+            .setPath("/")
+            .addAllAlive(NodeId.names(stateFile.nodeList().nodes()))
+            .build();
+    long fewest = Long.MAX_VALUE;
+    Stopwatch stalled = Stopwatch.createStarted();
+    while (stalled.elapsed().compareTo(LISTING_TIMEOUT) < 0) {
+      long unreadable = unreadableFiles(request).orElse(fewest);
+      if (unreadable == 0) {
+        return;
+      }
+      if (unreadable < fewest) {
+        fewest = unreadable;
+        stalled.reset().start();
+      }
+      Thread.sleep(LISTING_POLL.toMillis());
+    }
+  }
+
+  private Optional<Long> unreadableFiles(ExposedRequest request) {
+    try {
+      return feed.view()
+          .leader()
+          .map(node -> leader.calls().files(node.id()).exposed(request).getUnavailableFiles());
+    } catch (StatusRuntimeException noAnswer) {
+      return Optional.empty();
+    }
+  }
+
+  /** {@code 2 of 3}. */
+  String quorum() {
+    ClusterView view = feed.view();
+    return view.majority() + " of " + view.voters().size();
+  }
+
   String quorumText() {
     int voters = feed.view().voters().size();
     return "%s of %s %s must agree"
@@ -171,7 +219,7 @@ record MembershipSteps(
     try {
       home.archive(node);
     } catch (IOException e) {
-      throw homeFailure("keep what " + node + " left behind", e);
+      throw homeFailure("archive the old folder of " + node, e);
     }
   }
 
@@ -185,6 +233,6 @@ record MembershipSteps(
 
   private static DefiniteFailure homeFailure(String what, IOException e) {
     return new DefiniteFailure(
-        Failure.Code.INTERNAL, "the home cannot " + what + ": " + ErrorText.of(e), e);
+        Failure.Code.INTERNAL, "failed to " + what + ": " + ErrorText.of(e), e);
   }
 }

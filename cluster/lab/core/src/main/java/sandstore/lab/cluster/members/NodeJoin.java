@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.hosts.NodeControl;
+import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.cluster.state.SiteLayout;
@@ -42,23 +45,28 @@ record NodeJoin(
   /** The join fails if the learner makes no progress for this time. The total time has no limit. */
   private static final Duration NO_PROGRESS = Duration.ofSeconds(120);
 
+  /** The same limit while a known fault keeps the log from the learner. */
+  private static final Duration BLOCKED = Duration.ofSeconds(15);
+
   NodeId add(
       @Nullable NodeId named, @Nullable String zone, boolean learner, Consumer<String> report)
       throws InterruptedException {
     TableResponse table = steps.table();
-    NodeId node = named == null ? next(table) : named;
+    NodeId node = named == null ? interrupted(table, zone).orElseGet(() -> next(table)) : named;
     if (!node.isNode()) {
-      throw new UsageException(
-          "a node is named node6 or the like, not " + Style.sanitize(node.name()));
+      throw new UsageException("a node has a name like node6, not " + Style.sanitize(node.name()));
     }
     if (stateFile.nodeList().has(node)) {
-      resume(node, zone, learner, report);
+      boolean asPlanned =
+          named == null
+              && stateFile.nodeList().member(node).pending() == NodeList.PendingRole.LEARNER;
+      resume(table, node, zone, learner || asPlanned, report);
       return node;
     }
     String chosenZone = zoneFor(node, zone);
     stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1, 1); // refuses too many
     control.requireCertificate(node);
-    report.accept("now " + steps.quorumText());
+    report.accept("quorum before the change: " + steps.quorum());
     long generation = steps.protocol(node).admit(table, chosenZone, false);
     start(node, chosenZone, generation, !learner, report);
     return node;
@@ -80,22 +88,75 @@ record NodeJoin(
         .orElseThrow();
   }
 
-  private void resume(NodeId node, @Nullable String zone, boolean learner, Consumer<String> report)
+  /** A node whose join has begun, in the home or only in the log. */
+  private Optional<NodeId> interrupted(TableResponse table, @Nullable String zone) {
+    return table.getMembersList().stream()
+        .filter(entry -> entry.getState() != MemberEntry.State.REMOVED)
+        .filter(entry -> zone == null || zone.equals(entry.getZone()))
+        .map(entry -> new NodeId(entry.getNode()))
+        .filter(
+            node ->
+                !stateFile.nodeList().has(node)
+                    || stateFile.nodeList().member(node).isJoining()
+                    || neverGotLog(node))
+        .findFirst();
+  }
+
+  /** Older versions did not record an incomplete join in the home. */
+  private boolean neverGotLog(NodeId node) {
+    ClusterView view = feed.view();
+    return view.leader().isPresent()
+        && !MembershipSteps.isPeer(view, node)
+        && view.hasNode(node, n -> n.alive() && n.known() && n.lastIndex() == 0);
+  }
+
+  /** Starts a node whose join was interrupted, and completes the join if a majority runs. */
+  void complete(NodeId node) throws InterruptedException {
+    if (!control.hasProcess(node)) {
+      launch(node);
+      if (!hasMajority()) {
+        return;
+      }
+    }
+    requireMajorityFor(node);
+    boolean learner = stateFile.nodeList().member(node).pending() == NodeList.PendingRole.LEARNER;
+    resume(steps.table(), node, null, learner, step -> {});
+  }
+
+  private void resume(
+      TableResponse table,
+      NodeId node,
+      @Nullable String zone,
+      boolean learner,
+      Consumer<String> report)
       throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
     if (zone != null && !zone.equals(member.zone())) {
-      throw new UsageException(node + " is in " + member.zone() + ", and stays there");
+      throw new UsageException(node + " is in " + member.zone() + ", and a member cannot move");
     }
-    if (feed.view().voters().contains(node) && !member.wiped()) {
-      throw new UsageException(node + " is a member already, and votes", "member lists all");
+    if (feed.view().voters().contains(node) && member.voter() && !member.wiped()) {
+      throw new UsageException(node + " is already a voting member", "member lists all members");
     }
-    if (member.wiped()) {
+    boolean retired =
+        !member.wiped()
+            && table.getMembersList().stream()
+                .anyMatch(
+                    entry ->
+                        entry.getNode().equals(node.name())
+                            && entry.getState() == MemberEntry.State.REMOVED);
+    if (retired) { // by a removal that was interrupted before it updated the home
+      if (control.hasProcess(node)) {
+        control.kill(node);
+      }
+      stateFile.change(list -> list.changed(node, NodeList.Member::asEvicted));
+    }
+    if (member.wiped() || retired) {
       rejoin(node, report);
       return;
     }
-    if (!control.hasProcess(node)) {
-      control.launch(node);
-    }
+    stateFile.change(
+        list -> list.changed(node, now -> now.withVote(false).joiningAs(role(!learner))));
+    launch(node);
     addPeer(node, !learner, report);
   }
 
@@ -118,23 +179,31 @@ record NodeJoin(
     long generation = steps.protocol(node).admit(table, member.zone(), true);
     steps.awaitView(node + " still votes", view -> !view.voters().contains(node));
     report.accept(
-        "%s, generation %s, has no vote any more: %s"
+        "%s, generation %s, no longer votes: %s"
             .formatted(node, member.generation(), steps.quorumText()));
-    start(node, member.zone(), generation, member.voter() || member.evicted(), report);
+    boolean vote =
+        member.voter() || member.evicted() || member.pending() == NodeList.PendingRole.VOTER;
+    start(node, member.zone(), generation, vote, report);
   }
 
   /** Fails at once, if no leader can come. */
-  private void requireMajorityFor(NodeId wiped) {
-    NodeList members = stateFile.nodeList();
-    long running = members.voters().stream().filter(control::hasProcess).count();
-    if (MissingQuorum.of(feed.view()).isPresent()
-        || (feed.view().leader().isEmpty() && running <= members.voters().size() / 2)) {
+  private void requireMajorityFor(NodeId node) {
+    if (!hasMajority()) {
       throw new DefiniteFailure(
           Failure.Code.NO_LEADER,
-          "nothing was changed, no majority decides: "
-              + wiped
-              + " has lost its data, and only a majority can admit it again; why no leader explains it");
+          node + " cannot rejoin: only a majority can admit it again; nothing was changed");
     }
+  }
+
+  private boolean hasMajority() {
+    NodeList members = stateFile.nodeList();
+    long running = members.voters().stream().filter(control::hasProcess).count();
+    return MissingQuorum.of(feed.view()).isEmpty()
+        && (feed.view().leader().isPresent() || running > members.voters().size() / 2);
+  }
+
+  private static NodeList.PendingRole role(boolean vote) {
+    return vote ? NodeList.PendingRole.VOTER : NodeList.PendingRole.LEARNER;
   }
 
   /** Records an admitted generation in the home, and starts it on an empty folder. */
@@ -142,24 +211,42 @@ record NodeJoin(
       NodeId node, String zone, long generation, boolean vote, Consumer<String> report)
       throws InterruptedException {
     steps.archiveFolder(node);
-    stateFile.change(r -> r.with(node, new NodeList.Member(zone, generation, false, false, false)));
-    faults.publishLayout();
+    var member = new NodeList.Member(zone, generation, false, false, false);
+    stateFile.change(list -> list.with(node, member.joiningAs(role(vote))));
     report.accept(node + " is admitted, generation " + generation + ", in " + zone);
+    boolean bringsChunks = steps.home().keptChunks(node).exist();
+    launch(node);
+    addPeer(node, vote, report);
+    if (bringsChunks) {
+      steps.awaitListedChunks();
+    }
+  }
+
+  /** Gives an admitted node the settings of the cluster, and starts it unless it runs. */
+  private void launch(NodeId node) throws InterruptedException {
+    faults.publishLayout();
+    if (control.hasProcess(node)) {
+      return;
+    }
     List<SafetySetting> off = SafetySetting.off(feed.view());
     if (!off.isEmpty()) {
       faults.changeNodes(rules -> withUnsafe(rules, node, off));
     }
     control.launch(node);
-    addPeer(node, vote, report);
   }
 
   /** Safety settings that are off in the cluster are off on a new node too. */
   private static List<NodeRule> withUnsafe(
       Collection<NodeRule> rules, NodeId node, List<SafetySetting> off) {
-    NodeRule.Builder own = NodeFault.none(node.name()).toBuilder();
+    NodeRule.Builder own =
+        rules.stream()
+            .filter(rule -> rule.getNode().equals(node.name()))
+            .findAny()
+            .orElse(NodeFault.none(node.name()))
+            .toBuilder();
     off.forEach(setting -> setting.set(own, true));
     List<NodeRule> all = new ArrayList<>(rules);
-    all.removeIf(rule -> rule.getNode().equals(node.name())); // of an earlier generation
+    all.removeIf(rule -> rule.getNode().equals(node.name()));
     all.add(own.build());
     return all;
   }
@@ -172,27 +259,28 @@ record NodeJoin(
       throws InterruptedException {
     long generation = stateFile.nodeList().member(node).generation();
     steps.protocol(node).addLearner(generation);
-    steps.awaitView(node + " is not seen learning", view -> MembershipSteps.isPeer(view, node));
+    steps.awaitView(node + " has not become a learner", view -> MembershipSteps.isPeer(view, node));
     long target = feed.view().leader().map(NodeView::commitIndex).orElse(0L);
     report.accept(node + " is a learner, and needs the log up to entry " + target);
     if (!awaitCatchUp(node, target)) {
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE,
-          node + " is a learner, and does not get the log; member add " + node + " goes on");
+          "%s is a learner, but does not get the log%s; member add %s completes the change"
+              .formatted(
+                  node, obstacle(feed.view(), node).map(why -> ": " + why).orElse(""), node));
     }
     long from = feed.view().node(node).map(NodeView::snapshotIndex).orElse(0L);
-    String how = from > 0 ? "the first " + from + " in a snapshot" : "one by one";
-    report.accept(node + " got the entries, " + how);
-    if (!vote) {
-      return;
+    String source = from > 0 ? "a snapshot of " + from + " entries" : "the log";
+    report.accept(node + " has caught up from " + source);
+    boolean votes =
+        vote ? steps.protocol(node).promote(generation) : feed.view().voters().contains(node);
+    stateFile.change(list -> list.changed(node, member -> member.withVote(votes)));
+    if (votes) {
+      steps.awaitView(node + " has not become a voter", view -> view.voters().contains(node));
+      report.accept(node + " now votes: " + steps.quorumText());
+    } else if (vote) {
+      report.accept(node + " stays a learner: at most " + Voters.MAX_VOTERS + " nodes vote");
     }
-    if (!steps.protocol(node).promote(generation)) {
-      report.accept(node + " stays a learner: " + Voters.MAX_VOTERS + " voters are enough");
-      return;
-    }
-    stateFile.change(r -> r.changed(node, member -> member.withVote(true)));
-    steps.awaitView(node + " is not seen voting", view -> view.voters().contains(node));
-    report.accept(node + " has a vote: " + steps.quorumText());
   }
 
   /** Waits while the node applies entries, or copies a snapshot. */
@@ -202,12 +290,29 @@ record NodeJoin(
       if (before >= target) {
         return true;
       }
-      boolean moved =
-          feed.await(view -> applied(view, node) > before || hasExited(view, node), NO_PROGRESS);
-      if (hasExited(feed.view(), node) || !(moved || installsSnapshot(feed.view(), node))) {
+      Predicate<ClusterView> changed = view -> applied(view, node) > before || hasEnded(view, node);
+      if (!feed.await(changed, BLOCKED) && obstacle(feed.view(), node).isPresent()) {
+        return false;
+      }
+      boolean moved = feed.await(changed, NO_PROGRESS.minus(BLOCKED));
+      if (hasEnded(feed.view(), node) || !(moved || installsSnapshot(feed.view(), node))) {
         return false;
       }
     }
+  }
+
+  /** The known fault that keeps the log from the node. */
+  private static Optional<String> obstacle(ClusterView view, NodeId node) {
+    return switch (ProcessControl.state(view, node)) {
+      case EXITED -> Optional.of("it is not running");
+      case PAUSED -> Optional.of("it is paused");
+      case QUARANTINED -> Optional.of("it is quarantined");
+      case STARTING, RUNNING, UNREACHABLE ->
+          view.leader()
+              .filter(leader -> !view.connected(leader.id(), node))
+              .map(leader -> "its link to the leader " + leader.id() + " is cut")
+              .or(() -> MissingQuorum.of(view).map(missing -> "the cluster has no majority"));
+    };
   }
 
   /** Whether the leader waits for the node to install a snapshot. */
@@ -222,7 +327,9 @@ record NodeJoin(
     return view.node(node).filter(NodeView::alive).map(NodeView::appliedIndex).orElse(-1L);
   }
 
-  private static boolean hasExited(ClusterView view, NodeId node) {
-    return view.hasNode(node, n -> n.process() == NodeView.Process.EXITED);
+  private static boolean hasEnded(ClusterView view, NodeId node) {
+    return view.hasNode(
+        node,
+        n -> n.process() == NodeView.Process.EXITED || n.process() == NodeView.Process.QUARANTINED);
   }
 }

@@ -22,6 +22,7 @@ import sandstore.wire.NodeId;
  *
  * @param source the survivor with the most up-to-date log
  * @param log what that log holds
+ * @param quarantined the lost nodes whose chunks are kept, because only their metadata is bad
  * @param term above each term that the lab or a survivor knows
  * @param usedIndex the highest log index that the lab or a survivor knows
  * @param lostEntries the entries that the lab saw committed, and that the source lacks
@@ -32,6 +33,7 @@ public record RecoveryPlan(
     InspectResponse log,
     List<NodeId> survivors,
     List<NodeId> lost,
+    List<NodeId> quarantined,
     long term,
     long usedIndex,
     long lostEntries,
@@ -41,6 +43,7 @@ public record RecoveryPlan(
   public static RecoveryPlan of(
       SortedMap<NodeId, InspectResponse> logs,
       List<NodeId> lost,
+      List<NodeId> quarantined,
       ClusterView view,
       List<LabEvent> events) {
     var best =
@@ -65,6 +68,7 @@ public record RecoveryPlan(
         best.getValue(),
         List.copyOf(logs.keySet()),
         lost,
+        quarantined,
         term + 1,
         used,
         Math.max(0, furthest.commitIndex() - common),
@@ -96,7 +100,7 @@ public record RecoveryPlan(
         : Stream.empty();
   }
 
-  /** The first files of the log whose chunks the survivors lack. */
+  /** The first files of the log whose chunks the survivors and the quarantined nodes lack. */
   public List<String> unreadable() {
     return log.getExposed().getFilesList().stream()
         .filter(file -> file.getUnavailable())

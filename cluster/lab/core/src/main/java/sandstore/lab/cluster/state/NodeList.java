@@ -6,6 +6,7 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 
@@ -16,6 +17,19 @@ import sandstore.wire.NodeId;
  */
 public record NodeList(SortedMap<NodeId, Member> members) {
   private static final String KEY = "member.";
+
+  /** The role that an incomplete join will give a node. */
+  public enum PendingRole {
+    NONE(""),
+    LEARNER("joins-as-learner"),
+    VOTER("joins-as-voter");
+
+    private final String flag;
+
+    PendingRole(String flag) {
+      this.flag = flag;
+    }
+  }
 
   /**
    * One node.
@@ -34,13 +48,24 @@ public record NodeList(SortedMap<NodeId, Member> members) {
       boolean voter,
       boolean founder,
       boolean wiped,
-      boolean evicted) {
+      boolean evicted,
+      PendingRole pending) {
     public Member(String zone, long generation, boolean voter, boolean founder, boolean wiped) {
-      this(zone, generation, voter, founder, wiped, false);
+      this(zone, generation, voter, founder, wiped, false, PendingRole.NONE);
+    }
+
+    /** The same member during its join. {@link #withVote} ends that state. */
+    public Member joiningAs(PendingRole role) {
+      return new Member(zone, generation, voter, founder, wiped, evicted, role);
+    }
+
+    /** Whether this generation was admitted, and does not have its role yet. */
+    public boolean isJoining() {
+      return !wiped && pending != PendingRole.NONE;
     }
 
     public Member asEvicted() {
-      return new Member(zone, generation, false, founder, true, true);
+      return new Member(zone, generation, false, founder, true, true, PendingRole.NONE);
     }
 
     /** The same generation, although its data is gone. */
@@ -49,11 +74,11 @@ public record NodeList(SortedMap<NodeId, Member> members) {
     }
 
     public Member withVote(boolean now) {
-      return new Member(zone, generation, now, founder, wiped, evicted);
+      return new Member(zone, generation, now, founder, wiped, evicted, PendingRole.NONE);
     }
 
     public Member asWiped() {
-      return new Member(zone, generation, voter, founder, true, evicted);
+      return new Member(zone, generation, voter, founder, true, evicted, pending);
     }
 
     /** {@code zone1 1 voter founder}. */
@@ -62,7 +87,8 @@ public record NodeList(SortedMap<NodeId, Member> members) {
           (voter ? " voter" : "")
               + (founder ? " founder" : "")
               + (wiped ? " wiped" : "")
-              + (evicted ? " evicted" : "");
+              + (evicted ? " evicted" : "")
+              + (pending == PendingRole.NONE ? "" : " " + pending.flag);
       return zone + " " + generation + flags;
     }
 
@@ -74,7 +100,11 @@ public record NodeList(SortedMap<NodeId, Member> members) {
           words.contains("voter"),
           words.contains("founder"),
           words.contains("wiped"),
-          words.contains("evicted"));
+          words.contains("evicted"),
+          Stream.of(PendingRole.values())
+              .filter(role -> words.contains(role.flag))
+              .findAny()
+              .orElse(PendingRole.NONE));
     }
   }
 
