@@ -109,6 +109,22 @@ final class PromisesTest {
     }
   }
 
+  @Test
+  void aCopyOnACutOffNodeIsNotHealthy() throws Exception {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; transfer node1");
+      lab.awaitHeartbeats();
+      lab.ok("policy / --compress; put --text kept /f; wait underReplicated == 0 within 60s");
+      assertThat(lab.result("policy").text()).hasSize(1);
+
+      lab.ok("cut node3 <-> node1,node2; chunks /f");
+      assertThat(lab.result("chunks").fields().get("survivesNodes")).isEqualTo(1);
+      lab.ok("why chunk /f 0; df");
+      assertThat(text(lab, "why")).contains("node3 is cut off, so its copy does not count");
+      assertThat(text(lab, "df")).contains("accepts no chunks (cut off)");
+    }
+  }
+
   /**
    * Repeats {@code status} until it passes a check. A repair or an election makes the leader's
    * count out of date, also right after a {@code wait}, and then {@code status} promises nothing.

@@ -64,7 +64,7 @@ class SceneTest {
     assertThat(termAt(log(lab, 2), old)).isEqualTo(termAt(log(lab, 3), old));
     assertThat(lab.view().leader()).isEmpty();
     lab.ok("scene");
-    assertThat(lab.result("scenes").text().get(1)).contains("stands at e");
+    assertThat(lab.result("scenes").text().get(1)).contains("now at act e");
   }
 
   private static void whatANewLeaderMayFind(TestLab lab) {

@@ -25,6 +25,7 @@ import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
 import sandstore.rules.RaftRule;
 import sandstore.rules.RequestKind;
+import sandstore.wire.NodeId;
 
 /**
  * What the lab observed between a question and its verdict.
@@ -127,7 +128,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
     Map<String, Event> latest = new LinkedHashMap<>();
     for (LabEvent at : Decisions.after(cluster.events(), before.order())) {
       Event event = at.event();
-      if (votes ? isVote(event, term) : isReason(event)) {
+      if (votes ? isVote(event, term) : isReason(event) && !isOutdated(event)) {
         latest.put(event.getNode() + event.getRuleApplied().getRule(), event);
       }
     }
@@ -135,6 +136,15 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
         .sorted(Comparator.comparingLong(Event::getNanos).reversed())
         .limit(MAX_SENTENCES)
         .toList();
+  }
+
+  /**
+   * A refused pre-vote does not explain the result if the refusing node later entered that term.
+   */
+  private boolean isOutdated(Event event) {
+    NodeId node = new NodeId(event.getNode());
+    return Decisions.applies(event, RaftRule.LEADER_LEASE)
+        && after.hasNode(node, now -> now.term() >= event.getRuleApplied().getTerm());
   }
 
   private static boolean isVote(Event event, long term) {

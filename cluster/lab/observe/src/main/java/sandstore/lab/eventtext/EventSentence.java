@@ -288,7 +288,9 @@ public final class EventSentence {
     return switch (event.getQuarantined().getWhat()) {
       case "peer" -> "its data conflicts with what its peers remember";
       case "meta" -> "it cannot trust its saved term and vote";
-      default -> "it cannot trust its {what}";
+      // After an internal error, the field holds a whole clause.
+      default ->
+          event.getQuarantined().getWhat().contains(" ") ? "{what}" : "it cannot trust its {what}";
     };
   }
 

@@ -22,6 +22,8 @@ import sandstore.proto.FileCommitted;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.member.NodeAbility;
+import sandstore.wire.member.NodeCondition;
 
 /** Explains where the copies of a chunk are, and why some are missing. */
 @AutoService(Question.class)
@@ -100,11 +102,20 @@ public final class ChunkQuestion implements Question {
               story.firstAfter(event, e -> e.getNodeWiped().getNode().equals(node.name()));
           wipe.ifPresent(story::cite);
           String lost = wipe.isPresent() ? "'s copy was wiped" : lost(event.event());
-          String trouble = lost.isEmpty() ? story.whyUnreachable(node, NodeId.CLIENT) : "";
+          String trouble = lost.isEmpty() ? whyUnreadable(story, node) : "";
           if (lost.isEmpty() && trouble.isEmpty()) {
             int fragment = id(event.event()).getFragment();
             fragments.add(fragment);
             intact.add(node.name() + (fragment == 0 ? "" : " (" + code.label(fragment) + ")"));
+            story.view().abilities(node).whyNot(NodeAbility.COUNT_AS_COPY).stream()
+                .findFirst()
+                .ifPresent(
+                    cause ->
+                        gone.add(
+                            "%s, so its %s does not count as healthy"
+                                .formatted(
+                                    cause.describe(List.of(node)),
+                                    fragment == 0 ? "copy" : "fragment")));
           } else {
             int fragment = id(event.event()).getFragment();
             String part = fragment == 0 ? "copy" : "fragment " + code.label(fragment);
@@ -144,6 +155,16 @@ public final class ChunkQuestion implements Question {
         intact.isEmpty() ? what + " is unavailable" : what + " is on " + String.join(", ", intact);
     String missing = gone.isEmpty() ? ", and no copy is missing" : "; " + String.join("; ", gone);
     return story.answer(there + missing);
+  }
+
+  /** A clause without its subject, such as {@code is paused}; empty if the node serves chunks. */
+  private static String whyUnreadable(EventStory story, NodeId node) {
+    List<NodeCondition> causes = story.view().abilities(node).whyNot(NodeAbility.SERVE_CHUNKS);
+    if (causes.isEmpty()) {
+      return "";
+    }
+    String cited = story.whyUnreachable(node, NodeId.CLIENT);
+    return cited.isEmpty() ? "serves no chunks (" + causes.get(0).label() + ")" : cited;
   }
 
   /** Whether the lab has dropped reports on copies since the upload of this chunk began. */

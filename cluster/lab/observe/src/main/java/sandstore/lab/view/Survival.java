@@ -49,14 +49,13 @@ public record Survival(FaultTolerance bytes, FaultTolerance metadata) {
 
   private static boolean servesMetadata(ClusterView view, NodeId node) {
     Optional<NodeView> leader = view.leader();
-    boolean cutOff = leader.filter(l -> !view.connected(l.id(), node)).isPresent();
     boolean lags =
         leader
             .filter(l -> l.role() == Role.PRIMARY)
             .map(l -> l.replicators().get(node))
             .filter(r -> !r.state().equals(NodeView.Replicator.IN_SYNC))
             .isPresent();
-    return view.hasNode(node, NodeView::alive) && !cutOff && !lags;
+    return view.abilities(node).votes() && !lags;
   }
 
   /** The failures after which a client can still read the file. */

@@ -20,11 +20,19 @@ public final class SurvivalText {
 
   private static String allData(FaultTolerance bytes, ClusterView view) {
     if (!bytes.isAvailable()) {
-      return "some data is unreadable: too few intact copies or fragments are reachable";
+      return "some data "
+          + (hasUncountedSources(view) ? "may be" : "is")
+          + " unreadable: healthy nodes have too few copies or fragments";
     }
     return bytes.nodes() == 0
         ? "some data has no redundancy: 1 node failure can make it unreadable"
         : "all data survives the loss of " + bytes.losses(view.failureUnit());
+  }
+
+  /** Whether a client can still read from a node whose copies do not count as healthy. */
+  public static boolean hasUncountedSources(ClusterView view) {
+    return view.abilities().values().stream()
+        .anyMatch(node -> node.servesChunks() && !node.countsAsCopy());
   }
 
   /** Says what the cluster tolerates, if that is less than the data survives; otherwise empty. */

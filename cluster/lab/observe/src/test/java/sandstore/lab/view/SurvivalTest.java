@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
+import sandstore.wire.chunk.FaultTolerance;
 
 /** Four voters in two zones, and chunks that survive two nodes or one zone. */
 final class SurvivalTest {
@@ -40,6 +41,25 @@ final class SurvivalTest {
 
     assertThat(SurvivalText.ofStore(counted("node1", "node2", "node3")))
         .contains("the next node failure can make the cluster unavailable (needs 3 of 4 voters)");
+  }
+
+  @Test
+  void aToleranceNamesNodesAndZones() {
+    assertThat(SurvivalText.tolerates(new FaultTolerance(2, 1), trace.view()))
+        .isEqualTo("tolerates 2 node failures or 1 zone failure");
+    assertThat(SurvivalText.tolerates(new FaultTolerance(1, 0), trace.view()))
+        .isEqualTo("tolerates 1 node failure, but no zone failure");
+  }
+
+  @Test
+  void aWriteWarnsOnlyIfOneFailureIsTooMany() {
+    var threeCopies = new FaultTolerance(2, 1);
+    assertThat(SurvivalText.warning(threeCopies, trace.view())).isEmpty();
+    assertThat(SurvivalText.warning(new FaultTolerance(0, 0), trace.view()).orElseThrow())
+        .contains("no redundancy");
+    assertThat(SurvivalText.warning(threeCopies, trace.exited(4).view()))
+        .hasValue(
+            "the next node failure can make the file unavailable, but loses no data (needs 3 of 4 voters)");
   }
 
   @Test

@@ -11,6 +11,8 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.explain.MissingQuorum;
 import sandstore.lab.serve.rest.RestApi;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.member.WriteRule;
 
 /** The route {@code /ready}. It needs no key, so it reads only the lab's view and calls no node. */
 record Readiness(Lab lab) {
@@ -34,8 +36,9 @@ record Readiness(Lab lab) {
     if (view.leader().isEmpty() || MissingQuorum.of(view).isPresent()) {
       return Optional.of("no leader has a majority");
     }
-    return view.running().size() < cluster.spec().minReplicas()
-        ? Optional.of("too few nodes run to store a chunk")
-        : Optional.empty();
+    // A folder with --async needs the fewest nodes. The route needs no key, so it names no cause.
+    return new WriteRule(cluster.copies(), cluster.spec().minReplicas(), view.sites())
+        .objection(view.abilities(), Redundancy.DEFAULT, true)
+        .map(unused -> "too few nodes accept chunks");
   }
 }

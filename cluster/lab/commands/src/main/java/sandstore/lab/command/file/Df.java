@@ -27,6 +27,8 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.MetricsResponse;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeAbility;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -71,7 +73,7 @@ public final class Df implements LabCommand {
               + Optional.ofNullable(freeOnHosts.get(node.id()))
                   .map(bytes -> "  " + ByteSizes.of(bytes) + " free")
                   .orElse("")
-              + (node.diskFull() ? Style.BAD.of("  too full for new chunks") : "")
+              + refusal(view.abilities(node.id()))
               + (node.alive() ? "" : Style.DIM.of("  as last reported"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
       Map<String, Object> fields =
@@ -106,6 +108,16 @@ public final class Df implements LabCommand {
               + ByteSizes.of(blocks));
     }
     context.result("df", Map.of("nodes", nodes, "usedBytes", used, "freeBytes", free), text);
+  }
+
+  private static String refusal(NodeAbilities node) {
+    return node.whyNot(NodeAbility.ACCEPT_CHUNKS).stream()
+        .findFirst()
+        .map(
+            cause ->
+                (cause.isFault() ? Style.BAD : Style.DIM)
+                    .of("  accepts no chunks (" + cause.label() + ")"))
+        .orElse("");
   }
 
   /** Returns the metrics by name and node. The result lacks the nodes that do not answer. */

@@ -38,6 +38,8 @@ import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.member.NodeAbility;
+import sandstore.wire.member.NodeCondition;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
@@ -232,8 +234,8 @@ public final class PolicyCommand implements LabCommand {
         view.nodes().values().stream()
             .filter(
                 node ->
-                    !view.repairState().draining().contains(node.id())
-                        && view.sites().storesChunks(node.id()))
+                    view.abilities(node.id()).whyNot(NodeAbility.ACCEPT_CHUNKS).stream()
+                        .allMatch(NodeCondition::isFault))
             .map(NodeView::zone)
             .toList();
     int nodes = redundancy.nodes(spec.replicas());

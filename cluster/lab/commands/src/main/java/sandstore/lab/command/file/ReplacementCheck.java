@@ -103,20 +103,18 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
                     asked.describe(cluster.copies()), RemoteFiles.typed(RemoteFiles.parent(to))));
   }
 
-  /** Counts only the replicas that running nodes confirm. */
+  /** Counts only the replicas that healthy nodes confirm. */
   private FaultTolerance survives(List<ChunkRef> chunks, SafetyRule rule) {
     SetMultimap<ChunkKey, NodeId> sound = HashMultimap.create();
-    for (NodeView node : view.running()) {
+    for (NodeId node : view.nodeIds(n -> view.abilities(n.id()).countsAsCopy())) {
       List<ChunkRef> listed =
-          chunks.stream()
-              .filter(chunk -> chunk.getReplicasList().contains(node.id().name()))
-              .toList();
+          chunks.stream().filter(chunk -> chunk.getReplicasList().contains(node.name())).toList();
       Map<ChunkKey, ChunkState> states =
-          orElse(() -> ReplicaStates.on(cluster, node.id(), listed), Map.of());
+          orElse(() -> ReplicaStates.on(cluster, node, listed), Map.of());
       for (ChunkRef chunk : listed) {
         ChunkState state = states.get(ChunkKey.of(chunk.getId()));
         if (state != null && ChunkRefs.isSound(chunk, state)) {
-          sound.put(ChunkKey.of(chunk.getId()), node.id());
+          sound.put(ChunkKey.of(chunk.getId()), node);
         }
       }
     }

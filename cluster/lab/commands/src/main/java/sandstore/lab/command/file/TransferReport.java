@@ -19,7 +19,6 @@ import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Survival;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
@@ -181,11 +180,10 @@ final class TransferReport implements Progress {
   private void describeSurvival(FileInfo info, List<String> text, Map<String, Object> fields) {
     ClusterView view = context.view();
     SafetyRule rule = SafetyRule.inZones(view.zones());
+    List<NodeId> counted = view.nodeIds(node -> view.abilities(node.id()).countsAsCopy());
     FaultTolerance bytes = FaultTolerance.NOTHING_TO_LOSE;
     for (ChunkRef chunk : chunks) {
-      bytes =
-          bytes.and(
-              rule.survives(ReplicaList.of(chunk), node -> view.hasNode(node, NodeView::alive)));
+      bytes = bytes.and(rule.survives(ReplicaList.of(chunk), counted::contains));
     }
     Survival survival = Survival.now(bytes, view);
     if (info.hasPolicy() || view.hasSharedZones()) {

@@ -30,16 +30,18 @@ import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.chunk.SafetyRule;
 import sandstore.wire.erasure.FragmentChecksums;
 
-/** Describes how many nodes or zones may fail before data is lost, from the nodes that run now. */
+/** Describes how many nodes or zones may fail before data is lost, from the healthy copies. */
 final class FaultToleranceText {
   private final ClusterView view;
   private final Map<NodeId, String> zones;
   private final SafetyRule rule;
+  private final List<NodeId> counted;
 
   FaultToleranceText(ClusterView view) {
     this.view = view;
     this.zones = view.zones();
     this.rule = SafetyRule.inZones(zones);
+    this.counted = view.nodeIds(node -> view.abilities(node.id()).countsAsCopy());
   }
 
   /**
@@ -60,7 +62,7 @@ final class FaultToleranceText {
     for (String name : ChunkRefs.nodes(chunk)) {
       NodeId node = new NodeId(name);
       ChunkState state = found.getOrDefault(node, Map.of()).get(ChunkKey.of(chunk.getId()));
-      if (state != null && ChunkRefs.isSound(chunk, state)) {
+      if (state != null && counted.contains(node) && ChunkRefs.isSound(chunk, state)) {
         sound.add(node);
         checksums.put(state.getId().getFragment(), state.getCrc32C());
       }
@@ -84,11 +86,13 @@ final class FaultToleranceText {
       text = "empty: nothing to lose";
     } else if (!tolerance.isAvailable()) {
       text =
-          "unreadable: a chunk has "
+          (SurvivalText.hasUncountedSources(view) ? "may be " : "")
+              + "unreadable: a chunk has "
               + (coded ? "too few intact fragments" : "no intact copy")
-              + " on reachable nodes";
+              + " on healthy nodes";
     } else if (tolerance.nodes() == 0) {
-      text = "no redundancy: a chunk has " + (coded ? "no spare fragment" : "only one copy");
+      text =
+          "no redundancy: a chunk has " + (coded ? "no spare fragment" : "only one healthy copy");
     } else {
       String subject = availability(tolerance).isPresent() ? "the data " : "";
       text = subject + "survives the loss of " + tolerance.losses(view.failureUnit());
@@ -141,7 +145,7 @@ final class FaultToleranceText {
     boolean leads = view.leader().isPresent();
     var request =
         PromisesRequest.newBuilder()
-            .addAllAlive(view.running().stream().map(n -> n.id().name()).toList())
+            .addAllAlive(NodeId.names(counted))
             .setConsistency(leads ? Consistency.LINEARIZABLE : Consistency.STALE);
     PromisesResponse answer = cluster.calls().files(node.get().id()).promises(request.build());
     List<String> text = new ArrayList<>();
@@ -164,18 +168,18 @@ final class FaultToleranceText {
     }
     text.add(
         Style.DIM.of(
-            "as of entry %s, counted by %s; only copies on reachable nodes count"
+            "as of entry %s, counted by %s; only copies on healthy nodes count"
                 .formatted(answer.getStamp().getAppliedIndex(), node.get().id())));
     return new Summary(text, files);
   }
 
   /** Without a majority of the voters, clients cannot find the chunks of a file. */
   private String metadata(List<NodeId> voters) {
-    long alive = voters.stream().filter(v -> view.hasNode(v, NodeView::alive)).count();
+    long voting = voters.stream().filter(v -> view.abilities(v).votes()).count();
     FaultTolerance tolerance = Survival.now(FaultTolerance.NOTHING_TO_LOSE, view).metadata();
     String words =
         tolerance.isAvailable() ? SurvivalText.tolerates(tolerance, view) : "no majority";
-    return "metadata: %s of %s voters run, %s"
-        .formatted(alive, voters.size(), style(tolerance).of(words));
+    return "metadata: %s of %s voters are available; %s"
+        .formatted(voting, voters.size(), style(tolerance).of(words));
   }
 }
