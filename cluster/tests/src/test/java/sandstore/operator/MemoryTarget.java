@@ -95,10 +95,7 @@ final class MemoryTarget implements OperatorTarget {
             PlacementPolicy.named(plan.placement()));
     client =
         new MemoryClient(
-            new MemoryEndpoints(
-                planner,
-                nodes,
-                () -> nodes.hosts.keySet().stream().filter(nodes::isAlive).toList()),
+            new MemoryEndpoints(planner, nodes),
             nodes,
             home,
             PlacementName.usesZones(plan.placement()));
@@ -144,7 +141,7 @@ final class MemoryTarget implements OperatorTarget {
               nodes,
               PlacementPolicy.named(plan.placement()),
               this::members,
-              () -> home.copies().getWanted(),
+              new ClusterCopies(0, 0, home::copies),
               () -> millis);
       underWay.clear();
     }

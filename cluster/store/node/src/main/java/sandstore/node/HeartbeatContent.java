@@ -1,10 +1,12 @@
 package sandstore.node;
 
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.OwnState;
+import sandstore.proto.ChunkRefusal;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.wire.settings.NodeSettings;
 
@@ -13,10 +15,13 @@ final class HeartbeatContent implements OwnState {
   private final NodeSettings settings;
   private final Disk disk;
   private final long incarnation;
+  private final Supplier<ChunkRefusal> refusal;
   private volatile @Nullable Journal journal;
   private volatile long freeBytes;
 
-  HeartbeatContent(NodeSettings settings, Disk disk, long incarnation) {
+  HeartbeatContent(
+      NodeSettings settings, Disk disk, long incarnation, Supplier<ChunkRefusal> refusal) {
+    this.refusal = refusal;
     this.settings = settings;
     this.disk = disk;
     this.incarnation = incarnation;
@@ -41,7 +46,8 @@ final class HeartbeatContent implements OwnState {
             .setNode(settings.node().name())
             .setIncarnation(incarnation)
             .setZone(settings.zoneOf(settings.node()))
-            .setFreeBytes(freeBytes);
+            .setFreeBytes(freeBytes)
+            .setRefusal(refusal.get());
     Journal started = journal;
     if (started != null) {
       started.addToHeartbeat(request);

@@ -148,6 +148,7 @@ public final class Node implements AutoCloseable {
             settings,
             nodeDisk,
             network,
+            chunks,
             storageReporter,
             new ApplySideEffects(settings.node(), reporter, chunks, differences),
             () -> {
@@ -169,7 +170,7 @@ public final class Node implements AutoCloseable {
             network.channels(),
             health.observing(publisher),
             faults::repair,
-            copies::wanted);
+            copies);
   }
 
   private void start() throws IOException {

@@ -3,6 +3,7 @@ package sandstore.node;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.node.chunk.ChunkStore;
 import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
@@ -31,13 +32,22 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
       NodeSettings settings,
       NodeDisk disk,
       NodeNetwork network,
-      EventReporter reporter,
+      ChunkStore chunks,
+      EventReporter events,
       ApplySideEffects effects,
       Runnable fatal,
       OpenParts parts)
       throws IOException {
+    EventReporter reporter =
+        event -> {
+          if (event.hasQuarantined()) { // every journal reports it, at its start or later
+            chunks.quarantineNode();
+          }
+          events.report(event);
+        };
     Topology topology = Topology.named(settings.topology());
-    HeartbeatContent heartbeat = new HeartbeatContent(settings, disk.disk(), disk.incarnation());
+    HeartbeatContent heartbeat =
+        new HeartbeatContent(settings, disk.disk(), disk.incarnation(), chunks::refusal);
     var channels = network.channels();
     var sender = topology.heartbeats(settings);
     var membership =

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.node.journal.Journal;
+import sandstore.node.placement.ClusterCopies;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.proto.Event;
 import sandstore.proto.Member;
@@ -32,7 +32,7 @@ public final class MemoryLeader {
       RepairPeers peers,
       PlacementPolicy placement,
       Supplier<List<Member>> members,
-      IntSupplier copies,
+      ClusterCopies copies,
       LongSupplier millis) {
     RepairSettings settings =
         RepairSettings.newBuilder().setGraceMillis(OperatorPlan.GRACE_MILLIS).build();

@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +50,7 @@ final class ChunkVerificationTest {
           new Call(Optional.empty(), Duration.ofSeconds(60), false),
           Progress.NONE);
     }
-    verification = new ChunkVerification(new RepairCalls(nodes.client()), () -> 2);
+    verification = new ChunkVerification(new RepairCalls(nodes.client()), () -> 2, Map::of);
     commit =
         CommitFile.newBuilder()
             .setPath("/f")
@@ -68,7 +69,7 @@ final class ChunkVerificationTest {
   void nothingOfAnUploadIsKeptInALeaderSoAnyCanVerifyIt() {
     assertThat(verification.verify(commit, Namespace.EMPTY).join()).isEqualTo(commit);
     assertThat(
-            new ChunkVerification(new RepairCalls(nodes.client()), () -> 2)
+            new ChunkVerification(new RepairCalls(nodes.client()), () -> 2, Map::of)
                 .verify(commit, Namespace.EMPTY)
                 .join())
         .isEqualTo(commit);

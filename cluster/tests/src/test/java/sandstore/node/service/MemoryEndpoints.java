@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.service;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.repair.RepairPeers;
 import sandstore.proto.CommitFile;
@@ -17,8 +15,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /** What a leader does for a client, without gRPC: the real plan, verification and proposal. */
-public record MemoryEndpoints(
-    UploadPlanner planner, RepairPeers peers, Supplier<List<NodeId>> alive) {
+public record MemoryEndpoints(UploadPlanner planner, RepairPeers peers) {
   private Namespace namespace() {
     return planner.access().journal().readLocal().namespace();
   }
@@ -31,9 +28,12 @@ public record MemoryEndpoints(
   public void commit(CommitFile.Builder commit) {
     IntSupplier minimum = planner.copies()::minimum;
     CommitFile verified =
-        new ChunkVerification(peers, minimum).verify(commit.build(), namespace()).join();
+        new ChunkVerification(peers, minimum, planner::abilities)
+            .verify(commit.build(), namespace())
+            .join();
     var deduplication =
-        new Deduplication(planner.access(), new ContentVerification(peers, alive, minimum));
+        new Deduplication(
+            planner.access(), new ContentVerification(peers, planner::abilities, minimum));
     requireSuccess(
         deduplication.propose(inNewSession(Operation.newBuilder().setCommitFile(verified))));
   }

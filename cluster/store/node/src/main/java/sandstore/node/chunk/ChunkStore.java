@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.node.observe.EventReporter;
+import sandstore.proto.ChunkRefusal;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.NodeState;
@@ -120,10 +121,11 @@ public final class ChunkStore {
    *
    * @param length size of the whole chunk in bytes, at most 64 MiB
    * @throws DefiniteFailure {@code NO_SPACE}; {@code ALREADY_EXISTS} if another writer writes the
-   *     chunk, or it is stored with another length; {@code DISK_FAILED}; {@code BAD_REQUEST}
+   *     chunk, or it is stored with another length; {@code DISK_FAILED}; {@code BAD_REQUEST};
+   *     {@code QUARANTINED}
    */
   public ChunkWriter begin(ChunkKey key, long length) {
-    failures.refuseAfterFailedForce();
+    failures.requireAcceptsChunks();
     if (length < 0 || length > ChunkHeader.MAX_LENGTH) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "a chunk has 0 to 64 MiB");
     }
@@ -403,7 +405,7 @@ public final class ChunkStore {
    * @throws DefiniteFailure {@code NO_SPACE}, {@code DISK_FAILED}
    */
   public void probe() {
-    failures.refuseAfterFailedForce();
+    failures.requireAcceptsChunks();
     Path file = files.temporaryPath("probe");
     try (Closeable deletion = () -> abandoned.delete(file);
         DiskFile probe = files.disk.open(file, Disk.Mode.CREATE)) {
@@ -414,9 +416,20 @@ public final class ChunkStore {
     }
   }
 
-  /** Fills in chunks, chunk_bytes and corrupt_chunks. */
+  /** Refuses all new chunks from now on, because the node must be wiped. Reads still work. */
+  public void quarantineNode() {
+    failures.quarantineNode();
+  }
+
+  /** Why this store refuses new chunks; no field is set if it accepts them. */
+  public ChunkRefusal refusal() {
+    return failures.refusal();
+  }
+
+  /** Fills in chunks, chunk_bytes, corrupt_chunks and fsync_failed. */
   public void describe(NodeState.Builder state) {
     inventory.describe(state);
+    state.setFsyncFailed(refusal().getFsyncFailed());
   }
 
   /** The size of the stored chunk files with their headers, each rounded up to blocks of 4 KiB. */

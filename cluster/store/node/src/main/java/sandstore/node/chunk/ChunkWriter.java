@@ -199,7 +199,7 @@ public final class ChunkWriter implements Closeable {
   /** Forces the temporary file and adds it to the map, unless the chunk is already stored. */
   private void prepare(Map<Path, StoredChunk> forced) {
     check(!closed, "the chunk is closed");
-    store.failures.refuseAfterFailedForce();
+    store.failures.requireAcceptsChunks();
     check(position() == length, "only " + position() + " of " + length + " bytes came");
     if (target == null) {
       store.compare(key, length, checksums.chunkChecksum());

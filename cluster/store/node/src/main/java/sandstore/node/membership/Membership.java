@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.MemberTable;
 import sandstore.node.observe.EventReporter;
+import sandstore.proto.ChunkRefusal;
 import sandstore.proto.ClusterServiceGrpc;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
@@ -67,6 +68,7 @@ public final class Membership implements AutoCloseable {
   private final Object reportLock = new Object();
   private final Set<NodeId> contacted = new HashSet<>(); // used only by the timer
   private long rounds; // used only by the timer
+  private ChunkRefusal sentRefusal = ChunkRefusal.getDefaultInstance(); // used only by the timer
   private volatile KnownNodes knownNodes;
   private volatile boolean acceptsLostState;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
@@ -145,7 +147,9 @@ public final class Membership implements AutoCloseable {
     if (reports) {
       leaderReport = LeaderReport.NONE;
     }
-    boolean news = healthChanged.getAndSet(false) && reports;
+    boolean news =
+        (healthChanged.getAndSet(false) && reports) || !request.getRefusal().equals(sentRefusal);
+    sentRefusal = request.getRefusal();
     LeaderReport report = leaderReport;
     // A hundred new connections at once would starve the election that they follow.
     int newPeers = reports || knownNodes.zones().size() <= MAX_FULL_MESH ? Integer.MAX_VALUE : 1;
@@ -198,7 +202,10 @@ public final class Membership implements AutoCloseable {
 
   private void recordState(NodeId peer, HeartbeatRequest state) {
     long now = now();
-    last.put(peer, state);
+    HeartbeatRequest before = last.put(peer, state);
+    if (before != null && !before.getRefusal().equals(state.getRefusal())) {
+      healthChanged.set(true);
+    }
     heard.accept(state);
     stateMillis.put(peer, now);
     if (state.getMembersCount() > 0) {
@@ -220,7 +227,9 @@ public final class Membership implements AutoCloseable {
     boolean rejected = state != null && !rejectionReason(peer, state).isEmpty();
     Long received = stateMillis.get(peer);
     boolean fresh = received != null && now + intervalMillis - received <= MAX_STATE_AGE_MILLIS;
-    boolean covered = fresh && raftTraffic.isSteady(peer, now);
+    // A restart ends a refusal, and Raft's messages do not show that.
+    boolean refuses = state != null && state.getRefusal().getSerializedSize() > 0;
+    boolean covered = fresh && !refuses && raftTraffic.isSteady(peer, now);
     return !rejected && (news || (!covered && turns.shouldSend(peer, now)));
   }
 
@@ -390,7 +399,20 @@ public final class Membership implements AutoCloseable {
         .setHealth(health(node))
         .setHeardMillisAgo(silent)
         .setFreeBytes(reported.map(Member::getFreeBytes).orElse(free))
+        .setRefusal(reported.map(Member::getRefusal).orElse(refusal(state, own)))
         .build();
+  }
+
+  /**
+   * An older Raft node reports no refusal, but it stops sending its claim when it is quarantined.
+   */
+  private static ChunkRefusal refusal(@Nullable HeartbeatRequest state, HeartbeatRequest own) {
+    if (state == null) {
+      return ChunkRefusal.getDefaultInstance();
+    }
+    return state.hasRefusal()
+        ? state.getRefusal()
+        : ChunkRefusal.newBuilder().setQuarantined(own.hasClaim() && !state.hasClaim()).build();
   }
 
   @Override

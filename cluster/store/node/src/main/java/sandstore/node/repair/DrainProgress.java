@@ -65,7 +65,7 @@ final class DrainProgress {
   /** How many fragments on a node could not move, because no live node is without one. */
   static long withoutFreeNode(Namespace namespace, NodeId node, NodeAvailability now) {
     List<NodeId> free =
-        now.nodes().keySet().stream().filter(n -> now.isHere(n) && !now.isDraining(n)).toList();
+        now.nodes().keySet().stream().filter(n -> now.abilities(n).acceptsChunks()).toList();
     return namespace
         .replicaCounts()
         .chunks(

@@ -73,7 +73,7 @@ final class ExcessReplicas {
       PlacedChunk chunk = now.namespace().chunk(unlisted.getKey().toProto());
       if (chunk == null || chunk.lists(node, unlisted.getKey())) {
         reported.remove(unlisted.getKey(), node);
-      } else if (now.cluster().isHere(node) && !journal.mayUndoMoves()) {
+      } else if (now.cluster().abilities(node).countsAsCopy() && !journal.mayUndoMoves()) {
         candidates.add(new Extra(chunk, unlisted.getKey(), node, false));
       }
     }
@@ -112,7 +112,7 @@ final class ExcessReplicas {
       }
       Set<NodeId> sound = new HashSet<>(extra.chunk().nodes());
       sound.removeAll(reported.of(extra.chunk().name().toKey()).faulty());
-      sound.removeIf(node -> !cluster.isHere(node));
+      sound.removeIf(node -> !cluster.serves(node));
       if (isExcess(extra.chunk(), extra.node(), sound, cluster)) {
         round.add(extra);
         bytes += extra.chunk().bytesOnNode();

@@ -79,7 +79,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
             .filter(held -> held.getKey() <= chunk.replicas().size())
             .filter(held -> !sources.contains(chunk.replicas().get(held.getKey() - 1)))
             .filter(
-                held -> now.isHere(held.getValue()) && !chunk.replicas().contains(held.getValue()))
+                held -> now.serves(held.getValue()) && !chunk.replicas().contains(held.getValue()))
             .toList();
     boolean helps =
         sources.size() + useful.stream().map(Map.Entry::getKey).distinct().count()
@@ -131,7 +131,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
         && isSound(before.nodes().get(position))) {
       return false;
     }
-    return !now.isHere(before.nodes().get(position))
+    return !now.serves(before.nodes().get(position))
         || now.lastingRule().allows(before, this::isSound, after, this::isSound);
   }
 

@@ -23,14 +23,10 @@ final class NodeAbsences {
     }
   }
 
-  NodeAvailability.Presence presence(NodeId node, long nowNanos, long graceNanos) {
+  /** Whether the node is away, and its grace period is not over. */
+  boolean isAwaited(NodeId node, long nowNanos, long graceNanos) {
     Long since = sinceNanos.get(node);
-    if (since == null) {
-      return NodeAvailability.Presence.HERE;
-    }
-    return nowNanos - since < graceNanos
-        ? NodeAvailability.Presence.AWAY
-        : NodeAvailability.Presence.GONE;
+    return since != null && nowNanos - since < graceNanos;
   }
 
   /** The time until the first grace period ends; 0 if none is running. */

@@ -17,6 +17,8 @@ import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.chunk.SafetyRule;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * The nodes as the repair planner sees them.
@@ -38,6 +40,9 @@ record NodeAvailability(
     SiteGroups sites,
     SafetyRule rule,
     SafetyRule lastingRule) {
+  private static final NodeAbilities NO_MEMBER =
+      NodeAbilities.of(NodeCondition.UNREACHABLE).with(NodeCondition.DRAINING);
+
   NodeAvailability(
       int replicas,
       SortedMap<NodeId, NodeStatus> nodes,
@@ -68,56 +73,57 @@ record NodeAvailability(
     return Maps.transformValues(nodes, NodeStatus::zone);
   }
 
-  enum Presence {
-    /** The node is alive. */
-    HERE,
-    /** The node is not alive, but the grace period is not over: its replicas still count. */
-    AWAY,
-    /** The grace period is over: its replicas do not count. */
-    GONE
+  /**
+   * One member. A silent node is {@code AWAY} during the grace period, and then {@code
+   * UNREACHABLE}.
+   */
+  record NodeStatus(NodeId node, String zone, long freeBytes, NodeAbilities abilities) {}
+
+  NodeAbilities abilities(NodeId node) {
+    return abilities(nodes.get(node));
+  }
+
+  private static NodeAbilities abilities(@Nullable NodeStatus status) {
+    return status == null ? NO_MEMBER : status.abilities();
+  }
+
+  boolean serves(NodeId node) {
+    return abilities(node).servesChunks();
+  }
+
+  /** Whether a node is a member whose chunks must move away. */
+  boolean isLeaving(NodeId node) {
+    return nodes.containsKey(node) && !stays(node);
   }
 
   /**
-   * One member.
-   *
-   * @param draining chunks are being moved away from it; its replicas can still be read
+   * Whether a sound replica on this node needs no replacement. Repair expects an away node back.
    */
-  record NodeStatus(
-      NodeId node, String zone, long freeBytes, Presence presence, boolean draining) {}
-
-  boolean isHere(NodeId node) {
-    NodeStatus status = nodes.get(node);
-    return status != null && status.presence() == Presence.HERE;
-  }
-
-  boolean isDraining(NodeId node) {
-    NodeStatus status = nodes.get(node);
-    return status != null && status.draining();
-  }
-
-  /** Whether a sound replica on this node counts. */
   boolean counts(NodeId node) {
     return counts(nodes.get(node));
   }
 
   private static boolean counts(@Nullable NodeStatus status) {
-    return status != null && status.presence() != Presence.GONE && !status.draining();
+    return stays(status) && abilities(status).without(NodeCondition.AWAY).countsAsCopy();
   }
 
-  /** Whether a node is a member that is not draining. It may be down. */
+  /** Whether chunks can stay on a node. It may be down. */
   boolean stays(NodeId node) {
     return stays(nodes.get(node));
   }
 
   private static boolean stays(@Nullable NodeStatus status) {
-    return status != null && !status.draining();
+    return abilities(status).keepsChunks();
   }
 
   /** The same cluster, in which this node is draining, too. */
   NodeAvailability leaving(NodeId node) {
     SortedMap<NodeId, NodeStatus> after = new TreeMap<>(nodes);
     after.computeIfPresent(
-        node, (id, s) -> new NodeStatus(id, s.zone(), s.freeBytes(), s.presence(), true));
+        node,
+        (id, s) ->
+            new NodeStatus(
+                id, s.zone(), s.freeBytes(), s.abilities().with(NodeCondition.DRAINING)));
     return new NodeAvailability(replicas, after, avoid, placement, sites);
   }
 
@@ -137,13 +143,15 @@ record NodeAvailability(
    */
   boolean holdsBack(ReplicaList list, NodeId leaving, Set<NodeId> faulty) {
     return lastingRule.needs(
-        list, leaving, node -> isHere(node) && stays(node) && !faulty.contains(node));
+        list,
+        leaving,
+        node -> abilities(node).countsAsCopy() && stays(node) && !faulty.contains(node));
   }
 
   /** Nodes that are away, within the grace period. */
   List<NodeId> away() {
     return nodes.values().stream()
-        .filter(status -> status.presence() == Presence.AWAY)
+        .filter(status -> status.abilities().has(NodeCondition.AWAY))
         .map(NodeStatus::node)
         .toList();
   }
@@ -199,7 +207,7 @@ record NodeAvailability(
 
   /** Whether a node can store a new replica. */
   boolean canStore(NodeId node) {
-    return isHere(node) && !isDraining(node) && !avoid.contains(node);
+    return abilities(node).acceptsChunks() && !avoid.contains(node);
   }
 
   /** Whether a chunk with sound replicas on these nodes has too few, too many, or too few zones. */

@@ -62,7 +62,7 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
     }
     Set<NodeId> sound =
         chunk.nodes().stream()
-            .filter(other -> after.isHere(other) && !faulty.contains(other))
+            .filter(other -> after.serves(other) && !faulty.contains(other))
             .collect(Collectors.toSet());
     return !ExcessReplicas.isExcess(chunk, node, sound, after);
   }
@@ -118,7 +118,7 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
       holding.setOnlyCopies(holding.getOnlyCopies() + (left.isAvailable() ? 0 : 1));
       response.setDamaged(
           response.getDamaged()
-              + faulty.stream().filter(other -> now.isHere(other) && !other.equals(node)).count());
+              + faulty.stream().filter(other -> now.serves(other) && !other.equals(node)).count());
     }
     FaultTolerance before =
         after

@@ -33,7 +33,7 @@ final class RebalancePlan {
   private RebalancePlan(Namespace namespace, NodeAvailability now) {
     this.now = now;
     for (NodeId node : now.nodes().keySet()) {
-      if (now.isHere(node) && !now.isDraining(node)) {
+      if (now.abilities(node).acceptsChunks()) {
         bytes.put(node, namespace.replicaCounts().bytesOn(node));
       }
     }
@@ -88,7 +88,7 @@ final class RebalancePlan {
   static boolean isSafe(Move move, Set<NodeId> faulty, NodeAvailability now) {
     ReplicaList before = move.chunk().list();
     ReplicaList after = before.moved(before.nodes().indexOf(move.from()), move.to());
-    return Stream.<Predicate<NodeId>>of(now::isHere, now::stays, node -> true)
+    return Stream.<Predicate<NodeId>>of(now::serves, now::stays, node -> true)
         .map(among -> among.and(node -> !faulty.contains(node)))
         .allMatch(
             sound -> now.rule().survives(after, sound).covers(now.rule().survives(before, sound)));

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
+import sandstore.node.placement.ClusterCopies;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.repair.NodeAvailability.NodeStatus;
 import sandstore.proto.BeginResponse;
@@ -35,6 +35,8 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * All that a node does for repair while it leads: it collects reports, counts, repairs, follows
@@ -53,12 +55,11 @@ final class RepairLeader {
   /**
    * What the leader reads again at each tick.
    *
-   * @param copies of a chunk without a policy
    * @param nanoTime a monotonic clock
    */
   record Inputs(
       Supplier<List<Member>> members,
-      IntSupplier copies,
+      ClusterCopies copies,
       Supplier<RepairSettings> settings,
       LongSupplier nanoTime) {}
 
@@ -91,7 +92,7 @@ final class RepairLeader {
     this.placement = placement;
     repair =
         new ReplicationRepair(peers, proposals, thread, inputs.nanoTime(), reporter, copyEnded);
-    replicationCount = new ReplicationCount(reporter, proposals.clock());
+    replicationCount = new ReplicationCount(reporter, proposals.clock(), inputs.copies());
     gracePeriod = new GracePeriodReporter(reporter);
     drainProgress = new DrainProgress(reporter);
   }
@@ -134,7 +135,9 @@ final class RepairLeader {
   private boolean hasAllReports(NodeAvailability cluster, long nowNanos) {
     leadsSinceNanos = OptionalLong.of(leadsSinceNanos.orElse(nowNanos));
     return nowNanos - leadsSinceNanos.getAsLong() >= ALL_REPORTED_NANOS
-        || cluster.nodes().keySet().stream().filter(cluster::isHere).allMatch(reporters::contains);
+        || cluster.nodes().keySet().stream()
+            .filter(node -> cluster.abilities(node).countsAsCopy())
+            .allMatch(reporters::contains);
   }
 
   /** Forgets everything, because another node leads. */
@@ -167,14 +170,15 @@ final class RepairLeader {
     SortedMap<NodeId, NodeStatus> nodes = new TreeMap<>();
     for (Member member : members) {
       NodeId node = new NodeId(member.getNode());
-      var presence = absences.presence(node, nowNanos, graceNanos());
-      // For repair, a witness is a node that is always drained.
-      boolean draining = namespace.draining().contains(node) || !sites.storesChunks(node);
-      nodes.put(
-          node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), presence, draining));
+      NodeAbilities abilities =
+          NodeAbilities.of(member, namespace.draining().contains(node), sites);
+      if (absences.isAwaited(node, nowNanos, graceNanos())) {
+        abilities = abilities.without(NodeCondition.UNREACHABLE).with(NodeCondition.AWAY);
+      }
+      nodes.put(node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), abilities));
     }
     return new NodeAvailability(
-        inputs.copies().getAsInt(), nodes, repair.avoid(nowNanos), placement, sites.groups());
+        inputs.copies().wanted(), nodes, repair.avoid(nowNanos), placement, sites.groups());
   }
 
   /** Keeps a node's report about its replicas. */
@@ -182,12 +186,16 @@ final class RepairLeader {
     NodeId node = new NodeId(report.getNode());
     ReportedReplicas reported = repair.reported();
     Namespace namespace = journal.readLocal().namespace();
+    report
+        .getReadableAgainList()
+        .forEach(id -> reported.removeFaulty(ChunkKey.of(id).whole(), node));
     for (ChunkId id : report.getFaultyList()) {
       PlacedChunk chunk = namespace.chunk(id);
       if (id.getFragment() == 0 || (chunk != null && chunk.lists(node, ChunkKey.of(id)))) {
         reported.addFaulty(ChunkKey.of(id).whole(), node);
       }
     }
+    report.getReadErrorsList().forEach(id -> reported.addReadError(ChunkKey.of(id).whole(), node));
     report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
     if (!report.getOnlyAsks()) {
       reporters.add(node);

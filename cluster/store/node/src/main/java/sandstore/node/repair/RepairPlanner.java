@@ -15,10 +15,10 @@ import sandstore.wire.chunk.ChunkKey;
 /**
  * Decides what to do about one chunk. Its methods are pure functions.
  *
- * <p>A replica counts if its node is listed, is a member, is not draining, has not been away for
- * longer than the grace period, and has not reported the replica as faulty. If the wanted number
- * counts, the chunk needs no repair. If fewer count, it is copied from a live node. If more count,
- * one is removed.
+ * <p>A replica counts if its node is listed, is a member, is not draining or quarantined, has not
+ * been away for longer than the grace period, and has not reported the replica as faulty. If the
+ * wanted number counts, the chunk needs no repair. If fewer count, it is copied from a live node.
+ * If more count, one is removed.
  *
  * <p>A chunk in too few zones first gets a copy in another zone. It then has one too many, and
  * loses one in its fullest zone. So no step lowers what the chunk survives.
@@ -32,7 +32,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     }
     Optional<NodeId> returned =
         known.unlisted().stream()
-            .filter(now::isHere)
+            .filter(now::serves)
             .min(Comparator.comparing(now.avoid()::contains));
     if (sources().isEmpty() && returned.isPresent()) {
       // The node verifies its replica, and the leader lists it again. No reader can wait for a
@@ -73,8 +73,8 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
   /** Listed nodes that are alive and have a sound replica; draining nodes come last. */
   private List<NodeId> sources() {
     return chunk.replicas().stream()
-        .filter(n -> now.isHere(n) && !known.faulty().contains(n))
-        .sorted(Comparator.comparing(now::isDraining))
+        .filter(n -> now.serves(n) && !known.faulty().contains(n))
+        .sorted(Comparator.comparing(now::isLeaving))
         .toList();
   }
 
@@ -108,7 +108,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     List<NodeId> drop =
         chunk.replicas().stream()
             .filter(n -> isLastCopy && !n.equals(to.get()))
-            .filter(n -> !counting.contains(n) && !now.isDraining(n))
+            .filter(n -> !counting.contains(n) && !now.isLeaving(n))
             .toList();
     return new RepairAction.Copy(sources(), to.get(), drop);
   }

@@ -7,7 +7,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +15,7 @@ import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
+import sandstore.node.placement.ClusterCopies;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
@@ -74,7 +74,7 @@ public final class RepairScheduler implements AutoCloseable {
 
   /**
    * @param repairSettings the current settings; read at every tick
-   * @param copies of a chunk without a policy; read at every tick
+   * @param copies read at every tick
    */
   public RepairScheduler(
       NodeSettings settings,
@@ -86,7 +86,7 @@ public final class RepairScheduler implements AutoCloseable {
       Channels channels,
       EventReporter reporter,
       Supplier<RepairSettings> repairSettings,
-      IntSupplier copies) {
+      ClusterCopies copies) {
     this.settings = settings;
     this.journal = journal;
 
@@ -141,6 +141,7 @@ public final class RepairScheduler implements AutoCloseable {
       long nowNanos = System.nanoTime();
       replicaReporter.tick(nowNanos);
       scrubIfDue(nowNanos);
+      scrubber.retryReadErrors(nowNanos);
       // An old namespace lists chunks that are long deleted. They would seem lost.
       if (journal.isCaughtUpLeader()) {
         lead(nowNanos);

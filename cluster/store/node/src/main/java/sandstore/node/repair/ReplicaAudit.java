@@ -42,7 +42,7 @@ record ReplicaAudit(RepairPeers peers, NodeAvailability now) {
                 : 0);
     SetMultimap<NodeId, ChunkRef> byNode = LinkedHashMultimap.create();
     for (PlacedChunk chunk : chunks) {
-      chunk.nodes().stream().filter(now::isHere).forEach(node -> byNode.put(node, chunk.toProto()));
+      chunk.nodes().stream().filter(now::serves).forEach(node -> byNode.put(node, chunk.toProto()));
     }
     SetMultimap<ChunkId, NodeId> sound = Multimaps.synchronizedSetMultimap(HashMultimap.create());
     List<CompletableFuture<?>> answers = new ArrayList<>();

@@ -12,6 +12,7 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.proto.ReportRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -37,6 +38,12 @@ public final class ReplicaDifferences {
   private final Set<ChunkKey> faulty = new LinkedHashSet<>();
   private final Set<ChunkKey> unlisted = new LinkedHashSet<>();
   private final Set<ChunkKey> unclaimed = new LinkedHashSet<>();
+
+  /** Faulty replicas that the disk failed to read. They may be intact. */
+  private final Set<ChunkKey> readErrors = new LinkedHashSet<>();
+
+  /** Replicas whose read error has passed, until the leader has acknowledged that. */
+  private final Set<ChunkKey> readableAgain = new LinkedHashSet<>();
 
   /** When the newest chunk of each upload was stored. */
   private final Map<String, Long> uploadNanos = new LinkedHashMap<>();
@@ -90,6 +97,49 @@ public final class ReplicaDifferences {
   synchronized void damaged(ChunkKey chunk) {
     removed(chunk);
     faulty.add(chunk);
+    readErrors.remove(chunk);
+    readableAgain.remove(chunk);
+  }
+
+  /** The disk failed to read the replica. It is faulty until it is {@link #verified}. */
+  synchronized void readFailed(ChunkKey chunk) {
+    damaged(chunk);
+    readErrors.add(chunk);
+  }
+
+  /** The replica was read whole, and is intact. */
+  synchronized void verified(ChunkKey chunk) {
+    if (readErrors.remove(chunk)) {
+      compareAgain(chunk);
+      readableAgain.add(chunk);
+    }
+  }
+
+  /** The replicas with a read error; the one that failed last comes last. */
+  synchronized List<ChunkKey> readErrors() {
+    readErrors.retainAll(faulty);
+    return List.copyOf(readErrors);
+  }
+
+  /** Adds the next differences to a report, at most so many of each kind. */
+  synchronized void addTo(ReportRequest.Builder report, int atMost) {
+    for (ChunkKey chunk : faulty(atMost)) {
+      report.addFaulty(chunk.toProto());
+      if (readErrors.contains(chunk)) {
+        report.addReadErrors(chunk.toProto());
+      }
+    }
+    unlisted(atMost).forEach(chunk -> report.addUnlisted(chunk.toProto()));
+    readableAgain.stream().limit(atMost).forEach(chunk -> report.addReadableAgain(chunk.toProto()));
+  }
+
+  /** The leader has received this report. */
+  void acknowledged(ReportRequest report) {
+    if (report.getReadableAgainCount() > 0) { // the usual reply must not wait for a sweep
+      synchronized (this) {
+        report.getReadableAgainList().forEach(id -> readableAgain.remove(ChunkKey.of(id)));
+      }
+    }
   }
 
   /** No file has the chunk any more, so none of its fragments is missing. */

@@ -77,8 +77,7 @@ final class ReplicaReporter {
       countOrphans();
     }
     ReportRequest.Builder builder = ReportRequest.newBuilder().setNode(self.name());
-    differences.faulty(MAX_IDS).forEach(c -> builder.addFaulty(c.toProto()));
-    differences.unlisted(MAX_IDS).forEach(c -> builder.addUnlisted(c.toProto()));
+    differences.addTo(builder, MAX_IDS);
     ReportRequest report = builder.build();
     boolean changed = !report.equals(sent) || !Objects.equals(leader, sentTo);
     boolean repeat =
@@ -132,6 +131,8 @@ final class ReplicaReporter {
                   }
                   if (problem != null) {
                     sentTo = null; // a later tick sends it again
+                  } else {
+                    differences.acknowledged(report);
                   }
                   sending = false;
                 });

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.SiteQueries;
 import sandstore.node.observe.EventReporter;
+import sandstore.node.placement.ClusterCopies;
+import sandstore.proto.CopyCounts;
 import sandstore.proto.Event;
 import sandstore.proto.RepairBlocked;
 import sandstore.proto.ReplicationCounted;
@@ -23,6 +25,7 @@ final class ReplicationCount {
 
   private final EventReporter reporter;
   private final LongSupplier clock;
+  private final ClusterCopies copies;
 
   private @Nullable ReplicationCounted last;
   private long reportedNanos;
@@ -30,7 +33,8 @@ final class ReplicationCount {
   private List<Long> announcedCounts = NOT_BLOCKED;
   private long blockedSinceNanos;
 
-  ReplicationCount(EventReporter reporter, LongSupplier clock) {
+  ReplicationCount(EventReporter reporter, LongSupplier clock, ClusterCopies copies) {
+    this.copies = copies;
     this.clock = clock;
     this.reporter = reporter;
   }
@@ -47,7 +51,7 @@ final class ReplicationCount {
       boolean allReported,
       long nowNanos) {
     ReplicaHealth health = new ReplicaHealth(now.namespace(), reported, cluster);
-    var alive = cluster.nodes().keySet().stream().filter(cluster::isHere);
+    var alive = cluster.nodes().keySet().stream().filter(cluster::serves);
     ReplicationCounted.Builder count =
         ReplicationCounted.newBuilder()
             .setAppliedIndex(now.appliedIndex())
@@ -55,6 +59,9 @@ final class ReplicationCount {
             .setChunks(now.namespace().chunks())
             .setUnderReplicated(health.underReplicated())
             .setBlocked(failed.describe(health.blocked()))
+            .setRisks(health.risks())
+            .setCopies(
+                CopyCounts.newBuilder().setWanted(copies.wanted()).setMinimum(copies.minimum()))
             .addAllBelievedAlive(alive.map(NodeId::name).toList());
     FaultTolerance tolerance = failed.hasUnreadable() ? FaultTolerance.LOST : health.tolerance();
     if (allReported && !tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {

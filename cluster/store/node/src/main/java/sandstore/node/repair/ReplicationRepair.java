@@ -166,9 +166,7 @@ final class ReplicationRepair {
   /** Fills the queue, after a change of the nodes, or when the queue is empty. */
   private void survey(Round now) {
     Object nodes =
-        now.cluster().nodes().values().stream()
-            .map(s -> List.of(s.node(), s.presence(), s.draining()))
-            .toList();
+        now.cluster().nodes().values().stream().map(s -> List.of(s.node(), s.abilities())).toList();
     boolean due =
         now.nowNanos() - surveyedNanos >= Math.max(SURVEY_EVERY_NANOS, SURVEY_SHARE * surveyNanos);
     if (nodes.equals(surveyedNodes) && !(queue.size() == 0 && due)) {
@@ -276,7 +274,7 @@ final class ReplicationRepair {
             peers
                 .sites()
                 .nearestTo(copy.to())
-                .thenComparing(now.cluster()::isDraining)
+                .thenComparing(now.cluster()::isLeaving)
                 .thenComparingInt(copies::load))
         .toList();
   }
@@ -300,7 +298,9 @@ final class ReplicationRepair {
     } else if (waitsForAvoidedNode(action, cluster)) {
       waiting++;
       waitingBytes += chunk.bytesOnNode();
-    } else if (action instanceof RepairAction.Lost && lost.add(chunk.name().toKey())) {
+    } else if (action instanceof RepairAction.Lost
+        && reported.readErrors(chunk.name().toKey()).isEmpty()
+        && lost.add(chunk.name().toKey())) {
       Event.Builder event = Event.newBuilder();
       event
           .getChunkLostBuilder()
@@ -396,9 +396,8 @@ final class ReplicationRepair {
       if (chunk == null
           || !chunk.replicas().equals(move.chunk().replicas())
           || copies.contains(chunk.name().toKey())
-          || !now.cluster().isHere(move.from())
-          || !now.cluster().isHere(move.to())
-          || now.cluster().isDraining(move.to())
+          || !now.cluster().serves(move.from())
+          || !now.cluster().abilities(move.to()).acceptsChunks()
           || !RebalancePlan.isSafe(
               move, reported.of(chunk.name().toKey()).faulty(), now.cluster())) {
         moves.remove(); // the cluster has changed since the plan

@@ -33,6 +33,7 @@ final class ReportedReplicas {
 
   private final SetMultimap<ChunkKey, NodeId> faulty = LinkedHashMultimap.create();
   private final SetMultimap<ChunkKey, NodeId> unlisted = LinkedHashMultimap.create();
+  private final SetMultimap<ChunkKey, NodeId> readErrors = LinkedHashMultimap.create();
 
   Copies of(ChunkKey chunk) {
     ImmutableSetMultimap.Builder<Integer, NodeId> fragments = ImmutableSetMultimap.builder();
@@ -44,7 +45,25 @@ final class ReportedReplicas {
 
   void addFaulty(ChunkKey chunk, NodeId node) {
     unlisted.remove(chunk, node);
+    readErrors.remove(chunk, node);
     faulty.put(chunk, node);
+  }
+
+  /** Marks a faulty replica as one that may be intact. */
+  void addReadError(ChunkKey chunk, NodeId node) {
+    if (faulty.containsEntry(chunk, node)) {
+      readErrors.put(chunk, node);
+    }
+  }
+
+  /** The nodes whose replica is faulty only because their disk failed to read it. */
+  Set<NodeId> readErrors(ChunkKey chunk) {
+    return readErrors.get(chunk);
+  }
+
+  void removeFaulty(ChunkKey chunk, NodeId node) {
+    faulty.remove(chunk, node);
+    readErrors.remove(chunk, node);
   }
 
   void addUnlisted(ChunkKey chunk, NodeId node) {
@@ -53,13 +72,14 @@ final class ReportedReplicas {
 
   /** Removes the reports about one replica, because it is as the namespace says. */
   void remove(ChunkKey chunk, NodeId node) {
-    faulty.remove(chunk, node);
+    removeFaulty(chunk, node);
     unlisted.remove(chunk, node);
   }
 
   /** Removes all reports about a chunk, because no file has it. */
   void remove(ChunkKey chunk) {
     faulty.removeAll(chunk);
+    readErrors.removeAll(chunk);
     unlisted.removeAll(chunk);
   }
 
@@ -89,6 +109,7 @@ final class ReportedReplicas {
   /** Forgets the reports of the nodes that are no members any more. */
   void retainNodes(Set<NodeId> members) {
     faulty.values().retainAll(members);
+    readErrors.values().retainAll(members);
     unlisted.values().retainAll(members);
   }
 
@@ -98,6 +119,7 @@ final class ReportedReplicas {
 
   void clear() {
     faulty.clear();
+    readErrors.clear();
     unlisted.clear();
   }
 }

@@ -43,6 +43,7 @@ final class Scrubber {
 
   private static final long UNLIMITED = Long.MAX_VALUE / 4;
   private static final long PAUSE_MILLIS = 20;
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final NodeId self;
   private final ChunkStore store;
@@ -51,6 +52,8 @@ final class Scrubber {
   private final ReplicaDifferences differences;
   private final EventReporter reporter;
   private final AtomicBoolean running = new AtomicBoolean();
+  private final AtomicBoolean retrying = new AtomicBoolean();
+  private long retriedNanos = System.nanoTime();
   private volatile boolean closed;
 
   Scrubber(
@@ -107,6 +110,39 @@ final class Scrubber {
     }
   }
 
+  /**
+   * Reads the replicas with a read error again, every few seconds, because such an error can pass.
+   */
+  void retryReadErrors(long nowNanos) {
+    if (nowNanos - retriedNanos < RETRY_NANOS) {
+      return;
+    }
+    retriedNanos = nowNanos;
+    List<ChunkKey> keys = differences.readErrors();
+    if (!keys.isEmpty()) {
+      Namespace namespace = journal.readLocal().namespace();
+      if (retrying.compareAndSet(false, true)) {
+        new DaemonThreads("scrub").newThread(() -> retry(keys, namespace)).start();
+      }
+    }
+  }
+
+  /** Stops at the first failure, so that a broken disk gets one read in each round. */
+  private void retry(List<ChunkKey> keys, Namespace namespace) {
+    TaskProgress unreported = new TaskProgress("scrub", work -> {});
+    try {
+      for (ChunkKey key : keys) {
+        PlacedChunk chunk = namespace.chunk(key.toProto());
+        if (closed
+            || (chunk != null && chunk.lists(self, key) && !isSound(chunk, false, unreported))) {
+          return;
+        }
+      }
+    } finally {
+      retrying.set(false);
+    }
+  }
+
   private void scrub(Namespace namespace, BeginResponse all, long bytesPerSecond, boolean parity)
       throws InterruptedException {
     TaskProgress progress = new TaskProgress("scrub", this::reportProgress);
@@ -149,6 +185,7 @@ final class Scrubber {
     try {
       if (key.fragment() == 0) {
         store.verifier().check(key, chunk.length(), chunk.crc32c());
+        differences.verified(key);
         return true;
       }
       int own = store.verifier().checkFragment(key, chunk.bytesOnNode());
@@ -156,13 +193,18 @@ final class Scrubber {
       if (right != own) {
         store.verifier().check(key, chunk.bytesOnNode(), right); // moves it to quarantine
       }
+      differences.verified(key);
       return true;
     } catch (StoreException e) {
       PlacedChunk current = journal.readLocal().namespace().chunk(key.toProto());
       boolean listed = current != null && current.lists(self, key);
       if (listed) {
         LOG.info("scrub: {}", e.getMessage());
-        differences.damaged(key);
+        if (e.code() == Failure.Code.DISK_FAILED) {
+          differences.readFailed(key);
+        } else {
+          differences.damaged(key);
+        }
       }
       return !listed;
     }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.repair.RepairPeers;
@@ -25,14 +26,18 @@ import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.erasure.FragmentChecksums;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * Checks the chunks of a file before its commit: which of the replicas that the client lists exist,
  * with the right length and checksum. Only those enter the log.
  *
  * @param minReplicas the copies that a commit requires, unless the chunk wants fewer
+ * @param abilities of the members; a new chunk lists only nodes that count as a copy
  */
-record ChunkVerification(RepairPeers peers, IntSupplier minReplicas) {
+record ChunkVerification(
+    RepairPeers peers, IntSupplier minReplicas, Supplier<Map<NodeId, NodeAbilities>> abilities) {
   /** A node that does not answer in this time does not count. */
   private static final long ANSWER_MILLIS = 1500;
 
@@ -130,14 +135,16 @@ record ChunkVerification(RepairPeers peers, IntSupplier minReplicas) {
       SiteGroups sites) {
     List<ChunkRef> verified = new ArrayList<>();
     int minimum = minReplicas.getAsInt();
+    Map<NodeId, NodeAbilities> members = abilities.get();
     ShortChunks lacking = new ShortChunks(minimum, sites);
     for (ChunkRef chunk : chunks) {
       Redundancy redundancy = Redundancy.of(chunk);
+      boolean isNew = !namespace.isReferenced(chunk.getId());
       List<String> nodes = new ArrayList<>();
       Map<Integer, Integer> checksums = new HashMap<>();
       for (String node : chunk.getReplicasList()) {
         Integer crc32c = sound.getOrDefault(node, Map.of()).get(chunk.getId());
-        if (crc32c != null && !nodes.contains(node)) {
+        if (crc32c != null && !nodes.contains(node) && (!isNew || countsAsCopy(node, members))) {
           nodes.add(node);
           checksums.put(nodes.size(), crc32c);
         } else if (redundancy.isCoded()) {
@@ -145,7 +152,6 @@ record ChunkVerification(RepairPeers peers, IntSupplier minReplicas) {
         }
       }
       ChunkRef kept = chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build();
-      boolean isNew = !namespace.isReferenced(chunk.getId());
       int needed = isNew ? redundancy.neededToCommit(minimum) : redundancy.needed();
       if (checksums.size() < needed) {
         lacking.add(chunk, kept, needed);
@@ -161,6 +167,14 @@ record ChunkVerification(RepairPeers peers, IntSupplier minReplicas) {
     }
     lacking.refuse();
     return verified;
+  }
+
+  /** The node has just answered, so its missing heartbeats do not matter. */
+  private static boolean countsAsCopy(String node, Map<NodeId, NodeAbilities> members) {
+    return members
+        .getOrDefault(new NodeId(node), NodeAbilities.HEALTHY)
+        .without(NodeCondition.UNREACHABLE)
+        .countsAsCopy();
   }
 
   private static CommitFile with(CommitFile commit, List<ChunkRef> chunks) {

@@ -3,10 +3,10 @@ package sandstore.node.service;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +26,7 @@ import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.erasure.FragmentChecksums;
+import sandstore.wire.member.NodeAbilities;
 
 /**
  * Lets the nodes read all replicas of a file before another file shares them. The user holds the
@@ -36,7 +37,7 @@ final class ContentVerification {
   private static final long BYTES_PER_MILLI = 10_000;
 
   private final RepairPeers peers;
-  private final Supplier<? extends Collection<NodeId>> alive;
+  private final Supplier<Map<NodeId, NodeAbilities>> abilities;
   private final IntSupplier minReplicas;
 
   /** Concurrent commits share one verification, by the id of the content. */
@@ -44,9 +45,9 @@ final class ContentVerification {
       new ConcurrentHashMap<>();
 
   ContentVerification(
-      RepairPeers peers, Supplier<? extends Collection<NodeId>> alive, IntSupplier minReplicas) {
+      RepairPeers peers, Supplier<Map<NodeId, NodeAbilities>> abilities, IntSupplier minReplicas) {
     this.peers = peers;
-    this.alive = alive;
+    this.abilities = abilities;
     this.minReplicas = minReplicas;
   }
 
@@ -86,7 +87,7 @@ final class ContentVerification {
         ANSWER_MILLIS + chunks.stream().mapToLong(PlacedChunk::bytesOnNode).sum() / BYTES_PER_MILLI;
     Table<ChunkId, NodeId, ChunkState> found = Tables.synchronizedTable(HashBasedTable.create());
     List<CompletableFuture<?>> answers = new ArrayList<>();
-    for (NodeId node : alive.get()) {
+    for (NodeId node : Maps.filterValues(abilities.get(), NodeAbilities::countsAsCopy).keySet()) {
       List<ChunkId> ids =
           chunks.stream()
               .filter(chunk -> chunk.replicas().contains(node))

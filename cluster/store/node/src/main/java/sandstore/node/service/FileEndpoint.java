@@ -79,12 +79,12 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     this.repair = repair;
     this.planner = planner;
     RepairPeers peers = new RepairCalls(channels);
-    this.verification = new ChunkVerification(peers, planner.copies()::minimum);
+    this.verification = new ChunkVerification(peers, planner.copies()::minimum, planner::abilities);
     this.smallPuts = new SmallPuts(access, planner, chunks, channels);
     this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(
-            access, new ContentVerification(peers, membership::alive, planner.copies()::minimum));
+            access, new ContentVerification(peers, planner::abilities, planner.copies()::minimum));
   }
 
   @Override

@@ -7,9 +7,7 @@ import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementGroup;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.node.placement.SitePlacement;
-import sandstore.proto.Failure;
 import sandstore.proto.PlanUploadResponse;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.Redundancy;
@@ -23,9 +21,8 @@ import sandstore.wire.chunk.Redundancy;
 record SiteChains(
     SitePlacement placement, boolean async, List<PlacementCandidate> members, Set<NodeId> avoid) {
   /**
-   * Adds the chain of a chunk to a plan that has its numbers of replicas.
-   *
-   * @throws DefiniteFailure INSUFFICIENT_REPLICAS
+   * Adds the chain of a chunk to a plan that has its numbers of replicas. {@code WriteRule} must
+   * allow the write.
    */
   void addTo(PlanUploadResponse.Builder plan, Redundancy redundancy, String upload, int index) {
     SiteGroups required = async ? SiteGroups.NONE : placement.sites().groups();
@@ -50,27 +47,6 @@ record SiteChains(
         return;
       }
     }
-    throw new DefiniteFailure(
-        Failure.Code.INSUFFICIENT_REPLICAS, reason(plan, redundancy) + "; nothing was stored");
-  }
-
-  private String reason(PlanUploadResponse.Builder plan, Redundancy redundancy) {
-    List<String> live =
-        members.stream()
-            .filter(PlacementCandidate::alive)
-            .map(PlacementCandidate::zone)
-            .distinct()
-            .sorted()
-            .toList();
-    if (async || live.isEmpty()) {
-      return "a chunk needs " + plan.getMinReplicas() + " live nodes in data sites";
-    }
-    if (live.size() == 1 && !redundancy.isCoded()) {
-      return "a write needs two data sites, and only "
-          + live.get(0)
-          + " answers; a folder with --async takes writes in one site";
-    }
-    return "%s on the live nodes of %s would not survive the loss of a site; a folder with copies and --async takes writes in one site"
-        .formatted(redundancy.describe(plan.getReplicas()), String.join(", ", live));
+    throw new IllegalStateException("the write rule allows a write for which there is no chain");
   }
 }

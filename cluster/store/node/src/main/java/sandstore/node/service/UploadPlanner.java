@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.placement.ClusterCopies;
@@ -15,7 +19,6 @@ import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.node.placement.SitePlacement;
 import sandstore.proto.Failure;
-import sandstore.proto.Health;
 import sandstore.proto.Member;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
@@ -25,6 +28,8 @@ import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.WriteRule;
 
 /**
  * Chooses how the chunks of an upload are stored, and on which nodes. It creates no state.
@@ -49,15 +54,24 @@ public record UploadPlanner(
     StoragePolicy policy = policy(request, namespace);
     Redundancy redundancy = policy.redundancy();
     int wanted = redundancy.nodes(copies.wanted());
-    List<PlacementCandidate> candidates = candidates(namespace);
-    int required =
-        redundancy.isCoded() ? redundancy.data() + 1 : Math.min(copies.minimum(), wanted);
+    SiteMap sites = access.sites().get();
+    boolean async = !sites.isEmpty() && isAsync(request, namespace, redundancy);
+    List<Member> known = members.get();
+    Map<NodeId, NodeAbilities> abilities = abilities(known, namespace);
+    WriteRule rule = new WriteRule(copies.wanted(), copies.minimum(), sites);
+    Optional<String> objection = rule.objection(abilities, redundancy, async);
+    if (objection.isPresent()) {
+      throw refusal(
+          objection.get(),
+          rule.objection(abilities, Redundancy.DEFAULT, true).isEmpty() && !sites.isEmpty());
+    }
+    List<PlacementCandidate> candidates = candidates(known, abilities);
+    int required = rule.needed(redundancy);
     // At least two copies, unless fewer nodes are alive or fewer are wanted.
     int minReplicas = Math.max(required, Math.min(2, Math.min(alive(candidates), wanted)));
     Set<NodeId> avoid = new HashSet<>(slowWriters.get());
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
-    SiteMap sites = access.sites().get();
     if (sites.isEmpty() && alive(fast) >= minReplicas) {
       candidates = fast; // one replica less is better than a slow write
     }
@@ -70,8 +84,7 @@ public record UploadPlanner(
     for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
       int index = request.getFirstChunk() + i;
       if (!sites.isEmpty()) {
-        new SiteChains(
-                near(caller, sites), isAsync(request, namespace, redundancy), candidates, avoid)
+        new SiteChains(near(caller, sites), async, candidates, avoid)
             .addTo(plan, redundancy, request.getUpload(), index);
         continue;
       }
@@ -87,9 +100,6 @@ public record UploadPlanner(
         chain =
             placement.choose(
                 PlacementRequest.ofNew(request.getUpload(), index, wanted, candidates, avoid));
-      }
-      if (chain.size() < required) {
-        throw tooFew(redundancy, chain.size(), required);
       }
       plan.addChainsBuilder().addAllNodes(chain.stream().map(NodeId::name).toList());
     }
@@ -133,26 +143,38 @@ public record UploadPlanner(
     return policy;
   }
 
-  private DefiniteFailure tooFew(Redundancy redundancy, int alive, int required) {
-    String reason =
-        redundancy.isCoded()
-            ? "%s needs %s live nodes to write, and %s alive"
-                .formatted(redundancy.describe(0), required, alive + (alive == 1 ? " is" : " are"))
-            : "%s knows of %s live nodes, and a chunk needs %s"
-                .formatted(access.self(), alive, required);
-    return new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, reason + "; nothing was stored");
+  private static DefiniteFailure refusal(String objection, boolean asyncWorks) {
+    return new DefiniteFailure(
+        Failure.Code.INSUFFICIENT_REPLICAS,
+        objection
+            + (asyncWorks ? "; a folder with copies and --async needs only one site" : "")
+            + "; nothing was stored");
   }
 
-  /** All members. A witness or a draining node gets no chunks, so it counts as not alive. */
-  private List<PlacementCandidate> candidates(Namespace namespace) {
-    List<PlacementCandidate> candidates = new ArrayList<>();
-    for (Member member : members.get()) {
+  private Map<NodeId, NodeAbilities> abilities(List<Member> known, Namespace namespace) {
+    Map<NodeId, NodeAbilities> abilities = new TreeMap<>();
+    for (Member member : known) {
       NodeId node = new NodeId(member.getNode());
-      boolean alive =
-          member.getHealth() == Health.ALIVE
-              && !namespace.draining().contains(node)
-              && access.sites().get().storesChunks(node);
-      candidates.add(new PlacementCandidate(node, member.getZone(), alive, member.getFreeBytes()));
+      abilities.put(
+          node,
+          NodeAbilities.of(member, namespace.draining().contains(node), access.sites().get()));
+    }
+    return abilities;
+  }
+
+  /** What each member can do, as this node knows it now. */
+  Map<NodeId, NodeAbilities> abilities() {
+    return abilities(members.get(), access.journal().readLocal().namespace());
+  }
+
+  private static List<PlacementCandidate> candidates(
+      List<Member> known, Map<NodeId, NodeAbilities> abilities) {
+    List<PlacementCandidate> candidates = new ArrayList<>();
+    for (Member member : known) {
+      NodeId node = new NodeId(member.getNode());
+      boolean accepts = Objects.requireNonNull(abilities.get(node)).acceptsChunks();
+      candidates.add(
+          new PlacementCandidate(node, member.getZone(), accepts, member.getFreeBytes()));
     }
     return candidates;
   }

@@ -37,7 +37,7 @@ final class RandomRepairTest {
       String input =
           "seed " + seed + ": " + chunk + ", faulty " + faulty + ", " + cluster.nodes().values();
       Redundancy form = chunk.redundancy();
-      if (chunk.nodes().stream().filter(n -> cluster.isHere(n) && !faulty.contains(n)).count()
+      if (chunk.nodes().stream().filter(n -> cluster.serves(n) && !faulty.contains(n)).count()
           < form.needed()) {
         continue;
       }

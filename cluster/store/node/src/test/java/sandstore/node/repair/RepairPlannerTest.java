@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.node.metadata.Chunks;
 import sandstore.node.placement.SpreadPlacement;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * Nodes as {@code 1a 2a 3b! 4b? 5c-}: number and zone; {@code !} gone, {@code ?} away, {@code -}
@@ -122,16 +124,15 @@ final class RepairPlannerTest {
     for (String word : nodes.split(" ")) {
       NodeId node = NodeId.of(Integer.parseInt(word.replaceAll("[^0-9]", "")));
       String zone = word.replaceAll("[^a-z]", "");
-      NodeAvailability.Presence presence =
-          word.endsWith("!")
-              ? NodeAvailability.Presence.GONE
-              : word.endsWith("?")
-                  ? NodeAvailability.Presence.AWAY
-                  : NodeAvailability.Presence.HERE;
+      NodeAbilities abilities =
+          NodeAbilities.HEALTHY
+              .withIf(word.endsWith("!"), NodeCondition.UNREACHABLE)
+              .withIf(word.endsWith("?"), NodeCondition.AWAY)
+              .withIf(word.endsWith("-"), NodeCondition.DRAINING);
       standings.put(
           node,
           new NodeAvailability.NodeStatus(
-              node, zone.isEmpty() ? node.name() : zone, 1L << 40, presence, word.endsWith("-")));
+              node, zone.isEmpty() ? node.name() : zone, 1L << 40, abilities));
     }
     return new NodeAvailability(3, standings, Set.of(), new SpreadPlacement());
   }

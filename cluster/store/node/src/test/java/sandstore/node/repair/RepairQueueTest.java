@@ -75,16 +75,12 @@ final class RepairQueueTest {
     List<NodeId> all = RepairPlannerTest.nodes(1, 2);
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 100);
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 150);
-    assertThat(nodeAbsences.presence(NodeId.of(1), 150, 60))
-        .isEqualTo(NodeAvailability.Presence.HERE);
-    assertThat(nodeAbsences.presence(NodeId.of(2), 150, 60))
-        .isEqualTo(NodeAvailability.Presence.AWAY);
-    assertThat(nodeAbsences.presence(NodeId.of(2), 160, 60))
-        .isEqualTo(NodeAvailability.Presence.GONE);
+    assertThat(nodeAbsences.isAwaited(NodeId.of(1), 150, 60)).isFalse();
+    assertThat(nodeAbsences.isAwaited(NodeId.of(2), 150, 60)).isTrue();
+    assertThat(nodeAbsences.isAwaited(NodeId.of(2), 160, 60)).isFalse();
     nodeAbsences.observe(all, all, 170);
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 180);
-    assertThat(nodeAbsences.presence(NodeId.of(2), 200, 60))
-        .isEqualTo(NodeAvailability.Presence.AWAY);
+    assertThat(nodeAbsences.isAwaited(NodeId.of(2), 200, 60)).isTrue();
   }
 
   @Test

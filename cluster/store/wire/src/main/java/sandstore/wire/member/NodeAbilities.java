@@ -74,8 +74,19 @@ public final class NodeAbilities {
 
   /** The same node after this condition has ended. */
   public NodeAbilities without(NodeCondition condition) {
+    if (!has(condition)) {
+      return this;
+    }
     EnumSet<NodeCondition> next = conditions.clone();
-    return next.remove(condition) ? new NodeAbilities(next) : this;
+    next.remove(condition);
+    return new NodeAbilities(next);
+  }
+
+  /** The same node after all its faults have ended. */
+  public NodeAbilities withoutFaults() {
+    EnumSet<NodeCondition> next = conditions.clone();
+    next.removeIf(NodeCondition::isFault);
+    return new NodeAbilities(next);
   }
 
   /** See {@link NodeAbility#VOTE}. */

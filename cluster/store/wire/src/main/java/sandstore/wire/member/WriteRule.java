@@ -4,6 +4,7 @@ package sandstore.wire.member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.FaultTolerance;
@@ -62,6 +63,22 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
             ? "a write needs two data sites, but " + only(distinct, nodes)
             : "a write with %s would not survive the loss of a site: %s"
                 .formatted(redundancy.describe(wanted), only(NodeId.names(accepting), nodes)));
+  }
+
+  /**
+   * Says why a drain or removal of this node would stop all writes: at once, or even after all
+   * faults have ended. Empty if it would not.
+   */
+  public Optional<String> objectionWithout(NodeId leaving, Map<NodeId, NodeAbilities> nodes) {
+    if (!sites.storesChunks(leaving)) {
+      return Optional.empty();
+    }
+    Map<NodeId, NodeAbilities> rest = new TreeMap<>(nodes);
+    rest.remove(leaving);
+    if (objection(nodes).isPresent()) { // so a dead node can still be replaced
+      rest.replaceAll((node, abilities) -> abilities.withoutFaults());
+    }
+    return objection(rest);
   }
 
   private String write(Redundancy redundancy) {
