@@ -47,7 +47,7 @@ final class AmnesiaTest {
       assertThat(lab.cluster().await(v -> refused(v.nodes().get(VICTIM).process()), BOUND))
           .isTrue();
       assertThat(lab.view().nodes().get(VICTIM).quarantined().toString())
-          .contains("an older folder was put back");
+          .contains("older than its peers remember");
       lab.ok("put --text without /without; get /today TODAY");
 
       if (lab.view().nodes().get(VICTIM).process() != Process.EXITED) {

@@ -99,7 +99,7 @@ final class ChunkRewriteTest {
 
       assertThatThrownBy(() -> objects.send(ObjectChange.put(lost.commit(), Map.of(), null)))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("0 verified copies, and needs 1; nothing is visible");
+          .hasMessageContaining("0 verified copies, and needs 1; the file was not written");
     }
   }
 

@@ -33,7 +33,7 @@ final class MembersTest {
         String leader = lab.leader();
         CommandResult undrained = lab.run("member remove " + leader);
         assertThat(undrained.status()).as(undrained.message()).isEqualTo(2);
-        assertThat(undrained.message()).contains("has copies of");
+        assertThat(undrained.message()).contains("under-replicated");
         lab.ok("member remove " + leader + " --force; wait voters.size() == 4 within 30s");
         assertThat(lab.leader()).isNotEqualTo(leader);
         storing.more(2);

@@ -27,7 +27,7 @@ final class OperatorTest {
       CommandResult refused = lab.run("member remove node3"); // no node has noticed the damage yet
       assertThat(refused.status()).isEqualTo(2);
       assertThat(refused.message())
-          .contains("1 of them the only one", "2 other copies are damaged");
+          .contains("make 1 chunk unreadable", "2 other copies are damaged");
       lab.ok("wait underReplicated == 1 within 60s; drain node3");
       assertThat(
               lab.cluster()

@@ -117,7 +117,7 @@ final class ChunkVerificationTest {
     assertThatThrownBy(() -> verification.verify(refused, Namespace.EMPTY).join())
         .cause()
         .isInstanceOf(DefiniteFailure.class)
-        .hasMessageContaining("nothing is visible")
+        .hasMessageContaining("the file was not written")
         .extracting(e -> ((DefiniteFailure) e).code())
         .isEqualTo(Failure.Code.INSUFFICIENT_REPLICAS);
   }

@@ -60,7 +60,7 @@ final class JoinedFaultsTest extends JoinedLab {
     awaitReady(4);
     assertThat(ok("cat /only --timeout 60s")).contains("only");
 
-    assertThat(refused("member remove " + holder)).contains("the only one");
+    assertThat(refused("member remove " + holder)).contains("unreadable");
     ok("rm /all --timeout 60s; drain " + holder);
     ok("wait '%s' in drained within 120s; member remove %s".formatted(holder, holder));
     awaitReady(3);

@@ -83,7 +83,7 @@ public final class EventFold {
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);
 
       case CHUNK_CROSSED -> view.sites = view.sites.plus(e.getChunkCrossed());
-      case REPAIR_DONE -> view.forgetCounts();
+      case REPAIR_DONE -> view.ageCounts();
       case REPAIR_PROGRESS,
           SCRUB_PROGRESS,
           ORPHANS_COUNTED,

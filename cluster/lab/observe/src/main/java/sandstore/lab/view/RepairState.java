@@ -11,6 +11,7 @@ import org.pcollections.TreePSet;
 import sandstore.proto.ChunkRisks;
 import sandstore.proto.CopyCounts;
 import sandstore.proto.RepairBlocked;
+import sandstore.proto.ReplicationCounted;
 import sandstore.proto.Tolerance;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
@@ -52,12 +53,15 @@ public record RepairState(
    * @param blocked the chunks that the leader cannot repair
    * @param risks the chunks that are in danger, and the nodes that they depend on
    * @param copies the cluster's numbers of copies; 0 until a leader reports them
+   * @param recent the current leader's last count since the last fault; unlike the other fields, it
+   *     outlasts writes and repairs
    */
   public record ChunkHealth(
       Optional<FaultTolerance> tolerance,
       RepairBlocked blocked,
       ChunkRisks risks,
-      CopyCounts copies) {
+      CopyCounts copies,
+      Optional<ReplicationCounted> recent) {
     static final ChunkHealth UNKNOWN =
         of(
             null,
@@ -71,11 +75,16 @@ public record RepairState(
           Optional.ofNullable(tolerance).map(t -> new FaultTolerance(t.getNodes(), t.getZones())),
           blocked,
           risks,
-          copies);
+          copies,
+          Optional.empty());
     }
 
     ChunkHealth with(CopyCounts now) {
-      return new ChunkHealth(tolerance, blocked, risks, now);
+      return new ChunkHealth(tolerance, blocked, risks, now, recent);
+    }
+
+    ChunkHealth withRecent(Optional<ReplicationCounted> count) {
+      return new ChunkHealth(tolerance, blocked, risks, copies, count);
     }
   }
 

@@ -31,6 +31,7 @@ final class RepairStateCodec {
         .health()
         .tolerance()
         .ifPresent(t -> picture.getToleranceBuilder().setNodes(t.nodes()).setZones(t.zones()));
+    state.health().recent().ifPresent(picture::setRecent);
     return picture
         .setBlocked(state.health().blocked())
         .setRisks(state.health().risks())
@@ -69,10 +70,11 @@ final class RepairStateCodec {
         picture.getDrainingIndex(),
         picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty(),
         RepairState.ChunkHealth.of(
-            picture.hasTolerance() ? picture.getTolerance() : null,
-            picture.getBlocked(),
-            picture.getRisks(),
-            picture.getCopies()));
+                picture.hasTolerance() ? picture.getTolerance() : null,
+                picture.getBlocked(),
+                picture.getRisks(),
+                picture.getCopies())
+            .withRecent(picture.hasRecent() ? Optional.of(picture.getRecent()) : Optional.empty()));
   }
 
   private static RepairState.GracePeriod awaited(AwaitedPicture picture) {

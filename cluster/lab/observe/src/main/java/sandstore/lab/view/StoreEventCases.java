@@ -1,5 +1,6 @@
 package sandstore.lab.view;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import sandstore.proto.ChunkCounts;
 import sandstore.proto.Event;
@@ -39,14 +40,14 @@ final class StoreEventCases {
 
   static void replicaRepaired(ViewDraft view, NodeDraft node, Event event) {
     counts(node, event.getReplicaRepaired().getCounts());
-    view.forgetCounts();
+    view.ageCounts();
   }
 
   /** The leader applies an entry first. Later reports of the same index change nothing. */
   static void namespaceChanged(ViewDraft view, NodeDraft node, long index) {
     if (isLeader(view, node) && index > view.namespaceIndex) {
       view.namespaceIndex = index;
-      view.forgetCounts();
+      view.ageCounts();
     }
   }
 
@@ -58,11 +59,17 @@ final class StoreEventCases {
     if (count.hasLag() && isLeader(view, node)) {
       view.sites = view.sites.with(count.getLag());
     }
-    if (!isLeader(view, node)
-        || count.getAppliedIndex() < view.namespaceIndex
-        || !allReachable(view, node.id, count)) {
+    if (!isLeader(view, node) || !allReachable(view, node.id, count)) {
+
       return;
     }
+    if (count.getAppliedIndex() >= view.namespaceIndex) {
+      setCounts(view, node, count);
+    }
+    view.repair = view.repair.withHealth(view.repair.health().withRecent(Optional.of(count)));
+  }
+
+  private static void setCounts(ViewDraft view, NodeDraft node, ReplicationCounted count) {
     view.namespaceIndex = count.getAppliedIndex();
     view.files = OptionalLong.of(count.getFiles());
     view.chunks = OptionalLong.of(count.getChunks());

@@ -91,6 +91,13 @@ final class ViewDraft {
     underReplicated = OptionalLong.empty();
   }
 
+  /** Like {@link #forgetCounts}, after a write or a repair. The count remains as the recent one. */
+  void ageCounts() {
+    var recent = repair.health().recent();
+    forgetCounts();
+    repair = repair.withHealth(repair.health().withRecent(recent));
+  }
+
   void rule(LinkRule rule, boolean inForce) {
     List<LinkRule> rules = new ArrayList<>(faults);
     rules.removeIf(r -> r.getFrom().equals(rule.getFrom()) && r.getTo().equals(rule.getTo()));

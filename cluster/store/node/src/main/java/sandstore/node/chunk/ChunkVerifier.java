@@ -27,7 +27,7 @@ public final class ChunkVerifier {
       if (reader.length() != length || reader.crc32c() != crc32c) {
         StoredChunk chunk = inventory.find(key);
         if (chunk != null) {
-          throw store.damaged(chunk, "its bytes are not those that the file has");
+          throw store.damaged(chunk, "its checksum does not match the metadata");
         }
       }
       reader.verify();

@@ -55,7 +55,9 @@ final class NamespaceReplay {
     if (log.firstIndex() > saved + 1) {
       throw new QuarantinedException(
           "snapshot",
-          "the log begins at entry " + log.firstIndex() + ", and no snapshot has what was before");
+          "the log begins at entry "
+              + log.firstIndex()
+              + ", and no snapshot covers the earlier entries");
     }
   }
 

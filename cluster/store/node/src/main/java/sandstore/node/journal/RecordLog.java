@@ -295,7 +295,7 @@ public final class RecordLog implements Closeable {
   private void change(IoAction change) throws IOException {
     synchronized (changing) {
       if (broken != null) {
-        throw new IOException("the log refuses changes since one failed", broken);
+        throw new IOException("the log refuses writes, because an earlier write failed", broken);
       }
       try {
         change.run();

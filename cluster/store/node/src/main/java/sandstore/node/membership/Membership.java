@@ -60,6 +60,7 @@ public final class Membership implements AutoCloseable {
   private final Map<NodeId, HeartbeatRequest> last = new ConcurrentHashMap<>();
   private final Map<NodeId, HeartbeatRequest> answers = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> stateMillis = new ConcurrentHashMap<>();
+  private final Map<NodeId, ChunkRefusal> refusals = new ConcurrentHashMap<>();
   private final HeartbeatTurns turns;
   private final RaftTraffic raftTraffic;
 
@@ -202,8 +203,10 @@ public final class Membership implements AutoCloseable {
 
   private void recordState(NodeId peer, HeartbeatRequest state) {
     long now = now();
-    HeartbeatRequest before = last.put(peer, state);
-    if (before != null && !before.getRefusal().equals(state.getRefusal())) {
+    last.put(peer, state);
+    ChunkRefusal refusal = refusalIn(state);
+    ChunkRefusal before = refusals.put(peer, refusal);
+    if (before != null && !before.equals(refusal)) {
       healthChanged.set(true);
     }
     heard.accept(state);
@@ -228,7 +231,7 @@ public final class Membership implements AutoCloseable {
     Long received = stateMillis.get(peer);
     boolean fresh = received != null && now + intervalMillis - received <= MAX_STATE_AGE_MILLIS;
     // A restart ends a refusal, and Raft's messages do not show that.
-    boolean refuses = state != null && state.getRefusal().getSerializedSize() > 0;
+    boolean refuses = !refusalOf(peer).equals(ChunkRefusal.getDefaultInstance());
     boolean covered = fresh && !refuses && raftTraffic.isSteady(peer, now);
     return !rejected && (news || (!covered && turns.shouldSend(peer, now)));
   }
@@ -399,20 +402,31 @@ public final class Membership implements AutoCloseable {
         .setHealth(health(node))
         .setHeardMillisAgo(silent)
         .setFreeBytes(reported.map(Member::getFreeBytes).orElse(free))
-        .setRefusal(reported.map(Member::getRefusal).orElse(refusal(state, own)))
+        .setRefusal(
+            reported.map(Member::getRefusal).orElse(me ? own.getRefusal() : refusalOf(node)))
         .build();
   }
 
   /**
    * An older Raft node reports no refusal, but it stops sending its claim when it is quarantined.
    */
-  private static ChunkRefusal refusal(@Nullable HeartbeatRequest state, HeartbeatRequest own) {
-    if (state == null) {
-      return ChunkRefusal.getDefaultInstance();
-    }
+  private ChunkRefusal refusalIn(HeartbeatRequest state) {
     return state.hasRefusal()
         ? state.getRefusal()
-        : ChunkRefusal.newBuilder().setQuarantined(own.hasClaim() && !state.hasClaim()).build();
+        : ChunkRefusal.newBuilder()
+            .setQuarantined(!state.hasClaim() && self.getWithoutDisk().hasClaim())
+            .build();
+  }
+
+  private ChunkRefusal refusalOf(NodeId peer) {
+    return refusals.getOrDefault(peer, ChunkRefusal.getDefaultInstance());
+  }
+
+  /**
+   * Forgets why a peer refused chunks. Its new process can take writes before its first heartbeat.
+   */
+  public void restarted(NodeId peer) {
+    refusals.remove(peer);
   }
 
   @Override

@@ -103,15 +103,15 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
   /** Says why a new process has less state than is known of its generation; null if it has not. */
   public static @Nullable String lostState(Claim claim, MemberEntry known) {
     if (claim.getIncarnation() <= known.getIncarnation()) {
-      return "an older folder was put back: this is its start %s, and start %s was seen already"
+      return "its data folder is older than its peers remember (restored from a backup?): it records start %s, but they have already seen start %s"
           .formatted(claim.getIncarnation(), known.getIncarnation());
     }
     if (claim.getLastIndex() < known.getDurableIndex()) {
-      return "it had entries up to %s, and now has them up to %s only"
+      return "it has lost log entries: it had stored %s, but has only %s"
           .formatted(known.getDurableIndex(), claim.getLastIndex());
     }
     if (claim.getMetaVersion() < known.getMetaVersion()) {
-      return "its term and vote were seen in version %s, and now they are in version %s"
+      return "it may have forgotten a vote: its peers saw version %s of its term and vote, but it has version %s"
           .formatted(known.getMetaVersion(), claim.getMetaVersion());
     }
     return null;

@@ -37,6 +37,6 @@ final class ConfigurationOutcome {
     boolean later = code == RaftError.EBUSY || code == RaftError.EPERM;
     return new DefiniteFailure(
         later ? Failure.Code.NOT_LEADER : Failure.Code.BAD_REQUEST,
-        "leadership stays where it is: " + status.getErrorMsg());
+        "leadership was not transferred: " + status.getErrorMsg());
   }
 }

@@ -60,7 +60,7 @@ public final class MetaFile implements Closeable {
       HardState newest =
           first == null || (second != null && second.version() > first.version()) ? second : first;
       if (newest == null) {
-        throw new QuarantinedException("meta", "term and vote are damaged in both places");
+        throw new QuarantinedException("meta", "both copies of term and vote are damaged");
       }
       return newest;
     }

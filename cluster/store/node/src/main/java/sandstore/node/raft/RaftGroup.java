@@ -145,7 +145,7 @@ record RaftGroup(
     long durable = m.durableOn(Peers.of(node, claim.getGeneration()));
     return durable <= claim.getLastIndex()
         ? null
-        : "it has acknowledged entries up to %s, and now has them up to %s only"
+        : "it has lost log entries: it had acknowledged %s, but has only %s"
             .formatted(durable, claim.getLastIndex());
   }
 

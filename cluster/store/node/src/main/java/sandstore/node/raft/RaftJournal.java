@@ -291,7 +291,7 @@ public final class RaftJournal implements Journal {
   private RaftMember running() {
     RaftMember m = member;
     if (m == null) {
-      throw new DefiniteFailure(Failure.Code.NO_LEADER, "this node does not take part (yet)");
+      throw new DefiniteFailure(Failure.Code.NO_LEADER, "Raft is not running on this node");
     }
     return m;
   }

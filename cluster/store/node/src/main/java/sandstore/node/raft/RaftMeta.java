@@ -55,9 +55,13 @@ final class RaftMeta implements RaftMetaStorage {
     HardState found = disk.exists(path) ? MetaFile.read(disk, path) : HardState.NONE;
     String flaw = null;
     if (found.version() < log.stamp()) {
-      flaw = "the log has seen version " + log.stamp() + " of it, and this is " + found.version();
+      flaw =
+          "the log records version "
+              + log.stamp()
+              + ", but the file has version "
+              + found.version();
     } else if (found.term() < termSeen) {
-      flaw = "there are entries of term " + termSeen + ", and this says " + found.term();
+      flaw = "there are entries of term " + termSeen + ", but the file has term " + found.term();
     }
     if (flaw != null) {
       throw new QuarantinedException("meta", "term and vote are too old: " + flaw);

@@ -161,7 +161,7 @@ final class SnapshotCopy extends SnapshotCopier {
       return SnapshotFile.read(snapshots.disk(), path);
     } catch (IOException e) {
       snapshots.discard(path);
-      throw new CopyFailedException("what came is damaged: " + ErrorText.of(e));
+      throw new CopyFailedException("the received snapshot is damaged: " + ErrorText.of(e));
     }
   }
 

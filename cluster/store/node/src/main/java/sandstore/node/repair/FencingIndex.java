@@ -131,7 +131,7 @@ public final class FencingIndex {
     }
     throw new DefiniteFailure(
         Failure.Code.STALE_FENCE,
-        "an order of term %s at index %s is older than one of term %s at index %s"
+        "a repair command of term %s at index %s is older than one of term %s at index %s"
             .formatted(order.term(), order.index(), seen.term(), seen.index()));
   }
 

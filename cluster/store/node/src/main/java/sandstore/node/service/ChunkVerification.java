@@ -160,7 +160,7 @@ record ChunkVerification(
       } else if (redundancy.isCoded() && isNew && !FragmentChecksums.fit(chunk, checksums)) {
         throw new DefiniteFailure(
             Failure.Code.CHUNK_CORRUPT,
-            "the fragments of chunk %s do not give its checksum; nothing is visible"
+            "the fragments of chunk %s do not match its checksum; the file was not written"
                 .formatted(chunk.getId().getIndex()));
       }
       verified.add(kept);

@@ -164,7 +164,7 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
     UnaryReply.with(
         to,
         () -> {
-          node(request.getNode());
+          membership.restarted(node(request.getNode()));
           return membership.acceptsLostState()
               ? VouchResponse.getDefaultInstance()
               : group().vouch(request);

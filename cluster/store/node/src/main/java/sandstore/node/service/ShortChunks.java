@@ -41,7 +41,7 @@ final class ShortChunks {
     List<String> holders = ChunkRefs.nodes(verified);
     if (reason.isEmpty()) {
       reason =
-          "chunk %s has %s verified %s, and needs %s; nothing is visible"
+          "chunk %s has %s verified %s, and needs %s; the file was not written"
               .formatted(
                   listed.getId().getIndex(),
                   holders.size(),
@@ -55,7 +55,7 @@ final class ShortChunks {
   void addLagging(ChunkRef listed, ChunkRef verified) {
     if (reason.isEmpty()) {
       reason =
-          "chunk %s has lost a node, and would not survive the loss of a site; nothing is visible"
+          "chunk %s has lost a node, and would not survive the loss of a site; the file was not written"
               .formatted(listed.getId().getIndex());
     }
     record(listed, ChunkRefs.nodes(verified));

@@ -269,7 +269,7 @@ class LocalJournalTest {
     Files.delete(snapshot);
     assertThatThrownBy(this::start)
         .isInstanceOf(QuarantinedException.class)
-        .hasMessageContaining("no snapshot has what was before");
+        .hasMessageContaining("no snapshot covers the earlier entries");
     Files.write(snapshot, good);
     start();
   }

@@ -29,11 +29,12 @@ class MemberTableTest {
     assertThat(objection(claim(1, 2, 11, 120, 7))).isNull();
     assertThat(objection(claim(1, 1, 11, 130, 7)))
         .isEqualTo(
-            "an older folder was put back: this is its start 1, and start 1 was seen already");
+            "its data folder is older than its peers remember (restored from a backup?): it records start 1, but they have already seen start 1");
     assertThat(objection(claim(1, 2, 11, 119, 7)))
-        .isEqualTo("it had entries up to 120, and now has them up to 119 only");
+        .isEqualTo("it has lost log entries: it had stored 120, but has only 119");
     assertThat(objection(claim(1, 2, 11, 120, 6)))
-        .isEqualTo("its term and vote were seen in version 7, and now they are in version 6");
+        .isEqualTo(
+            "it may have forgotten a vote: its peers saw version 7 of its term and vote, but it has version 6");
   }
 
   @Test

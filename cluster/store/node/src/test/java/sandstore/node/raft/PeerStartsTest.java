@@ -31,7 +31,7 @@ final class PeerStartsTest {
   void aRepeatedStartOrAnOlderVoteIsRejected() {
     hear(claim(1, 2, 20, 3), 3);
     hear(claim(1, 2, 20, 3), 5);
-    assertThat(starts.rejectionReason("node2", claim(1, 2, 21, 5))).contains("older folder");
+    assertThat(starts.rejectionReason("node2", claim(1, 2, 21, 5))).contains("folder is older");
     assertThat(starts.rejectionReason("node2", claim(1, 3, 21, 4))).contains("term and vote");
   }
 
@@ -45,7 +45,7 @@ final class PeerStartsTest {
             .build());
     Claim.Builder next = claim(1, 3, 21, 3).toBuilder();
     assertThat(starts.rejectionReason("node2", next.setLastIndex(8).build()))
-        .contains("entries up to 9");
+        .contains("had stored 9");
     assertThat(starts.rejectionReason("node2", next.setLastIndex(9).build())).isNull();
   }
 
@@ -61,6 +61,6 @@ final class PeerStartsTest {
   void theHeartbeatOfAnOlderFolderDoesNotReplaceTheRecord() {
     hear(claim(1, 5, 50, 9), 9);
     hear(claim(1, 2, 20, 3), 3);
-    assertThat(starts.rejectionReason("node2", claim(1, 3, 30, 9))).contains("start 5 was seen");
+    assertThat(starts.rejectionReason("node2", claim(1, 3, 30, 9))).contains("seen start 5");
   }
 }

@@ -146,15 +146,15 @@ class RaftMetaTest {
   static Stream<Case> damages() {
     return Stream.of(
         new Case("deleted", Files::delete, "are missing"),
-        new Case("emptied", f -> Files.write(f, new byte[0]), "damaged in both places"),
-        new Case("zeroed", f -> zero(f, 0, 2 * SLOT), "damaged in both places"),
+        new Case("emptied", f -> Files.write(f, new byte[0]), "both copies of term and vote"),
+        new Case("zeroed", f -> zero(f, 0, 2 * SLOT), "both copies of term and vote"),
         new Case(
             "both slots flipped",
             f -> {
               flip(f, 17);
               flip(f, SLOT + 17);
             },
-            "damaged in both places"));
+            "both copies of term and vote"));
   }
 
   @ParameterizedTest
@@ -173,14 +173,14 @@ class RaftMetaTest {
     meta.setVotedFor(OTHER);
     meta.shutdown();
     Files.write(file, old);
-    assertRefused(7, "the log has seen version 3 of it, and this is 2");
+    assertRefused(7, "the log records version 3, but the file has version 2");
   }
 
   @Test
   void aTermBehindTheLogIsRefused() throws IOException {
     meta.setTermAndVotedFor(7, OTHER);
     meta.shutdown();
-    assertRefused(8, "there are entries of term 8, and this says 7");
+    assertRefused(8, "there are entries of term 8, but the file has term 7");
   }
 
   private void assertRefused(long termSeen, String reason) {

@@ -104,7 +104,7 @@ public enum NodeCondition {
   }
 
   /** Returns {@code a, b and c} for one or more names. */
-  static String enumerate(List<String> names) {
+  public static String enumerate(List<String> names) {
     int last = names.size() - 1;
     return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
   }

@@ -35,6 +35,21 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
    */
   public Optional<String> objection(
       Map<NodeId, NodeAbilities> nodes, Redundancy redundancy, boolean async) {
+    return shortage(nodes, redundancy, async)
+        .map(
+            shortage -> {
+              String causes = NodeAbilities.explain(nodes, NodeAbility.ACCEPT_CHUNKS);
+              return causes.isEmpty() ? shortage : shortage + " (" + causes + ")";
+            });
+  }
+
+  /** Like {@link #objection(Map)}, without the causes. */
+  public Optional<String> shortage(Map<NodeId, NodeAbilities> nodes) {
+    return shortage(nodes, Redundancy.DEFAULT, false);
+  }
+
+  private Optional<String> shortage(
+      Map<NodeId, NodeAbilities> nodes, Redundancy redundancy, boolean async) {
     List<NodeId> accepting =
         nodes.entrySet().stream()
             .filter(node -> node.getValue().acceptsChunks())
@@ -48,7 +63,7 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
               .formatted(
                   write(redundancy),
                   needed == 1 ? "1 node" : needed + " nodes",
-                  only(NodeId.names(accepting), nodes)));
+                  only(NodeId.names(accepting))));
     }
     if (sites.isEmpty() || async) {
       return Optional.empty();
@@ -60,9 +75,9 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
     List<String> distinct = inSites.stream().distinct().toList();
     return Optional.of(
         distinct.size() == 1 && !redundancy.isCoded()
-            ? "a write needs two data sites, but " + only(distinct, nodes)
+            ? "a write needs two data sites, but " + only(distinct)
             : "a write with %s would not survive the loss of a site: %s"
-                .formatted(redundancy.describe(wanted), only(NodeId.names(accepting), nodes)));
+                .formatted(redundancy.describe(wanted), only(NodeId.names(accepting))));
   }
 
   /**
@@ -85,10 +100,8 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
     return redundancy.isCoded() ? "a write with " + redundancy.describe(wanted) : "a write";
   }
 
-  private static String only(List<String> accepting, Map<NodeId, NodeAbilities> nodes) {
-    String causes = NodeAbilities.explain(nodes, NodeAbility.ACCEPT_CHUNKS);
+  private static String only(List<String> accepting) {
     return (accepting.isEmpty() ? "no node" : "only " + NodeCondition.enumerate(accepting))
-        + (accepting.size() > 1 ? " accept chunks" : " accepts chunks")
-        + (causes.isEmpty() ? "" : " (" + causes + ")");
+        + (accepting.size() > 1 ? " accept chunks" : " accepts chunks");
   }
 }

@@ -3,6 +3,7 @@ package sandstore.lab.command.repair;
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -11,9 +12,14 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.SetDraining;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeCondition;
+import sandstore.wire.member.WriteRule;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -23,7 +29,8 @@ import sandstore.wire.NodeId;
     description = "Copies a node's chunks to other nodes, and places no new chunks on it.",
     footer = {
       "The command status shows the progress, and when it is safe to remove the node. The node",
-      "keeps its own copies until it is removed.",
+      "keeps its own copies until it is removed. Repair drains a quarantined node unasked; for",
+      "such a node, this command only waits until its chunks are safe.",
       "",
       "  drain node2",
       "  drain node2 --off",
@@ -42,15 +49,46 @@ public final class Drain implements LabCommand {
       description = "end the drain, so that the node receives new chunks again")
   private boolean off;
 
+  @Option(names = "--force", description = "even if too few nodes are left for any write")
+  private boolean force;
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     NodeId node = NodeText.one(context, target);
+    ClusterView view = context.view();
+    if (!off && view.hasNode(node, known -> known.process() == NodeView.Process.QUARANTINED)) {
+      new QuarantineDrain(context, node).await();
+      context.result(
+          "drain",
+          Map.of("node", node.name(), "on", true),
+          node + " is drained: no chunk depends on it");
+      return;
+    }
+    Optional<String> noWrites =
+        off || view.abilities(node).has(NodeCondition.DRAINING)
+            ? Optional.empty()
+            : new WriteRule(
+                    context.cluster().copies(),
+                    context.cluster().spec().minReplicas(),
+                    view.sites())
+                .objectionWithout(node, view.abilities());
+    if (noWrites.isPresent() && !force) {
+      throw new UsageException(
+          node + " was not drained, because all writes would fail without it: " + noWrites.get(),
+          "make another node available first, or add --force");
+    }
     SetDraining draining = SetDraining.newBuilder().setNode(node.name()).setOn(!off).build();
     var unused = RepairText.begin(context, BeginRequest.newBuilder().setDraining(draining));
     var seen = context.await(v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
     context.result(
         "drain",
         Map.of("node", node.name(), "on", !off),
-        off ? node + " may have chunks again" : node + " is being drained; status shows progress");
+        off
+            ? node + " is no longer draining"
+            : node
+                + " is being drained; "
+                + noWrites
+                    .map(reason -> "all writes fail now: " + reason)
+                    .orElse("status shows progress"));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.NodeControl;
 import sandstore.lab.cluster.state.ClusterStateFile;
@@ -23,6 +24,9 @@ import sandstore.proto.Operation;
 import sandstore.proto.RetireNode;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeAbility;
+import sandstore.wire.member.WriteRule;
 
 /** Removes a node permanently: its vote, then its process, then its entry in the table. */
 record NodeRemoval(
@@ -34,7 +38,7 @@ record NodeRemoval(
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * Returns a warning if files survive less afterwards.
+   * Returns a warning if writes fail or files survive less afterwards.
    *
    * @param progress receives the number of chunks that are checked so far
    */
@@ -44,10 +48,21 @@ record NodeRemoval(
     NodeList.Member member = stateFile.nodeList().member(node);
     RemovalCost cost = cost(node, !force, progress);
     if (cost.needsForce() && !force) {
-      throw new UsageException(cost.loss(node), advice(node));
+      throw new UsageException(loss(cost, node), advice(node, cost));
     }
     requireEnoughNodes(node);
-    String loss = cost.needsForce() ? cost.loss(node) : "";
+    Optional<String> noWrites =
+        new WriteRule(stateFile.copies(), stateFile.spec().minReplicas(), feed.view().sites())
+            .objectionWithout(node, feed.view().abilities());
+    if (noWrites.isPresent() && !force) {
+      String site = feed.view().sites().siteOf(node);
+      throw new UsageException(
+          node + " was not removed, because all writes would fail without it: " + noWrites.get(),
+          "run \"member add"
+              + (site.isEmpty() ? "" : " --site " + site)
+              + "\" first, or add --force");
+    }
+    String loss = cost.needsForce() ? loss(cost, node) : "";
     String unit = feed.view().failureUnit();
     report.accept("now " + steps.quorumText() + (loss.isEmpty() ? "" : "; " + loss));
     if (MembershipSteps.leads(feed.view(), node)) {
@@ -70,8 +85,8 @@ record NodeRemoval(
     if (last.needsForce() && !force) {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,
-          "%s; it has no vote and is stopped, but is still a member; member add %s takes it back"
-              .formatted(last.loss(node), node));
+          "%s; the node is stopped and has no vote, but is still a member; \"member add %s\" brings it back"
+              .formatted(loss(last, node), node));
     }
     var retire = RetireNode.newBuilder().setNode(node.name()).setGeneration(member.generation());
     steps.propose("retiring " + node, Operation.newBuilder().setRetireNode(retire));
@@ -89,7 +104,10 @@ record NodeRemoval(
             + (reachable
                 ? " is stopped and left the cluster; its folder stays"
                 : " left the cluster; its host does not answer, so stop the node if that host returns"));
-    return last.warning(unit);
+    return Stream.concat(
+            noWrites.map(reason -> "all writes fail now: " + reason).stream(),
+            last.warning(unit).stream())
+        .reduce((first, second) -> first + "; " + second);
   }
 
   /**
@@ -114,20 +132,28 @@ record NodeRemoval(
     return !feed.view().hasNode(node, n -> n.process() == NodeView.Process.UNREACHABLE);
   }
 
-  private String advice(NodeId node) {
-    String force = "member remove " + node + " --force loses them";
-    return feed.view().repairState().draining().contains(node)
-        ? "status shows what holds the drain up; " + force
-        : "drain " + node + " has them copied; " + force;
+  private String loss(RemovalCost cost, NodeId node) {
+    var others = feed.view().abilities();
+    others.remove(node);
+    return cost.loss(node, NodeAbilities.explain(others, NodeAbility.COUNT_AS_COPY));
+  }
+
+  private String advice(NodeId node, RemovalCost cost) {
+    return (feed.view().abilities(node).keepsChunks()
+            ? "run \"drain " + node + "\" first"
+            : "wait until its chunks are copied (\"status\" shows the progress)")
+        + ", or add --force to accept "
+        + (cost.onlyCopies() == 0 ? "fewer copies" : "the loss");
   }
 
   private void requireEnoughNodes(NodeId node) {
     int left = stateFile.nodeList().nodes().size() - 1;
     int copies = stateFile.spec().minReplicas();
     if (left < copies) {
-      String why = " no file could be stored: each chunk needs copies on " + copies;
-      String nodes = left == 1 ? "1 node" : left + " nodes";
-      throw new UsageException("with " + nodes + why, "member add first");
+      throw new UsageException(
+          "%s was not removed: a write needs %s, and %s would be left"
+              .formatted(node, copies == 1 ? "1 node" : copies + " nodes", left),
+          "run \"member add\" first");
     }
     ClusterView view = feed.view();
     Set<NodeId> rest =
@@ -145,7 +171,7 @@ record NodeRemoval(
   private NodeId successor(NodeId leaving) {
     ClusterView view = feed.view();
     return view.running().stream()
-        .filter(n -> !n.id().equals(leaving) && view.voters().contains(n.id()))
+        .filter(n -> !n.id().equals(leaving) && view.abilities(n.id()).votes())
         .max(Comparator.comparingLong(NodeView::lastIndex))
         .map(NodeView::id)
         .orElseThrow(

@@ -36,20 +36,35 @@ record RemovalCost(
     return missed + onlyCopies > 0;
   }
 
-  /** Describes the chunks that need the node. */
-  String loss(NodeId node) {
-    return "%s has copies of %s %s too few others, %s of them the only one%s"
-        .formatted(
-            node,
-            missed,
-            missed == 1 ? "chunk that has" : "chunks that have",
-            onlyCopies == 0 ? "none" : onlyCopies,
-            damaged == 0
-                ? ""
-                : " ("
-                    + damaged
-                    + (damaged == 1 ? " other copy is" : " other copies are")
-                    + " damaged or missing)");
+  /**
+   * Says what would happen to the chunks that need the node.
+   *
+   * @param absences why the copies on other nodes do not count; empty if they all do
+   */
+  String loss(NodeId node, String absences) {
+    String harm =
+        onlyCopies == 0
+            ? "leave " + chunks(missed) + " under-replicated; no data would be lost"
+            : "make "
+                + chunks(onlyCopies)
+                + " unreadable"
+                + (missed > onlyCopies
+                    ? ", and leave " + (missed - onlyCopies) + " more under-replicated"
+                    : "");
+    String causes = absences;
+    if (damaged > 0) {
+      causes =
+          damaged
+              + (damaged == 1 ? " other copy " : " other copies ")
+              + (absences.isEmpty()
+                  ? (damaged == 1 ? "is" : "are") + " damaged or missing"
+                  : "could not be verified; " + absences);
+    }
+    return "removing " + node + " would " + harm + (causes.isEmpty() ? "" : " (" + causes + ")");
+  }
+
+  private static String chunks(long count) {
+    return count + (count == 1 ? " chunk" : " chunks");
   }
 
   /**
@@ -63,7 +78,7 @@ record RemovalCost(
     }
     String left =
         survives.nodes() == 0
-            ? "survives no further loss"
+            ? "has no spare copy"
             : "survives the loss of " + survives.losses(unit);
     return Optional.of(
         lessSafe == 1
