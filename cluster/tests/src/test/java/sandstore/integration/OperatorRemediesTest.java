@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeRequest;
@@ -55,6 +56,10 @@ final class OperatorRemediesTest {
       quarantine(lab, "node2", "node3");
       lab.ok("recover --force");
       assertThat(lab.result("recovery").fields().get("unreadableFiles")).isEqualTo(0L);
+      assertThat(lab.run("undo").message()).startsWith("undo cannot take back \"recover --force\"");
+      assertThat(lab.view().running()).hasSize(1);
+      lab.ok("down; up --survivors");
+      assertThat(lab.view().nodeIds(NodeView::wiped)).hasSize(2);
       lab.ok("start all; expect voters.size() == 3");
       assertIntact(lab, "/f");
       assertIntact(lab, "/coded");

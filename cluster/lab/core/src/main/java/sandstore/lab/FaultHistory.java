@@ -3,16 +3,31 @@ package sandstore.lab;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.LinkRule;
 
 /** The latest fault commands of one cluster, for {@code undo}. Thread-safe. */
 public final class FaultHistory implements AutoCloseable {
   private static final int KEPT = 100;
 
-  /** A command that has succeeded: its name, its line, and the views around it. */
-  public record Change(String command, String line, ClusterView before, ClusterView after) {}
+  /** A command that has succeeded: its name, its line, and the states around it. */
+  public record Change(String command, String line, State before, State after) {}
+
+  /**
+   * The cluster at one moment.
+   *
+   * @param links the link rules, with those for future members, which the view lacks
+   */
+  public record State(ClusterView view, List<LinkRule> links) {
+    static final State NONE = new State(ClusterView.EMPTY, List.of());
+
+    static State of(Cluster cluster) {
+      return new State(cluster.view(), cluster.faults().linkRules());
+    }
+  }
 
   private final Cluster cluster;
   private final Deque<Change> changes = new ArrayDeque<>();
@@ -27,12 +42,12 @@ public final class FaultHistory implements AutoCloseable {
   }
 
   /** A fault of a lesson ends the history, because the lesson builds on it. */
-  void add(String command, String line, ClusterView before, CommandSource source) {
+  void add(String command, String line, State before, CommandSource source) {
     if (source.access() == CommandSource.Access.CONFINED) {
       close();
     } else if (!command.equals("undo")) {
       cluster.settleOwnEvents();
-      push(new Change(command, line.strip(), before, cluster.view()));
+      push(new Change(command, line.strip(), before, State.of(cluster)));
     }
   }
 

@@ -16,7 +16,6 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
-import sandstore.lab.view.ClusterView;
 
 /**
  * Runs lines: finds each command, lets picocli parse its arguments, runs it, and turns its
@@ -132,7 +131,8 @@ final class LineRunner {
         throw veto.get();
       }
       LabCommand command = parser.getCommand();
-      ClusterView before = lab.view();
+      FaultHistory.State before =
+          lab.cluster().map(FaultHistory.State::of).orElse(FaultHistory.State.NONE);
       command.run(new CommandContext(lab, this::run, typed, source.withJson(json), changes));
       if (CommandCatalog.rights(parser.getCommandSpec()).effect() == Rights.Effect.FAULT) {
         lab.cluster()

@@ -67,7 +67,7 @@ class LabTest {
             e ->
                 assertThat(e.hint())
                     .isEqualTo(
-                        "up raft --nodes 5 --zones 5 --replicas 3 goes on with it; reset removes"
+                        "up raft --nodes 5 --zones 5 --replicas 3 starts it again; reset removes"
                             + " it"))
         .hasMessageEndingWith("raft of 5 nodes in 5 zones, 3 replicas");
     assertThat(Files.readString(home.resolve("cluster.properties"))).isEqualTo(before);

@@ -260,7 +260,7 @@ public final class Cluster implements AutoCloseable {
     if (joined().isPresent()) {
       throw new UsageException(
           what + " needs the lab's own cluster, and this one is joined",
-          "down leaves it, and it goes on running");
+          "down disconnects the lab; the joined cluster keeps running");
     }
   }
 

@@ -76,7 +76,8 @@ public record ForcedRecovery(
         lost.stream()
             .filter(
                 node ->
-                    view.hasNode(node, DiskCommands::hasBadMetadata)
+                    (view.hasNode(node, DiskCommands::hasBadMetadata)
+                            && Files.isDirectory(home.folder(node)))
                         || home.keptChunks(node).exist())
             .toList();
     var request =

@@ -24,12 +24,15 @@ import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.event.LocalEvents;
+import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.Orders;
 import sandstore.wire.DefiniteFailure;
@@ -46,6 +49,7 @@ final class LocalMode implements ClusterMode {
   private final LabHome home;
   private final ClusterStateFile stateFile;
   private final EventFeed feed;
+  private final LocalEvents labEvents;
   private final FaultPublisher faults;
   private final NodeProcesses processes;
   private final AddressPublisher addresses;
@@ -60,6 +64,7 @@ final class LocalMode implements ClusterMode {
       ClusterParts lab) {
     stateFile = lab.stateFile();
     feed = lab.feed();
+    labEvents = lab.labEvents();
     faults = lab.faults();
     this.start = start;
     this.home = home;
@@ -109,10 +114,17 @@ final class LocalMode implements ClusterMode {
 
   private void startSurvivors(Controls cluster, StartupListener progress)
       throws InterruptedException {
-    List<NodeId> survivors = cluster.recovery().withData(stateFile.nodeList().nodes());
+    NodeList members = stateFile.nodeList();
+    List<NodeId> survivors =
+        stateFile.spec().isRaft() ? cluster.recovery().withData(members.nodes()) : members.nodes();
     if (survivors.isEmpty()) {
-      throw new UsageException("no node in this home has a Raft log", "up starts a cluster");
+      throw new UsageException(
+          "nothing can be recovered: no node in this home has a Raft log",
+          "to begin with an empty store: reset; up");
     }
+    members.nodes().stream()
+        .filter(node -> !survivors.contains(node))
+        .forEach(this::reportWithoutData);
     for (NodeId node : survivors) {
       progress.onProgress(survivors.indexOf(node), survivors.size(), "waiting for " + node);
       try {
@@ -121,6 +133,20 @@ final class LocalMode implements ClusterMode {
         LOG.info("{} is no survivor; the view shows the cause", node, e);
       }
     }
+  }
+
+  /** Puts a member that is not started into the view. */
+  private void reportWithoutData(NodeId node) {
+    Event.Builder event = Event.newBuilder();
+    if (stateFile.nodeList().member(node).wiped()) {
+      event.getNodeWipedBuilder().setNode(node.name());
+    } else {
+      event
+          .getNodeExitedBuilder()
+          .setNode(node.name())
+          .setCause(home.hasStarted(node) ? ExitCause.LOST_LOG : "it has never run");
+    }
+    labEvents.report(event);
   }
 
   private void startNodes(Controls cluster, StartupListener progress)

@@ -15,6 +15,9 @@ public final class ExitCause {
 
   private static final String REFUSED = describe(2) + ": ";
 
+  /** The cause for a node that the lab does not start, because its Raft log is gone. */
+  public static final String LOST_LOG = "it has lost its folder or its Raft log";
+
   /** The kinds of refusal for which the lab has advice. */
   public enum Kind {
     NO_SPACE,

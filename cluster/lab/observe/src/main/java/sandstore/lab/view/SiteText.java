@@ -5,13 +5,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.Lag;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.member.NodeAbilities;
 
 /** Puts sites and their lag into words, for all screens. Pure. */
 public final class SiteText {
+  /** With sites, even an asynchronous write waits for this many copies. */
+  private static final int MIN_COPIES = 2;
+
   private SiteText() {}
 
   /** {@code site1 (home)}. */
@@ -48,17 +53,23 @@ public final class SiteText {
   }
 
   /**
-   * What the loss of each site does, if all other nodes run. Sites with the same answer share a
-   * line.
+   * What the loss of each site would do now, with the nodes that can vote and accept chunks. Sites
+   * with the same answer share a line.
    */
-  public static List<String> losses(SiteMap sites, List<NodeId> voters) {
+  public static List<String> losses(ClusterView view) {
+    return losses(view.sites(), view.voters(), view::abilities);
+  }
+
+  static List<String> losses(
+      SiteMap sites, List<NodeId> voters, Function<NodeId, NodeAbilities> abilities) {
     Map<String, List<String>> byEffect = new LinkedHashMap<>();
     sites.names().stream()
         .filter(site -> !sites.nodesIn(site).isEmpty())
         .forEach(
             site ->
                 byEffect
-                    .computeIfAbsent(effect(sites, site, voters), effect -> new ArrayList<>())
+                    .computeIfAbsent(
+                        effect(sites, site, voters, abilities), effect -> new ArrayList<>())
                     .add(site));
     List<String> lines = new ArrayList<>();
     byEffect.forEach(
@@ -76,17 +87,39 @@ public final class SiteText {
     return lines;
   }
 
-  private static String effect(SiteMap sites, String lost, List<NodeId> voters) {
-    long left = voters.stream().filter(voter -> !sites.siteOf(voter).equals(lost)).count();
-    long dataSites = sites.dataSites().stream().filter(site -> !site.equals(lost)).count();
-    if (dataSites == 0) {
-      return "no chunk is left";
+  private static String effect(
+      SiteMap sites, String lost, List<NodeId> voters, Function<NodeId, NodeAbilities> abilities) {
+    long left =
+        voters.stream()
+            .filter(voter -> !sites.siteOf(voter).equals(lost) && abilities.apply(voter).votes())
+            .count();
+    List<NodeId> storing =
+        sites.dataSites().stream()
+            .filter(site -> !site.equals(lost))
+            .flatMap(site -> sites.nodesIn(site).stream())
+            .toList();
+    if (storing.isEmpty()) {
+      return "all data is lost";
     }
     if (left <= voters.size() / 2) {
-      return "the data is kept, but the store stops (" + left + " of " + voters.size() + " voters)";
+      return "the store is unavailable (no majority: " + left + " of " + voters.size() + " voters)";
     }
-    return dataSites == 1
-        ? "reads go on; only folders with --async take puts"
-        : "reads and writes go on";
+    String reads =
+        storing.stream().allMatch(node -> abilities.apply(node).servesChunks())
+            ? "reads continue"
+            : "some reads may fail";
+    List<NodeId> accepting =
+        storing.stream().filter(node -> abilities.apply(node).acceptsChunks()).toList();
+    if (accepting.size() < MIN_COPIES) {
+      return reads
+          + "; all puts fail, because a write needs "
+          + MIN_COPIES
+          + " nodes that accept chunks";
+    }
+    boolean twoSites = accepting.stream().map(sites::siteOf).distinct().count() > 1;
+    return reads
+        + (twoSites
+            ? "; puts continue, but an erasure code may need more nodes"
+            : "; only folders with --async take puts");
   }
 }

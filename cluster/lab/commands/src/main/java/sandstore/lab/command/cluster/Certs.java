@@ -182,10 +182,10 @@ public final class Certs implements LabCommand {
       if (!client.matches("[a-z][a-z0-9-]{0,39}") || owner.isNode()) {
         throw new UsageException(
             "a client cannot be called " + Style.sanitize(client),
-            "1 to 40 small letters, digits and -, and no node's name");
+            "use 1 to 40 lowercase letters, digits and -, but not the name of a node");
       }
       if (client.equals("authority")) {
-        throw new UsageException("the authority has a certificate already", "another name");
+        throw new UsageException("the authority has a certificate already", "choose another name");
       }
       owners.add(owner);
     }

@@ -64,7 +64,7 @@ final class LinkOptions {
     long rate = Quantities.size(Style.sanitize(text).replaceFirst("/s$", ""));
     if (rate < MIN_BYTES_PER_SECOND) {
       throw new UsageException(
-          "a bandwidth is 64KiB or more", "--bandwidth 2MiB, or --bandwidth off");
+          "the bandwidth must be at least 64KiB", "--bandwidth 2MiB, or --bandwidth off");
     }
     return rate;
   }

@@ -105,7 +105,7 @@ public final class SitesCommand implements LabCommand {
     Sites sites = view.sites().proto();
     List<String> text = new ArrayList<>(SiteReport.layout(view));
     if (withLosses) {
-      text.addAll(SiteText.losses(view.sites(), view.voters()));
+      text.addAll(SiteText.losses(view));
     }
     Map<String, Object> fields =
         new LinkedHashMap<>(

@@ -237,7 +237,7 @@ public final class Up implements LabCommand {
     }
     if (!view.sites().isEmpty()) {
       text.addAll(SiteReport.layout(view));
-      text.addAll(SiteText.losses(view.sites(), view.voters()));
+      text.addAll(SiteText.losses(view));
     }
     List<NodeId> learners =
         view.leader().map(NodeView::learners).orElse(List.of()).stream()

@@ -87,7 +87,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
     }
     Join.report(context, "up", "started and joined");
     context.note(
-        "it goes on without the lab; to stop it: sh "
+        "the cluster keeps running without the lab; to stop it: sh "
             + CommandLineParser.quoted(folder.resolve(SshPlatform.SCRIPT).toString())
             + " stop");
   }

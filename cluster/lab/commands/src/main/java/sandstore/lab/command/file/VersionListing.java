@@ -15,10 +15,17 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.Failure;
 import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListedVersion;
 import sandstore.proto.VersionsResponse;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
+import sandstore.wire.chunk.ReplicaList;
 
 /** The table of {@code ls --versions}: a row for each version, newest first. */
 final class VersionListing {
@@ -61,7 +68,7 @@ final class VersionListing {
         text.add(
             line(ListedVersion.newBuilder().setInfo(file.getSafe()).build())
                 + "  "
-                + Style.GOOD.of("safe: in two sites"));
+                + safety(context, file, call));
         Map<String, Object> fields =
             RemoteFiles.fields(file.getSafe().toBuilder().setPath(file.getPath()).build());
         fields.putAll(ImmutableMap.of("current", false, "removed", false, "safe", true));
@@ -87,6 +94,45 @@ final class VersionListing {
     }
     context.result(
         "versions", Map.of("path", path, "versions", rows, "more", more, "last", last), text);
+  }
+
+  /** The store retains a safe version also if its second site has since been lost. */
+  private static String safety(CommandContext context, FileHistory file, Call call)
+      throws InterruptedException {
+    List<ChunkRef> chunks;
+    try {
+      chunks =
+          context
+              .cluster()
+              .client()
+              .versions()
+              .manifest(file.getPath(), file.getSafe().getVersion(), call)
+              .getManifest()
+              .getChunksList();
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+      return Style.DIM.of("no longer retained");
+    }
+    ClusterView view = context.view();
+    SiteGroups sites = view.sites().groups();
+    boolean safe = true;
+    for (ChunkRef chunk : chunks) {
+      ReplicaList list = ReplicaList.of(chunk);
+      int needed = list.redundancy().needed();
+      List<NodeId> members = list.nodes().stream().filter(view.nodes()::containsKey).toList();
+      if (members.stream().filter(node -> view.abilities(node).servesChunks()).count() < needed) {
+        return Style.BAD.of("kept for restore --safe, but unreadable now");
+      }
+      safe &=
+          sites.survivesAnySite(
+              members.stream().filter(node -> view.abilities(node).countsAsCopy()).toList(),
+              needed);
+    }
+    return safe
+        ? Style.GOOD.of("safe: in two sites")
+        : Style.WARN.of("kept for restore --safe; it now depends on one site");
   }
 
   private static String line(ListedVersion version) {

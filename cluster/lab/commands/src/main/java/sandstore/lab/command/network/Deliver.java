@@ -75,7 +75,7 @@ public final class Deliver implements LinkCommand {
     while (!met.test(context.view())) {
       if (!context.await(view -> met.test(view) || isHeld(context), NEXT_MESSAGE_TIMEOUT)) {
         throw new ExpectationFailedException(
-            "no more message was held, and this is not true: %s; saw %s"
+            "no held message is left, and this is not true: %s; saw %s"
                 .formatted(
                     condition, ConditionOptions.evaluate(context, compiled, context.view()).saw()));
       }

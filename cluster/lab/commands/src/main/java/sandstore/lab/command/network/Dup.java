@@ -41,7 +41,7 @@ public final class Dup implements LinkCommand {
           || held.message().getKind().equals("WriteChunk")) {
         throw new UsageException(
             held.id() + (held.message().getReply() ? " is a reply" : " begins a stream"),
-            "dup copies requests of one message");
+            "dup can copy only a request that consists of one message");
       }
     }
     List<Held> copies = context.cluster().heldMessages().copy(selected);

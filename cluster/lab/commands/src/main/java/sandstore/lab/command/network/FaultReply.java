@@ -83,7 +83,10 @@ public record FaultReply(CommandContext context, String verb) {
             .toList();
     List<String> lines = new ArrayList<>(List.of(text));
     if (!paused.isEmpty()) {
-      lines.add(Style.WARN.of("pending: ") + NodeText.joined(paused) + " will follow when resumed");
+      lines.add(
+          Style.WARN.of("pending: ")
+              + NodeText.joined(paused)
+              + " will apply this change when resumed");
     }
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("rules", StatusDocument.of(view).get("faults"));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.proto.LinkRule;
 import sandstore.wire.Link;
@@ -24,7 +25,7 @@ public final class FaultRules {
 
   /** Whether the link is between programs and the S3 server. */
   static boolean isHttp(Link link) {
-    return !link.from().isNode() && !link.to().isNode();
+    return SiteLayout.CLIENTS.containsAll(List.of(link.from(), link.to()));
   }
 
   /** Changes the rules of these links, and removes the rules without an effect. */

@@ -70,10 +70,10 @@ public final class Heal implements LinkCommand {
     } else if (Links.hasArrow(named)) {
       Links parsed = Links.parse(context, named);
       Quantities.requireEnd(parsed.rest(), "like this: heal node1 <-> node2");
-      links = parsed.links()::contains;
+      links = parsed.all()::contains;
       nodes = node -> false;
     } else {
-      List<NodeId> ends = context.ends(named);
+      List<NodeId> ends = Links.ends(context, named);
       links = link -> ends.contains(link.from()) || ends.contains(link.to());
       nodes = ends::contains;
     }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.control.FutureMembers;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.Link;
@@ -22,6 +23,7 @@ import sandstore.wire.NodeId;
         "Cuts all links between these nodes and the others. The client still reaches them.",
     footer = {
       "An isolated site is not split internally, and only the clients in that site can reach it.",
+      "The nodes are also cut off from members that are added later.",
       "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  isolate leader",
@@ -40,8 +42,11 @@ public final class Isolate implements LabCommand {
     if (!context.cluster().selector().sites(targets).isEmpty()) {
       nodes.addAll(SiteLayout.CLIENTS);
     }
+    nodes.addAll(FutureMembers.all(context.view().sites()));
     List<Link> links =
-        Links.bothWays(Links.outsideSites(context, targets, Links.between(isolated, nodes)));
+        Links.bothWays(
+            Links.outsideSites(
+                context, targets, Links.between(Links.ends(context, targets), nodes)));
     new FaultReply(context, "isolate")
         .changeLinks(
             rules -> FaultRules.change(rules, links, rule -> rule.setCut(true)),

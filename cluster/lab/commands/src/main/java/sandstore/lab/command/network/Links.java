@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.cluster.control.FutureMembers;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.proto.LinkRule;
@@ -17,17 +18,40 @@ import sandstore.wire.SiteMap;
 /**
  * The links that {@code A -> B} or {@code A <-> B} names, and the words that follow.
  *
+ * @param future the links of the members that {@code all} or a site may get later
  * @param names as typed, if a side is a site; otherwise empty
  */
-record Links(List<Link> links, List<String> rest, String names) {
+record Links(List<Link> links, List<Link> future, List<String> rest, String names) {
   static final String USAGE = "like this: node1 -> node2, or both ways: node1 <-> node2";
 
   private static final Set<String> ARROWS = Set.of("->", "<->");
 
-  /** Every link from a node of the first group to one of the second. */
+  /** The ends that the words name, and the {@link FutureMembers} of {@code all} or of a site. */
+  static List<NodeId> ends(CommandContext context, List<String> words) {
+    Stream<NodeId> future =
+        words.contains("all")
+            ? FutureMembers.all(context.view().sites()).stream()
+            : context.cluster().selector().sites(words).stream().map(FutureMembers::in);
+    return Stream.concat(context.ends(words).stream(), future).toList();
+  }
+
+  /** The present links and the future ones. */
+  List<Link> all() {
+    return Stream.concat(links.stream(), future.stream()).toList();
+  }
+
+  private static boolean isFuture(Link link) {
+    return FutureMembers.isPlaceholder(link.from()) || FutureMembers.isPlaceholder(link.to());
+  }
+
+  /** Every link from the first group to the second. A placeholder can stand for both ends. */
   static List<Link> between(Collection<NodeId> from, Collection<NodeId> to) {
     return from.stream()
-        .flatMap(a -> to.stream().filter(b -> !a.equals(b)).map(b -> new Link(a, b)))
+        .flatMap(
+            a ->
+                to.stream()
+                    .filter(b -> !a.equals(b) || FutureMembers.isPlaceholder(a))
+                    .map(b -> new Link(a, b)))
         .toList();
   }
 
@@ -44,9 +68,10 @@ record Links(List<Link> links, List<String> rest, String names) {
     List<String> named = context.cluster().selector().sites(words);
     return links.stream()
         .filter(
-            link ->
-                sites.areApart(link.from(), link.to())
-                    || !named.contains(sites.siteOf(link.from())))
+            link -> {
+              String site = FutureMembers.siteOf(link.from(), sites);
+              return !named.contains(site) || !site.equals(FutureMembers.siteOf(link.to(), sites));
+            })
         .toList();
   }
 
@@ -66,16 +91,18 @@ record Links(List<Link> links, List<String> rest, String names) {
     if (arrow == 0 || arrow + 1 >= words.size()) {
       throw new UsageException("a link is two names and an arrow", USAGE);
     }
-    List<NodeId> from = context.ends(words.subList(0, arrow));
-    List<NodeId> to = context.ends(words.subList(arrow + 1, arrow + 2));
+    List<NodeId> from = ends(context, words.subList(0, arrow));
+    List<NodeId> to = ends(context, words.subList(arrow + 1, arrow + 2));
     List<String> sides = words.subList(0, arrow + 2);
     List<Link> links =
         sides.contains("all") ? outsideSites(context, sides, between(from, to)) : between(from, to);
-    if (links.isEmpty()) {
+    if (links.stream().allMatch(Links::isFuture)) {
       throw new UsageException("a node has no link to itself", USAGE);
     }
+    List<Link> named = words.get(arrow).equals("->") ? links : bothWays(links);
     return new Links(
-        words.get(arrow).equals("->") ? links : bothWays(links),
+        named.stream().filter(link -> !isFuture(link)).toList(),
+        named.stream().filter(Links::isFuture).toList(),
         words.subList(arrow + 2, words.size()),
         context.cluster().selector().sites(sides).isEmpty() ? "" : String.join(" ", sides));
   }
@@ -92,6 +119,6 @@ record Links(List<Link> links, List<String> rest, String names) {
             ? names
             : links.stream().map(Link::toString).collect(Collectors.joining(", "));
     reply.changeLinks(
-        rules -> FaultRules.change(rules, links, fault), reply.verb() + ": " + listed + details);
+        rules -> FaultRules.change(rules, all(), fault), reply.verb() + ": " + listed + details);
   }
 }

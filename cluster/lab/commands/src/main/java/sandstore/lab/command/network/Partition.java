@@ -2,6 +2,8 @@ package sandstore.lab.command.network;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,12 +14,14 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.control.FutureMembers;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -28,7 +32,8 @@ import sandstore.wire.NodeId;
     footer = {
       "The nodes that you do not name form one more group. The client reaches all groups, unless",
       "you put it into one. A site includes the clients in it. A partition replaces earlier cuts;",
-      "heal removes all faults.",
+      "heal removes all faults. A member that is added later joins the largest group, or the group",
+      "with most nodes of its site.",
       "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  partition node1,node2 | node3,node4,node5",
@@ -47,7 +52,9 @@ public final class Partition implements LabCommand {
     List<List<NodeId>> groups = groups(context);
     String names = groups.stream().map(NodeText::joined).collect(Collectors.joining("  |  "));
     new FaultReply(context, "partition")
-        .changeLinks(rules -> FaultRules.partition(rules, groups), "partitioned: " + names);
+        .changeLinks(
+            rules -> FaultRules.partition(rules, withFutureMembers(groups, context.view().sites())),
+            "partitioned: " + names);
     ClusterView view = context.view();
     if (!view.voters().isEmpty() && view.voters().size() < view.nodes().size()) {
       String counts =
@@ -61,6 +68,22 @@ public final class Partition implements LabCommand {
               + view.majority()
               + " are needed");
     }
+  }
+
+  private static List<List<NodeId>> withFutureMembers(List<List<NodeId>> groups, SiteMap sites) {
+    List<List<NodeId>> extended = new ArrayList<>();
+    groups.forEach(group -> extended.add(new ArrayList<>(group)));
+    for (NodeId future : FutureMembers.all(sites)) {
+      String site = FutureMembers.siteOf(future, sites);
+      Comparator<List<NodeId>> byNodesInSite =
+          Comparator.comparingLong(
+              group ->
+                  group.stream()
+                      .filter(end -> end.isNode() && sites.siteOf(end).equals(site))
+                      .count());
+      Collections.max(extended, byNodesInSite).add(future);
+    }
+    return extended;
   }
 
   private List<List<NodeId>> groups(CommandContext context) {
@@ -98,7 +121,7 @@ public final class Partition implements LabCommand {
               .toList());
     }
     if (groups.size() < 2) {
-      throw new UsageException("a partition has two sides at least", USAGE);
+      throw new UsageException("a partition needs at least two sides", USAGE);
     }
     return groups;
   }

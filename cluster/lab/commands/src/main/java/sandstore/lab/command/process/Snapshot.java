@@ -13,6 +13,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.control.SnapshotCall;
+import sandstore.lab.command.repair.SkippedNodes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
@@ -51,6 +52,10 @@ public final class Snapshot implements LabCommand {
         targets.isEmpty()
             ? context.view().running().stream().map(NodeView::id).toList()
             : context.nodes(targets);
+    if (nodes.isEmpty()) {
+      throw SkippedNodes.noNode("no snapshot was saved", context.view());
+    }
+    List<String> skipped = targets.isEmpty() ? SkippedNodes.notRunning(context.view()) : List.of();
     Map<String, Object> snapshots = new LinkedHashMap<>();
     List<String> unchanged = new ArrayList<>();
     List<String> text = new ArrayList<>();
@@ -72,6 +77,7 @@ public final class Snapshot implements LabCommand {
         text.add(line + " already; nothing is new");
       }
     }
+    text.addAll(SkippedNodes.warning("skipped", skipped));
     context.result("snapshot", Map.of("snapshots", snapshots, "unchanged", unchanged), text);
   }
 }

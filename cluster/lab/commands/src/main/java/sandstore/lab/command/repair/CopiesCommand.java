@@ -54,7 +54,7 @@ public final class CopiesCommand implements LabCommand {
     context.result(
         "copies",
         Map.of("copies", cluster.copies()),
-        CopiesText.of(cluster) + (raises ? "; repair makes those that are missing" : ""));
+        CopiesText.of(cluster) + (raises ? "; repair will add the missing copies" : ""));
   }
 
   private static boolean hasWorkOrNoChunks(ClusterView view) {

@@ -2,6 +2,8 @@ package sandstore.lab.command.repair;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +60,10 @@ public final class Gc implements LabCommand {
     long marked =
         RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();
     String orphans = Quantities.count(marked, "orphan", "orphans");
-    context.result(
-        "gc", Map.of("marked", marked), marked == 0 ? "no orphans" : orphans + " marked");
+    List<String> text =
+        new ArrayList<>(
+            List.of(marked == 0 ? "no orphans found" : orphans + " marked for deletion"));
+    text.addAll(SkippedNodes.warning("not searched", SkippedNodes.byLeader(context.view())));
+    context.result("gc", Map.of("marked", marked), text);
   }
 }

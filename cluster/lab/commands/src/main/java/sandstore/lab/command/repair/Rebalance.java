@@ -1,6 +1,8 @@
 package sandstore.lab.command.repair;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -10,9 +12,14 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
+import sandstore.proto.Failure;
+import sandstore.wire.UnknownOutcome;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -37,28 +44,43 @@ public final class Rebalance implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     if (!when.equals("now")) {
-      throw new UsageException("rebalance knows only the word now", "rebalance now");
+      throw new UsageException("the only argument of rebalance is now", "rebalance now");
     }
     long endedBefore = context.view().repairState().ended(WORK);
     var rebalance = sandstore.proto.Rebalance.getDefaultInstance();
     var moves = RepairText.begin(context, BeginRequest.newBuilder().setRebalance(rebalance));
     long failed = 0;
     if (moves.getChunks() > 0) {
+      ClusterView begun = context.view();
       RepairText.follow(
           context,
           RepairState.WorkKind.REBALANCE,
-          v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
+          v -> v.repairState().ended(WORK) > endedBefore || !hasSameLeader(begun, v) ? 0 : 1);
+      if (!hasSameLeader(begun, context.view())) {
+        throw new UnknownOutcome(
+            Failure.Code.LEADER_STEPPED_DOWN,
+            "rebalancing stopped, because the leader changed; some copies may have moved");
+      }
       RepairState.Work work = context.view().repairState().works().get(WORK);
       failed = work == null ? 0 : work.problems();
     }
     long moved = moves.getChunks() - failed;
     String copies = Quantities.count(moved, "copy", "copies");
-    String text = copies + " (" + ByteSizes.of(moves.getBytes()) + ") moved";
+    List<String> text = new ArrayList<>();
+    if (moves.getChunks() == 0) {
+      text.add("nothing was moved: no safe move would improve the balance");
+    } else if (failed == 0) {
+      text.add(copies + " (" + ByteSizes.of(moves.getBytes()) + ") moved");
+    } else {
+      text.add(copies + " moved, " + Style.WARN.of(failed + " failed"));
+    }
+    text.addAll(SkippedNodes.warning("left out", SkippedNodes.byLeader(context.view())));
     context.result(
-        "rebalance",
-        Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed),
-        moves.getChunks() == 0
-            ? "the nodes have about the same number of bytes already"
-            : text + (failed == 0 ? "" : ", " + failed + " failed"));
+        "rebalance", Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed), text);
+  }
+
+  private static boolean hasSameLeader(ClusterView before, ClusterView now) {
+    return now.leader().isPresent()
+        && now.leader().map(NodeView::term).equals(before.leader().map(NodeView::term));
   }
 }

@@ -63,13 +63,13 @@ public final class Repair implements LabCommand {
     RepairSettings.Builder settings = cluster.faults().repairSettings().toBuilder();
     if (rate != null) {
       if (rate < MIN_RATE) {
-        throw new UsageException("a rate is 64KiB or more", "repair --rate 100MiB");
+        throw new UsageException("the rate must be at least 64KiB", "repair --rate 100MiB");
       }
       settings.setBytesPerSecond(rate);
     }
     if (grace != null) {
       if (grace.isZero()) {
-        throw new UsageException("a grace period is 1ms or more", "repair --grace 10s");
+        throw new UsageException("the grace period must be at least 1ms", "repair --grace 10s");
       }
       settings.setGraceMillis(grace.toMillis());
     }
@@ -82,7 +82,7 @@ public final class Repair implements LabCommand {
     List<RepairState.Work> works = view.repairState().underWay();
     List<String> text = new ArrayList<>();
     text.add(
-        "copies are made at %s/s, after a node is away for %s s"
+        "repair copies up to %s/s, and starts when a node has been missing for %s s"
             .formatted(ByteSizes.of(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = System.nanoTime();

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
@@ -22,6 +23,8 @@ import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -64,6 +67,10 @@ public final class Scrub implements LabCommand {
         words.size() > 1
             ? context.nodes(words.subList(1, words.size()))
             : context.view().running().stream().map(NodeView::id).toList();
+    if (nodes.isEmpty()) {
+      throw SkippedNodes.noNode("nothing was checked", context.view());
+    }
+    List<String> skipped = words.size() > 1 ? List.of() : SkippedNodes.notRunning(context.view());
     BeginRequest request =
         BeginRequest.newBuilder()
             .setScrub(sandstore.proto.Scrub.newBuilder().setParity(parity))
@@ -79,6 +86,7 @@ public final class Scrub implements LabCommand {
       bytes += begun.getBytes();
     }
     RepairText.follow(context, RepairState.WorkKind.SCRUB, view -> left(view, endedBefore));
+    requireFinished(context.view(), endedBefore);
     Map<String, RepairState.Work> works = context.view().repairState().works();
     long damaged =
         nodes.stream()
@@ -104,6 +112,7 @@ public final class Scrub implements LabCommand {
     unchecked.forEach(
         problem ->
             text.add(Style.WARN.of("not all parities were checked: " + Style.sanitize(problem))));
+    text.addAll(SkippedNodes.warning("not checked", skipped));
     context.result(
         "scrub",
         Map.of(
@@ -116,8 +125,24 @@ public final class Scrub implements LabCommand {
             "damaged",
             damaged,
             "unchecked",
-            unchecked),
+            unchecked,
+            "skipped",
+            skipped),
         text);
+  }
+
+  private static void requireFinished(ClusterView view, Map<NodeId, Long> endedBefore) {
+    List<NodeId> stopped =
+        endedBefore.keySet().stream()
+            .filter(
+                node -> view.repairState().ended(work(node)) <= endedBefore.getOrDefault(node, 0L))
+            .sorted()
+            .toList();
+    if (!stopped.isEmpty()) {
+      throw new DefiniteFailure(
+          Failure.Code.UNREACHABLE,
+          "not all copies were checked: " + NodeText.joined(stopped) + " stopped during the scrub");
+    }
   }
 
   private static String work(NodeId node) {

@@ -68,7 +68,9 @@ public final class SiteReport {
             .addAllAlive(
                 NodeId.names(
                     view.nodeIds(
-                        node -> node.alive() && view.connected(NodeId.CLIENT, node.id()))));
+                        node ->
+                            view.abilities(node.id()).servesChunks()
+                                && view.connected(NodeId.CLIENT, node.id()))));
     try {
       return view.leader()
           .or(() -> view.running().stream().max(Comparator.comparingLong(NodeView::appliedIndex)))
@@ -100,8 +102,8 @@ public final class SiteReport {
                     "  "
                         + Style.sanitize(file.getPath())
                         + (file.getSafeVersion() == 0
-                            ? ": no version is safe"
-                            : ": version %s is safe (restore %s --safe)"
+                            ? ": no readable version to restore"
+                            : ": version %s is readable (restore %s --safe)"
                                 .formatted(
                                     file.getSafeVersion(), RemoteFiles.typed(file.getPath())))));
     long more = answer.getUnavailableFiles() - (text.size() - 1);
@@ -183,7 +185,9 @@ public final class SiteReport {
         down
             + (whole
                 ? "; the other sites have every file"
-                : MissingQuorum.of(view).isEmpty() ? "" : ", and no majority is left (why)"));
+                : MissingQuorum.of(view).isEmpty()
+                    ? ""
+                    : ", and no majority is left; run \"why\""));
     answer.ifPresent(found -> unavailable(found, FEW_FILES).forEach(context::note));
   }
 }

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.view.ClusterView;
@@ -36,6 +37,7 @@ import sandstore.proto.RepairSettings;
 import sandstore.proto.Sites;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 /**
  * Keeps the fault configuration and sends it to every running node.
@@ -56,6 +58,7 @@ public final class FaultPublisher {
   private final Consumer<Orders> applyLocally;
   private final ScheduledExecutorService timer;
   private final Map<Link, LinkRule> rules = new LinkedHashMap<>();
+  private final Map<Link, LinkRule> futureRules = new LinkedHashMap<>();
   private final Map<NodeId, NodeRule> nodeRules = new TreeMap<>();
   private final Map<Link, LinkRule> hiddenRules = new LinkedHashMap<>();
   private final Map<NodeId, NodeRule> hiddenNodeRules = new TreeMap<>();
@@ -109,7 +112,7 @@ public final class FaultPublisher {
   public synchronized void adopt(Orders active) {
     reportChange(
         () -> {
-          setLinks(active.getRulesList());
+          setLinks(withFutureRules(active.getRulesList()));
           setNodes(active.getNodeRulesList());
           holds = new LinkedHashSet<>(active.getHoldsList());
           repair = active.getRepair();
@@ -158,20 +161,45 @@ public final class FaultPublisher {
     }
   }
 
-  /** Changes the link rules. The last rule for a link counts. A rule without effect is removed. */
+  /** The link rules that are not hidden, with those for {@link FutureMembers}. */
+  public synchronized List<LinkRule> linkRules() {
+    return withFutureRules(rules.values());
+  }
+
+  private List<LinkRule> withFutureRules(Collection<LinkRule> present) {
+    return Stream.concat(present.stream(), futureRules.values().stream()).toList();
+  }
+
+  /**
+   * Changes the {@link #linkRules}. The last rule for a link counts. A rule without effect is
+   * removed.
+   */
   public Collection<NodeId> changeLinks(UnaryOperator<Collection<LinkRule>> change)
       throws InterruptedException {
-    return awaitApplied(publish(() -> setLinks(change.apply(List.copyOf(rules.values())))));
+    return awaitApplied(publish(() -> setLinks(change.apply(linkRules()))));
+  }
+
+  /**
+   * Gives a new member the link faults of {@link FutureMembers}. It does not wait for the nodes.
+   */
+  public void extendLinksTo(NodeId member) {
+    if (linkRules().stream().anyMatch(FutureMembers::concern)) {
+      String site = new SiteMap(sites.get()).siteOf(member);
+      publish(() -> setLinks(FutureMembers.extend(linkRules(), member, site)));
+    }
   }
 
   private void setLinks(Collection<LinkRule> wanted) {
     rules.clear();
+    futureRules.clear();
     for (LinkRule rule : wanted) {
-      rules.remove(link(rule));
+      Map<Link, LinkRule> byLink = FutureMembers.concern(rule) ? futureRules : rules;
+      byLink.remove(link(rule));
       if (!rule.equals(LinkRule.newBuilder().setFrom(rule.getFrom()).setTo(rule.getTo()).build())) {
-        rules.put(link(rule), rule);
+        byLink.put(link(rule), rule);
       }
     }
+    futureRules.values().removeIf(rule -> FutureMembers.isHealed(rule, rules.values()));
   }
 
   /** Changes the node rules. A rule without effect is removed. */

@@ -73,7 +73,7 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
           "there is no certificate for " + name + " in " + folder,
           "certs "
               + CommandLineParser.quoted(folder.toString())
-              + " --nodes 15 makes those that are missing");
+              + " --nodes 15 creates the missing certificates");
     }
     try {
       credentials.check();

@@ -130,6 +130,7 @@ public record DiskCommands(
   /** Whether the node's last process was quarantined, or refused its incomplete folder. */
   public static boolean hasBadMetadata(NodeView node) {
     return !node.quarantined().isEmpty()
+        || node.exitCause().equals(ExitCause.LOST_LOG)
         || ExitCause.refusal(node.exitCause())
             .filter(refusal -> refusal.kind() == ExitCause.Kind.LOST_FOLDER)
             .isPresent();

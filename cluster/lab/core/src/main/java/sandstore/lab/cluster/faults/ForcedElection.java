@@ -54,7 +54,7 @@ public final class ForcedElection {
   public String campaign(NodeId node) throws InterruptedException {
     if (!spec.isRaft()) {
       throw new UsageException(
-          "there are no elections in " + spec.topology(), "up raft has elections");
+          "there are no elections in " + spec.topology(), "only the topology raft has elections");
     }
     control.require(node);
     long own = term(feed.view(), node);

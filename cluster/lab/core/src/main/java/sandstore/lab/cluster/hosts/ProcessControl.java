@@ -140,7 +140,9 @@ public final class ProcessControl implements NodeControl {
     labEvents.report(
         Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
     feed.awaitOrFail(
-        view -> state(view, node) != Process.RUNNING, TIMEOUT, node + " is not seen paused");
+        view -> state(view, node) == Process.PAUSED || state(view, node) == Process.EXITED,
+        TIMEOUT,
+        node + " has not paused");
   }
 
   /** Sends SIGCONT. Returns when the node has applied the newest fault configuration. */
@@ -180,7 +182,7 @@ public final class ProcessControl implements NodeControl {
     requireRunning(node);
     if (state(node) == Process.PAUSED) {
       throw new UsageException(
-          node + " is paused, and could not close its files",
+          node + " is paused, so it cannot shut down gracefully",
           "resume " + node + " first, or kill it");
     }
   }
@@ -189,7 +191,7 @@ public final class ProcessControl implements NodeControl {
   public void requirePausable(NodeId node) {
     requireRunning(node);
     if (state(node) == Process.PAUSED) {
-      throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
+      throw new UsageException(node + " is paused already", "resume " + node + " continues it");
     }
   }
 
@@ -197,7 +199,7 @@ public final class ProcessControl implements NodeControl {
   public NodeHandle require(NodeId node) {
     String hint =
         feed.view().hasNode(node, NodeView::wiped)
-            ? "its data was wiped; why says what helps"
+            ? "its data was wiped; run \"why\" for the next step"
             : "start " + node + " starts it";
     var process = processes.process(node);
     return process.orElseThrow(() -> new UsageException(node + " is not running", hint));

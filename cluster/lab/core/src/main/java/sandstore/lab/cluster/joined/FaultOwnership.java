@@ -90,7 +90,7 @@ public final class FaultOwnership {
       releaseOrLetExpire(wanted);
       throw new UsageException(
           Style.sanitize(refusal.get()) + "; nothing was changed",
-          "you can look; it gives them up when its faults have ended, or "
+          "you can still observe; that lab releases control when its faults end, or "
               + length.toSeconds()
               + " s after it has died");
     }

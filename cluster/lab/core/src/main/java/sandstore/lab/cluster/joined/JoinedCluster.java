@@ -223,7 +223,7 @@ public final class JoinedCluster {
           Failure.Code.TIMEOUT,
           "the cluster is founded, but only "
               + ready
-              + " nodes are ready; they may not reach each other, and logs says why");
+              + " nodes are ready; they may be unable to reach each other; see logs");
     }
     OptionalWait.await(
         feed,
@@ -290,7 +290,7 @@ public final class JoinedCluster {
             Failure.Code.UNREACHABLE,
             "init may have reached "
                 + node
-                + ", and init goes on: "
+                + "; repeat init to complete it: "
                 + failure.failure().getMessage());
       }
       return false;

@@ -190,6 +190,7 @@ public final class JoinedNodes implements NodeHosts {
     }
     addresses.set(now.values());
     added.forEach(this::watch);
+    added.forEach(entry -> context.timer().execute(() -> faults.extendLinksTo(entry.id())));
     for (NodeId left : List.copyOf(Sets.difference(nodes.keySet(), now.keySet()))) {
       Optional.ofNullable(nodes.remove(left)).ifPresent(RemoteNode::close);
       expiries.unload(left);

@@ -212,7 +212,11 @@ record NodeJoin(
       throws InterruptedException {
     steps.archiveFolder(node);
     var member = new NodeList.Member(zone, generation, false, false, false);
+    boolean isNew = !stateFile.nodeList().has(node);
     stateFile.change(list -> list.with(node, member.joiningAs(role(vote))));
+    if (isNew) {
+      faults.extendLinksTo(node);
+    }
     report.accept(node + " is admitted, generation " + generation + ", in " + zone);
     boolean bringsChunks = steps.home().keptChunks(node).exist();
     launch(node);

@@ -57,19 +57,20 @@ public record ClusterSpec(
     requireRange("replicas", replicas, 1, nodes);
     requireOneOf(PLACEMENTS, placement, "placement", "placements");
     if (chunkSize < MIN_CHUNK_SIZE || chunkSize > MAX_CHUNK_SIZE) {
-      throw new UsageException("a chunk is 64KiB to 64MiB", "the usual size is 8MiB");
+      throw new UsageException("the chunk size must be 64KiB to 64MiB", "the usual size is 8MiB");
     }
     requireOneOf(PACES, pace, "pace", "paces");
     if (pace.equals("manual") && topology != TopologyKind.RAFT) {
       throw new UsageException(
-          "only raft has a pace manual", topology + " goes at the paces fast, real and slow");
+          "--pace manual needs the topology raft",
+          topology + " supports the paces fast, real and slow");
     }
     long most = electionTimeout(pace).toMillis() / 4;
     if (sites.settings().getRttMillisList().stream().anyMatch(rtt -> rtt > most)) {
       throw new UsageException(
           "at pace "
               + pace
-              + " a round trip has at most "
+              + " a round trip may take at most "
               + most
               + " ms, a quarter of the election timeout",
           "use --rtt " + most + "ms; the pace slow allows 750 ms");

@@ -48,7 +48,9 @@ public record SiteLayout(List<Integer> sizes, Sites settings) {
   public static SiteLayout of(String sizes, String witness) {
     if (!sizes.matches(" *[1-9][0-9]?( *[+,] *[1-9][0-9]?){1,4} *")) {
       throw new UsageException(
-          "--sites has the nodes of 2 to 5 sites, not \"" + Style.sanitize(sizes) + "\"",
+          "--sites needs the number of nodes in each of 2 to 5 sites, not \""
+              + Style.sanitize(sizes)
+              + "\"",
           "up raft --sites 2+2+1");
     }
     List<Integer> numbers = numbers(sizes);

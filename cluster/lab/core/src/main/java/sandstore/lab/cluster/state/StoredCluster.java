@@ -135,7 +135,7 @@ public record StoredCluster(
               + spec.describe()
               + ", begun with "
               + spec.sites().options(),
-          spec.restartLine() + " goes on with it; reset removes it");
+          spec.restartLine() + " starts it again; reset removes it");
     }
     boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
@@ -146,7 +146,7 @@ public record StoredCluster(
         ("up " + spec.topology() + " --nodes " + spec.nodes())
             + (" --zones " + spec.zones() + " --replicas " + spec.replicas())
             + (usual ? "" : " --placement " + spec.placement())
-            + " goes on with it; reset removes it");
+            + " starts it again; reset removes it");
   }
 
   private static int number(Properties p, String key) {

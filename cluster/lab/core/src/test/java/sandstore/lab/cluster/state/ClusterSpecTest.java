@@ -75,7 +75,8 @@ class ClusterSpecTest {
             List.of(
                 "raft", 3, 1, 0, "spread", 1 << 20, "real", "replicas must be 1 to 3 here, not 0"),
             List.of("raft", 3, 1, 1, "chance", 1 << 20, "real", "there is no placement chance"),
-            List.of("raft", 3, 1, 1, "spread", 1000, "real", "a chunk is 64KiB to 64MiB"),
+            List.of(
+                "raft", 3, 1, 1, "spread", 1000, "real", "the chunk size must be 64KiB to 64MiB"),
             List.of("raft", 3, 1, 1, "spread", 1 << 20, "brisk", "there is no pace brisk"))) {
       assertThatThrownBy(
               () ->
