@@ -31,7 +31,7 @@ final class JsonPage {
               + "\\((list of |map of )?(string|number|boolean|\\[\\w+])[()]");
   private static final Pattern INCLUSION = Pattern.compile("[Aa]ll fields of (\\[\\w+])");
 
-  private final String text = read();
+  private final String text;
 
   /** The text of each section, by {@code kind} or {@code [Object]}. */
   private final Map<String, String> sections = new HashMap<>();
@@ -39,6 +39,11 @@ final class JsonPage {
   private final Map<String, Set<String>> fieldsByKind = new HashMap<>();
 
   JsonPage() {
+    this(Path.of("../cluster/docs/json.md"));
+  }
+
+  JsonPage(Path page) {
+    text = read(page);
     for (MatchResult section : SECTION.matcher(text).results().toList()) {
       String heading = section.group(1);
       List<String> names =
@@ -56,9 +61,9 @@ final class JsonPage {
     }
   }
 
-  private static String read() {
+  private static String read(Path page) {
     try {
-      return Files.readString(Path.of("../cluster/docs/json.md"));
+      return Files.readString(page);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -93,6 +98,13 @@ final class JsonPage {
 
   Set<String> kinds() {
     return fieldsByKind.keySet();
+  }
+
+  /** All fields, each with its kind and its type. */
+  Set<String> fields() {
+    Set<String> all = new TreeSet<>();
+    fieldsByKind.forEach((kind, fields) -> fields.forEach(field -> all.add(kind + " " + field)));
+    return all;
   }
 
   /** The simple names of all fields of these kinds, at any depth. */

@@ -138,6 +138,13 @@ class JsonPageTest {
   }
 
   @Test
+  void listsEachFieldOfTheReleasedPage() {
+    var released = new JsonPage(Path.of("src/test/resources/released/1037146e/json.md.txt"));
+    assertThat(released.fields()).hasSizeGreaterThan(400);
+    assertThat(PAGE.undocumented(released.fields())).isEmpty();
+  }
+
+  @Test
   void aNewKindANewFieldAndAnotherTypeAreNoticed() {
     Set<String> wrong =
         Set.of("new v number", "put new str", "put length str", "ls new[] ?", "mv path str");

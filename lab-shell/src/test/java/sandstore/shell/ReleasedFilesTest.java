@@ -11,9 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The recording, the histories and the exit statuses of the released version 1930f01 still hold.
- */
+/** The recordings, the histories and the exit statuses of the released versions still hold. */
 @Tag("slow")
 class ReleasedFilesTest {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
@@ -32,6 +30,13 @@ class ReleasedFilesTest {
 
     assertThat(answer.status()).as(answer.err()).isZero();
     assertThat(answer.out()).contains("raft", "node1", "node2", "node3");
+  }
+
+  @Test
+  void aRecordingWithReasonsAndASurveyPlays() throws Exception {
+    var answer = run("replay", RELEASED.resolve("1037146e/run.rec").toString(), "all", "--once");
+    assertThat(answer.status()).as(answer.err()).isZero();
+    assertThat(answer.out()).contains("/logs/app");
   }
 
   @ParameterizedTest

@@ -184,6 +184,15 @@ class ReleasedHomesTest {
             .toList());
   }
 
+  @Test
+  void aHomeOfFormat7IsWhole() throws Exception {
+    unpack("1037146e/format7");
+    LabProcess.Answer answer = run(lines("1037146e/format7.lab"));
+    assertThat(answer.status()).as(answer.err()).isZero();
+    assertSums(
+        lines("1037146e/files.sha256").stream().filter(line -> line.contains(" f7-")).toList());
+  }
+
   private static List<String> onFreePort(String script) throws IOException {
     return lines(script).stream()
         .map(line -> line.equals("serve s3") ? "serve s3 --port 0" : line)

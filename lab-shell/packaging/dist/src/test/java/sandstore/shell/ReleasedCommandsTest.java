@@ -17,6 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -27,8 +29,8 @@ import sandstore.lab.LocalLab;
 
 /**
  * Every command and option of the releases can still be typed. {@code released/commands.txt} lists
- * those of 1930f01, and {@code released/393613fe/commands.md.txt} is the manual of that release.
- * Neither is ever edited.
+ * those of 1930f01, and each {@code commands.md.txt} is the manual of a later release. None is ever
+ * edited.
  */
 class ReleasedCommandsTest {
   /** Names of an option, what its value is called or of which type it is, and the rest. */
@@ -145,11 +147,13 @@ class ReleasedCommandsTest {
     assertThat(tried).isGreaterThan(250);
   }
 
-  @Test
-  void everyCommandAndOptionInTheManualOf393613feExists() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"393613fe", "1037146e"})
+  void everyCommandAndOptionInTheManualExists(String release) throws IOException {
     CommandCatalog catalog = CommandCatalog.load();
     int options = 0;
-    for (MatchResult help : HELP.matcher(resource("393613fe/commands.md.txt")).results().toList()) {
+    for (MatchResult help :
+        HELP.matcher(resource(release + "/commands.md.txt")).results().toList()) {
       String command = help.group(1);
       assertThat(catalog.spec(command)).as(command).isPresent();
       CommandSpec spec = catalog.spec(command).orElseThrow();
