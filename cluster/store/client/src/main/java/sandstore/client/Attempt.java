@@ -7,6 +7,7 @@ import io.grpc.Channel;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +21,12 @@ import sandstore.wire.transport.HeldTime;
  */
 final class Attempt extends ClientStreamTracer.Factory {
   private volatile boolean maybeSent;
+  private boolean timedOut;
+
+  /** Whether the time of the attempt ran out. */
+  boolean timedOut() {
+    return timedOut;
+  }
 
   /** Whether the request may have left this process. */
   boolean maybeSent() {
@@ -64,6 +71,7 @@ final class Attempt extends ClientStreamTracer.Factory {
       return answer.get();
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
+      timedOut = Status.fromThrowable(cause).getCode() == Status.Code.DEADLINE_EXCEEDED;
       throw Failures.fromStatus(cause, maybeSent);
     } catch (InterruptedException e) {
       answer.cancel(true);

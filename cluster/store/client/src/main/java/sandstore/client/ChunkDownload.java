@@ -19,7 +19,6 @@ import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
 import sandstore.proto.ReadChunkRequest;
 import sandstore.proto.Waited;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -31,7 +30,7 @@ import sandstore.wire.error.Failures;
 /** Downloads one piece of a chunk from one node into a buffer, and verifies each frame. */
 final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   /** If a node sends nothing for this long, the client tries another replica. */
-  static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration STATUS_WAIT = Duration.ofMillis(500);
@@ -41,6 +40,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   /** The node always verifies a smaller piece itself, because that is cheap. */
   private static final int MIN_ZERO_COPY_BYTES = 1 << 20;
 
+  private final ClientResources client;
   private final byte[] buffer;
   private final int start;
   private final int length;
@@ -49,19 +49,24 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   private final Race race;
   private final @Nullable DataConnection connection;
   private final Deque<DataFrame> announced = new ArrayDeque<>();
+
+  /** Earlier than the request, because a paused node already delays the data connection. */
+  private final long createdNanos = System.nanoTime();
+
   private final long begunNanos;
   private long answeredNanos;
   private boolean answered;
   private int filled;
   private int crc32c;
   private boolean damaged;
+  private boolean stalled;
   private boolean closed;
   private boolean released;
   private @Nullable StoreException failure;
 
   /**
-   * The downloads of a hedged read share one buffer. The first to get a reply wins it. This object
-   * is also their lock.
+   * The downloads of a {@link ReplicaRace} share one buffer. The first to get a reply wins it. This
+   * object is also their lock.
    */
   static final class Race {
     private final Piece piece;
@@ -95,12 +100,16 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
       return true;
     }
 
-    /** Returns the winner; the first download if all have failed; null after the timeout. */
-    synchronized @Nullable ChunkDownload awaitWinner(List<ChunkDownload> all, Duration timeout)
-        throws InterruptedException {
-      boolean decided =
-          await(timeout, () -> winner != null || all.stream().allMatch(d -> d.closed));
-      return decided && winner == null ? all.get(0) : winner;
+    /**
+     * Waits until the race has a winner, or these downloads have failed. Returns false after the
+     * timeout.
+     */
+    boolean awaitWinner(List<ChunkDownload> running, Duration timeout) throws InterruptedException {
+      return await(timeout, () -> winner != null || running.stream().allMatch(d -> d.closed));
+    }
+
+    synchronized @Nullable ChunkDownload winner() {
+      return winner;
     }
   }
 
@@ -109,7 +118,8 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
    *
    * @throws StoreException if the node has no address
    */
-  ChunkDownload(Channels channels, NodeId node, Race race, Deadline deadline) {
+  ChunkDownload(ClientResources client, NodeId node, Race race, Deadline deadline) {
+    this.client = client;
     this.node = node;
     this.race = race;
     this.buffer = race.buffer;
@@ -117,9 +127,9 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     this.length = race.piece.length();
     long nanos = deadline.remaining(LIMIT).toNanos();
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
-    this.connection = channels.conduit(node);
+    this.connection = ReadConnections.borrow(client, node, length);
     try {
-      this.call = channels.to(node).newCall(ChunkServiceGrpc.getReadMethod(), options);
+      this.call = client.channels().to(node).newCall(ChunkServiceGrpc.getReadMethod(), options);
     } catch (RuntimeException e) {
       if (connection != null) {
         connection.close();
@@ -167,23 +177,43 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     return race.await(timeout, () -> answered || closed);
   }
 
-  /** Reports how long the node took to reply, and ends the download. */
-  void release(NodeLatencyReporter latencies) {
-    if (hasLatency()) {
-      latencies.record(node, Waited.For.READ, TimeUnit.NANOSECONDS.toMicros(waitedNanos()));
+  /** Returns why the call has failed; null if it has not. */
+  @Nullable StoreException failure() {
+    synchronized (race) {
+      return failure;
     }
-    release();
   }
 
-  /** False if the call failed without a reply. Its duration then is not a latency. */
-  private boolean hasLatency() {
+  /** Returns the time until the node counts as silent without a reply; negative after that. */
+  Duration untilSilent() {
+    return SilentNodes.THRESHOLD
+        .plusMillis(client.rttMillis(node))
+        .minusNanos(System.nanoTime() - createdNanos);
+  }
+
+  /** Reports how long the node took to reply, and whether it is silent. */
+  private void reportLatency() {
+    boolean hasLatency;
+    boolean replied;
     synchronized (race) {
-      return answered || !closed;
+      hasLatency = answered || !closed; // the duration of a failure is no latency
+      replied = answered || (failure != null && failure.code() != Failure.Code.TIMEOUT);
+    }
+    if (hasLatency) {
+      client
+          .latencies()
+          .record(node, Waited.For.READ, TimeUnit.NANOSECONDS.toMicros(waitedNanos()));
+    }
+    if (replied && !stalled) {
+      client.silent().remove(node);
+    } else if (untilSilent().isNegative()) {
+      client.silent().add(node);
     }
   }
 
   /** Ends the download. It does not write to the buffer again. */
-  private void release() {
+  void release() {
+    reportLatency();
     boolean whole;
     synchronized (race) {
       released = true;
@@ -217,7 +247,8 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
         throw failure;
       }
       if (!inTime) {
-        throw timedOut();
+        stalled = true;
+        throw timedOut(IDLE_TIMEOUT);
       }
       return announced.poll();
     }
@@ -303,14 +334,15 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
       }
     }
     if (idleNanos > IDLE_TIMEOUT.toNanos()) {
-      throw timedOut();
+      stalled = true;
+      throw timedOut(IDLE_TIMEOUT);
     }
     return true;
   }
 
-  private static DefiniteFailure timedOut() {
+  static DefiniteFailure timedOut(Duration timeout) {
     return new DefiniteFailure(
-        Failure.Code.TIMEOUT, "sent nothing for " + IDLE_TIMEOUT.toSeconds() + " s");
+        Failure.Code.TIMEOUT, "sent nothing for " + timeout.toSeconds() + " s");
   }
 
   private static DefiniteFailure corrupt(String what) {
@@ -322,6 +354,9 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     synchronized (race) {
       if (!status.isOk() && failure == null) {
         failure = Failures.fromStatus(status.asRuntimeException(trailers), true);
+      }
+      if (status.isOk() && race.winner == null) {
+        race.winner = this; // a reply without frames
       }
       closed = true;
       race.notifyAll();

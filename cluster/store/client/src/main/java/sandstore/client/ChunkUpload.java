@@ -94,6 +94,7 @@ record ChunkUpload(
       sites = plan.sites(index);
       reportSending(key, chain, redundancy);
       Sent sent = new Sent();
+      long began = System.nanoTime();
       List<ReplicaOutcome> outcomes =
           redundancy.isCoded()
               ? sendFragments(key, chain, bytes, length, sent)
@@ -101,11 +102,7 @@ record ChunkUpload(
       List<String> stored =
           outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
       List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
-      // Later nodes of a chain may have failed because of the first one.
-      notStored.stream()
-          .limit(redundancy.isCoded() ? chain.size() : 1)
-          .forEach(o -> plan.avoid(o.getNode()));
-      fullNodes(notStored).forEach(plan::avoid);
+      avoid(notStored, redundancy, Duration.ofNanos(System.nanoTime() - began));
       if (stored.size() >= minReplicas
           && sent.length == length
           && sites.survivesAnySite(
@@ -124,6 +121,19 @@ record ChunkUpload(
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
     throw failure(index, redundancy, minReplicas, !sites.isEmpty(), failed);
+  }
+
+  /** Keeps later attempts and chunks away from the nodes that have failed in this attempt. */
+  private void avoid(List<ReplicaOutcome> notStored, Redundancy redundancy, Duration attemptTime)
+      throws InterruptedException {
+    if (!notStored.isEmpty() && attemptTime.compareTo(ChunkSender.TIMEOUT_PER_HOP) >= 0) {
+      client.silent().findOthers(call.deadline());
+    }
+    // Later nodes of a chain may have failed because of the first one.
+    notStored.stream()
+        .limit(redundancy.isCoded() ? notStored.size() : 1)
+        .forEach(o -> plan.avoid(o.getNode()));
+    fullNodes(notStored).forEach(plan::avoid);
   }
 
   private void reportSending(ChunkKey key, List<NodeId> nodes, Redundancy redundancy) {

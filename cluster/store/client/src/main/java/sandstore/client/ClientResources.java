@@ -45,6 +45,10 @@ record ClientResources(
     call.deadline().extend(Duration.ofNanos(System.nanoTime() - began));
   }
 
+  SilentNodes silent() {
+    return loop.silent();
+  }
+
   /** The round trip to a node; 0 within the client's site. */
   int rttMillis(NodeId node) {
     return channels.sites().rttMillis(channels.self(), node);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.security.MessageDigest;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -155,25 +154,10 @@ final class FileDownload {
       sha = range.isWhole() && isHashed(manifest.getInfo()) ? Sha256.begin() : null;
     }
     int largest = pieces.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
-    Iterator<Piece> next = pieces.iterator();
-    Iterator<Piece> unwritten = pieces.iterator();
+
     boolean plain = pieces.stream().allMatch(piece -> ChunkRefs.isPlain(piece.chunk()));
     client.reserveBuffers(largest, (long) largest * pieces.size(), plain, call);
-    try (TransferWindow<List<NodeId>> pipeline = new TransferWindow<>(client.workers(), largest)) {
-      // Decoding and decompression need buffers of their own.
-      if (pieces.size() > pipeline.depth() && plain) {
-        pipeline.tryToWiden();
-      }
-      while (next.hasNext() || !pipeline.isEmpty()) {
-        if (next.hasNext() && !pipeline.full()) {
-          Piece piece = next.next();
-          byte[] buffer = pipeline.buffer();
-          pipeline.begin(buffer, () -> reader.fetch(piece, buffer));
-        } else {
-          write(unwritten.next(), pipeline.take().buffer());
-        }
-      }
-    }
+    reader.fetchAll(pieces, this::write);
   }
 
   private void write(Piece piece, byte[] bytes) throws InterruptedException {

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -212,12 +211,7 @@ record FileUpload(
     List<ChunkRef> chunks =
         new ArrayList<>(manifest.getChunksList().subList(0, layout.keptChunks()));
     Stopwatch chunkTime = Stopwatch.createStarted();
-    List<InputStream> parts = new ArrayList<>();
-    for (int i = chunks.size(); i < manifest.getChunksCount(); i++) {
-      parts.add(readChunk(manifest.getChunks(i), i));
-    }
-    parts.add(layout.addition());
-    InputStream all = new SequenceInputStream(Collections.enumeration(parts));
+    InputStream all = new SequenceInputStream(readFrom(manifest, chunks.size()), layout.addition());
     long kept = chunks.stream().mapToLong(ChunkRefs::plainLength).sum();
     // The new chunks are stored as the old ones, whatever folder the file is in now.
     Policy changes =
@@ -239,9 +233,11 @@ record FileUpload(
     return new MetadataReads(client.loop()).stat(folder, call).getPolicy().getVersions() > 0;
   }
 
-  private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
+  private InputStream readFrom(Manifest manifest, int firstChunk) throws InterruptedException {
     var file = ManifestRequest.newBuilder().setPath(path).build();
-    return new ByteArrayInputStream(new PieceReader(client, file, call).fetchChunk(chunk, index));
+    List<Piece> pieces =
+        Piece.of(manifest).stream().filter(piece -> piece.index() >= firstChunk).toList();
+    return new ByteArrayInputStream(new PieceReader(client, file, call).fetchJoined(pieces));
   }
 
   private Written commit(CommitFile.Builder commit, Duration chunkTime)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.client;
 
+import com.google.common.collect.Sets;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,11 +74,12 @@ record FragmentDownloads(
         if (silent.size() > spare || downloads.get(i).awaitReply(Duration.ZERO)) {
           receive(started.get(i), downloads.get(i), downloads, checksums);
         } else {
+          client.silent().add(started.get(i).node());
           fail(started.get(i), new DefiniteFailure(Failure.Code.TIMEOUT, "replied late"));
         }
       }
     } finally {
-      downloads.forEach(download -> download.release(client.latencies()));
+      downloads.forEach(ChunkDownload::release);
     }
     for (Part part : parts) {
       if (checksums.containsKey(part.fragment())) {
@@ -87,12 +89,16 @@ record FragmentDownloads(
     return checksums;
   }
 
+  /** Returns the nodes to ask last: they have failed in this read, or are silent. */
+  Set<NodeId> suspects() {
+    return Sets.union(failed, client.silent().current()).immutableCopy();
+  }
+
   private boolean start(Part part, boolean zeroCopy, List<ChunkDownload> downloads) {
     var race =
         new ChunkDownload.Race(part.piece(), part.to().array(), part.to().position(), zeroCopy);
     try {
-      downloads.add(
-          new ChunkDownload(client.channels(), part.node(), race, call.deadline()).start());
+      downloads.add(new ChunkDownload(client, part.node(), race, call.deadline()).start());
       return true;
     } catch (StoreException e) {
       fail(part, e);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -70,12 +71,7 @@ final class FragmentReader {
         return readWhole(buffer);
       }
       List<FragmentDownloads.Part> parts = dataParts(buffer);
-      boolean healthy =
-          parts.stream()
-              .noneMatch(
-                  part ->
-                      part.node().equals(NodeId.NONE) || downloads.failed().contains(part.node()));
-      if (healthy
+      if (isHealthy(parts)
           && new FragmentCheck(client.channels(), chunk).confirms(parts, call.deadline())
           && downloads.fetch(parts, code.parity()).size() == parts.size()) {
         return parts.stream().map(FragmentDownloads.Part::node).toList();
@@ -88,6 +84,15 @@ final class FragmentReader {
     } finally {
       borrowed.forEach(ChunkBuffers::release);
     }
+  }
+
+  /** Whether the nodes of the parts, and enough nodes for a {@link FragmentCheck}, should reply. */
+  private boolean isHealthy(List<FragmentDownloads.Part> parts) {
+    Set<NodeId> suspects = downloads.suspects();
+    Predicate<NodeId> usable = node -> !node.equals(NodeId.NONE) && !suspects.contains(node);
+    return parts.stream().map(FragmentDownloads.Part::node).allMatch(usable)
+        && nodes(ErasureCoder.range(1, code.data() + 1)).stream().filter(usable).count()
+            >= code.data();
   }
 
   private byte[] borrow(int bytes) {
@@ -158,12 +163,14 @@ final class FragmentReader {
   /** Downloads fragments until it has so many, or no node is left to ask. */
   private void collect(int wanted) throws InterruptedException {
     for (int round = 0; round < ReplicaReader.ROUNDS && checksums.size() < wanted; round++) {
-      Set<NodeId> failed = Set.copyOf(downloads.failed());
+      Set<NodeId> failed = downloads.suspects();
+      Set<NodeId> silent = client.silent().current();
       List<Integer> left =
           ErasureCoder.range(1, chunk.getReplicasCount()).stream()
               .filter(this::isWorthAsking)
               .sorted(
-                  Comparator.comparing((Integer f) -> failed.contains(node(f)))
+                  Comparator.comparing((Integer f) -> silent.contains(node(f)))
+                      .thenComparing(f -> failed.contains(node(f)))
                       .thenComparingInt(f -> client.rttMillis(node(f))))
               .toList();
       if (round > 1 && !left.isEmpty()) {

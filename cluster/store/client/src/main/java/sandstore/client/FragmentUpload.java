@@ -15,6 +15,7 @@ import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
@@ -37,6 +38,9 @@ final class FragmentUpload {
   private final Map<Integer, ChunkSender> senders = new TreeMap<>();
 
   private final Map<Integer, ReplicaOutcome> outcomes = new TreeMap<>();
+
+  /** Whether the wait for one result has timed out. All other nodes have had that time too. */
+  private boolean resultOverdue;
 
   /**
    * @param nodes by fragment; with fewer nodes, the last fragments stay missing
@@ -132,7 +136,17 @@ final class FragmentUpload {
   }
 
   private ReplicaOutcome result(int fragment, ChunkSender sender) throws InterruptedException {
-    WriteResult result = sender.result(timeout);
+    if (resultOverdue && !sender.isOver()) {
+      throw new DefiniteFailure(
+          Failure.Code.TIMEOUT, "no progress for " + timeout.toMillis() + " ms");
+    }
+    WriteResult result;
+    try {
+      result = sender.result(timeout);
+    } catch (StoreException e) {
+      resultOverdue |= e.code() == Failure.Code.TIMEOUT && !client.channels().hasHolds();
+      throw e;
+    }
     NodeId node = nodes.get(fragment - 1);
     client.latencies().record(node, Waited.For.WRITE, sender.waitedMicros());
     return result.getReplicasCount() == 1

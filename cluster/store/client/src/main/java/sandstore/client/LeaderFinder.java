@@ -1,6 +1,7 @@
 package sandstore.client;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,15 +10,17 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Chooses the node for a request: the last known leader, or else the nodes in turn. It learns the
- * leader from ordinary replies, and sends no request of its own. Thread-safe.
+ * Chooses the node for a request: the last known leader, or else the nodes in turn, the silent ones
+ * last. It learns the leader from ordinary replies, and sends no request of its own. Thread-safe.
  */
 final class LeaderFinder {
   private final Supplier<List<NodeId>> nodes;
+  private final SilentNodes silent;
   private final AtomicInteger turn = new AtomicInteger();
   private volatile @Nullable NodeId leader;
 
-  LeaderFinder(Supplier<List<NodeId>> nodes) {
+  LeaderFinder(Supplier<List<NodeId>> nodes, SilentNodes silent) {
+    this.silent = silent;
     this.nodes = nodes;
   }
 
@@ -32,10 +35,12 @@ final class LeaderFinder {
     if (all.isEmpty()) {
       throw new DefiniteFailure(Failure.Code.UNREACHABLE, "there are no nodes");
     }
-    for (int i = 0; i < all.size(); i++) {
-      NodeId candidate = all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
-      if (!tried.contains(candidate)) {
-        return candidate;
+    for (Set<NodeId> skipped : List.of(silent.current(), Set.<NodeId>of())) {
+      for (int i = 0; i < all.size(); i++) {
+        NodeId candidate = all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
+        if (!tried.contains(candidate) && !skipped.contains(candidate)) {
+          return candidate;
+        }
       }
     }
     return all.get(Math.floorMod(turn.getAndIncrement(), all.size()));

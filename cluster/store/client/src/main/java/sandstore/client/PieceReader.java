@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.client;
 
+import java.nio.ByteBuffer;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +61,49 @@ final class PieceReader {
     meter.moved(piece.length(), piece.index(), from);
     call.trace().transferred(piece.length(), from);
     return from;
+  }
+
+  /** Receives the verified bytes of a piece. The buffer is valid only during the call. */
+  interface PieceSink {
+    void accept(Piece piece, byte[] buffer) throws InterruptedException;
+  }
+
+  /** Fetches several pieces at a time, and passes them on in order, on this thread. */
+  void fetchAll(List<Piece> pieces, PieceSink sink) throws InterruptedException {
+    int largest = pieces.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
+    Iterator<Piece> next = pieces.iterator();
+    Iterator<Piece> undelivered = pieces.iterator();
+    try (TransferWindow<List<NodeId>> pipeline = new TransferWindow<>(client.workers(), largest)) {
+      pipeline.widenIfSmall(pieces.size());
+      // Decoding and decompression need buffers of their own.
+      if (pieces.size() > pipeline.depth()
+          && pieces.stream().allMatch(piece -> ChunkRefs.isPlain(piece.chunk()))) {
+        pipeline.tryToWiden();
+      }
+      while (next.hasNext() || !pipeline.isEmpty()) {
+        if (next.hasNext() && !pipeline.full()) {
+          Piece piece = next.next();
+          byte[] buffer = pipeline.buffer();
+          pipeline.begin(buffer, () -> fetch(piece, buffer));
+        } else {
+          sink.accept(undelivered.next(), pipeline.take().buffer());
+        }
+      }
+    }
+  }
+
+  /** Returns the verified plain bytes of consecutive pieces. */
+  byte[] fetchJoined(List<Piece> pieces) throws InterruptedException {
+    byte[] joined = new byte[pieces.stream().mapToInt(Piece::length).sum()];
+    ByteBuffer to = ByteBuffer.wrap(joined);
+    LargeChunkCheck largeChunks = new LargeChunkCheck(client);
+    fetchAll(
+        pieces,
+        (piece, bytes) -> {
+          largeChunks.add(piece, bytes);
+          to.put(bytes, 0, piece.length());
+        });
+    return joined;
   }
 
   /**

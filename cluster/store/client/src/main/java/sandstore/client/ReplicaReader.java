@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.ChunkDownload.Race;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -20,8 +23,9 @@ import sandstore.wire.StoreException;
 /**
  * Fetches each piece from its first replica that works. That one is the most likely to be in
  * memory, and it differs from chunk to chunk, so all nodes share the load. After a replica has
- * failed, it is tried last. Slow nodes come just before those: {@link Hedging} covers only one read
- * in twenty, and a slow node can hold a third of the first replicas. Thread-safe.
+ * failed, only {@link SilentNodes} are tried later. Slow nodes come just before both: {@link
+ * Hedging} covers only one read in twenty, and a slow node can hold a third of the first replicas.
+ * Thread-safe.
  */
 final class ReplicaReader {
   static final int ROUNDS = 3;
@@ -59,18 +63,22 @@ final class ReplicaReader {
       if (round > 0) {
         call.deadline().pause(PAUSE.multipliedBy(round));
       }
-      for (NodeId node : order(piece)) {
+      List<NodeId> untried = new ArrayList<>(order(piece));
+      BiConsumer<NodeId, StoreException> onFailure =
+          (node, e) -> {
+            untried.remove(node);
+            failed.add(node);
+            problems.put(node, e);
+            call.trace().retried(node.name(), e.failure().getMessage());
+          };
+      while (!untried.isEmpty()) {
         if (call.deadline().passed()) {
           throw readFailure(piece, Failure.Code.TIMEOUT, problems);
         }
-        try {
-          NodeId sender = download(piece, node, buffer, true);
+        NodeId sender = download(piece, List.copyOf(untried), buffer, true, onFailure);
+        if (sender != null) {
           client.awaitLink(sender, client.channels().self(), piece.length(), call);
           return sender;
-        } catch (StoreException e) {
-          failed.add(node);
-          problems.put(node, e);
-          call.trace().retried(node.name(), e.failure().getMessage());
         }
       }
       if (problems.values().stream().noneMatch(ReplicaReader::isTransient)) {
@@ -86,39 +94,32 @@ final class ReplicaReader {
         problems);
   }
 
-  /**
-   * Reads from this node. If it is slower than usual, hedges with the next replica that is no
-   * farther.
-   */
-  private NodeId download(Piece piece, NodeId node, byte[] buffer, boolean zeroCopy)
+  /** Reads from the replica that replies first, and returns it. Returns null if the read failed. */
+  private @Nullable NodeId download(
+      Piece piece,
+      List<NodeId> replicas,
+      byte[] buffer,
+      boolean zeroCopy,
+      BiConsumer<NodeId, StoreException> onFailure)
       throws InterruptedException {
-    Race race = new Race(piece, buffer, 0, zeroCopy);
-    List<ChunkDownload> downloads = new ArrayList<>();
-    ChunkDownload best;
-    try {
-      Duration hedgeDelay = client.hedging().begin().plusMillis(client.rttMillis(node));
-      downloads.add(new ChunkDownload(client.channels(), node, race, call.deadline()).start());
-      ChunkDownload first = race.awaitWinner(downloads, hedgeDelay);
-      if (first == null) {
-        order(piece).stream()
-            .filter(
-                n ->
-                    !n.equals(node)
-                        && !failed.contains(n)
-                        && client.rttMillis(n) <= client.rttMillis(node))
-            .findFirst()
-            .ifPresent(second -> hedge(second, race, downloads));
-        first = race.awaitWinner(downloads, ChunkDownload.IDLE_TIMEOUT);
+    ChunkDownload winner;
+    boolean intact;
+    try (var race =
+        new ReplicaRace(client, call.deadline(), new Race(piece, buffer, 0, zeroCopy), onFailure)) {
+      winner = race.run(replicas, Sets.union(failed, client.silent().current()));
+      if (winner == null) {
+        return null;
       }
-      best = first == null ? downloads.get(0) : first;
-      client.hedging().answered(best.waitedNanos(), best != downloads.get(0));
-      if (receive(best, piece, zeroCopy)) {
-        return best.node();
+      try {
+        intact = receive(winner, piece, zeroCopy);
+      } catch (StoreException e) {
+        onFailure.accept(winner.node(), e);
+        return null;
       }
-    } finally {
-      downloads.forEach(download -> download.release(client.latencies()));
     }
-    return download(piece, best.node(), buffer, false);
+    return intact
+        ? winner.node()
+        : download(piece, List.of(winner.node()), buffer, false, onFailure);
   }
 
   /**
@@ -145,17 +146,6 @@ final class ReplicaReader {
     return true;
   }
 
-  /** If the hedge cannot start, the first download continues alone. */
-  private void hedge(NodeId second, Race race, List<ChunkDownload> downloads) {
-    try {
-      if (client.hedging().take()) {
-        downloads.add(new ChunkDownload(client.channels(), second, race, call.deadline()).start());
-      }
-    } catch (StoreException e) {
-      failed.add(second);
-    }
-  }
-
   private List<NodeId> order(Piece piece) {
     if (only.isPresent()) {
       return List.of(only.get());
@@ -165,6 +155,7 @@ final class ReplicaReader {
     order.sort(Comparator.comparingInt(client::rttMillis));
     moveToEnd(order, client.latencies()::isSlow);
     moveToEnd(order, failed::contains);
+    moveToEnd(order, client.silent().current()::contains);
     return order;
   }
 
@@ -215,7 +206,8 @@ final class ReplicaReader {
 
   private static DefiniteFailure readFailure(
       Piece piece, Failure.Code code, Map<NodeId, StoreException> problems) {
-    String why = problems.isEmpty() ? "no replica" : describe(problems);
+    String unasked = code == Failure.Code.TIMEOUT ? "the timeout has passed" : "no replica";
+    String why = problems.isEmpty() ? unasked : describe(problems);
     return new DefiniteFailure(code, piece.range() + " cannot be read (" + why + ")");
   }
 

@@ -18,7 +18,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /** Tries one node after another until one replies, the deadline passes, or a failure is final. */
-record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
+record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget, SilentNodes silent) {
   /** The timeout of one attempt. A cut link gives no error, so it costs this much time. */
   static final Duration ATTEMPT_LIMIT = Duration.ofSeconds(2);
 
@@ -67,6 +67,7 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
           finder.setLeader(node); // only the leader accepts a proposal
         }
         budget.succeeded();
+        silent.remove(node);
         if (!channels.sites().isEmpty()) {
           call.trace().steps.answered(node, request);
         }
@@ -89,6 +90,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
           node = new NodeId(failure.failure().getLeader());
           finder.setLeader(node);
         } else {
+          if (attempt.timedOut()) {
+            recordSilence(node, call, history);
+          }
           backOff(call, history);
           node = nextNode(node, tried);
         }
@@ -108,6 +112,19 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
             && !propose.getOperation().getCommitFile().getData().isEmpty()
         ? (Q) propose.toBuilder().setRepeated(true).build()
         : request;
+  }
+
+  private void recordSilence(NodeId node, CallContext call, AttemptHistory history)
+      throws InterruptedException {
+    if (call.deadline().passed()) {
+      return; // the node may have had very little time
+    }
+    silent.add(node);
+    try {
+      silent.findOthers(call.deadline());
+    } catch (InterruptedException e) {
+      throw interrupted(history, e);
+    }
   }
 
   private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {

@@ -95,8 +95,9 @@ public final class StoreClient implements AutoCloseable {
       Supplier<List<NodeId>> nodes,
       Listener listener,
       Duration attemptTimeout) {
-    LeaderFinder finder = new LeaderFinder(nodes);
-    RetryLoop loop = new RetryLoop(channels, finder, budget);
+    SilentNodes silent = new SilentNodes(channels, nodes);
+    LeaderFinder finder = new LeaderFinder(nodes, silent);
+    RetryLoop loop = new RetryLoop(channels, finder, budget, silent);
     var workers = Executors.newCachedThreadPool(new DaemonThreads("client-transfer"));
     var latencies = new NodeLatencyReporter(name, channels, finder::first);
     var sessions = new ClientSessions(name, loop, attemptTimeout);

@@ -26,6 +26,11 @@ final class TransferWindow<R> implements AutoCloseable {
   /** Four chunks in flight are 1.1 to 1.25 times as fast as two. More gain nothing. */
   private static final int MAX_DEPTH = 4;
 
+  /** Round trips limit the rate of small chunks, so more of them run at once. */
+  static final int SMALL_DEPTH = 16;
+
+  private static final int SMALL_BYTES = (256 << 10) + Redundancy.MAX_DATA;
+
   /**
    * One file of a process may use the budget twice, if the heap has room. A single file leaves the
    * machine idle while it waits for a force or a reply. Several fill these gaps for each other.
@@ -56,7 +61,7 @@ final class TransferWindow<R> implements AutoCloseable {
         1, Math.min(MAX_DEPTH, budgetBytes / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
   }
 
-  /** The most that the buffers of a window take, without the second budget. */
+  /** The most that the buffers of a window take, unless it is widened. */
   static long capacityBytes(int bufferBytes) {
     return Math.max(bufferBytes, Math.min(BUDGET_BYTES, (long) MAX_DEPTH * bufferBytes));
   }
@@ -71,6 +76,18 @@ final class TransferWindow<R> implements AutoCloseable {
     if (depth(2 * BUDGET_BYTES) > depth && SECOND_BUDGET.tryAcquire()) {
       doubled = true;
       depth = depth(2 * BUDGET_BYTES);
+    }
+  }
+
+  /** Whether these transfers are small and many enough for {@link #SMALL_DEPTH}. */
+  static boolean areManySmall(int transfers, int bufferBytes) {
+    return transfers >= SMALL_DEPTH && bufferBytes <= SMALL_BYTES;
+  }
+
+  /** Allows {@link #SMALL_DEPTH} transfers at once, if the buffers are small. */
+  void widenIfSmall(int transfers) {
+    if (areManySmall(transfers, bufferBytes)) {
+      depth = SMALL_DEPTH;
     }
   }
 

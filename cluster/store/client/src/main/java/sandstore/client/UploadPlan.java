@@ -63,8 +63,8 @@ final class UploadPlan {
   }
 
   /**
-   * Returns the chain of a chunk, or the nodes of its fragments. It avoids failed nodes if enough
-   * others are left.
+   * Returns the chain of a chunk, or the nodes of its fragments. It avoids failed and silent nodes
+   * if enough others are left.
    */
   synchronized List<NodeId> chain(int chunk) throws InterruptedException {
     PlanUploadResponse plan = windowOf(chunk);
@@ -112,19 +112,21 @@ final class UploadPlan {
   }
 
   private PlanUploadResponse fetch(int chunk) throws InterruptedException {
+    Set<String> suspects = new LinkedHashSet<>(avoid);
+    loop.silent().recheck(call.deadline()).forEach(node -> suspects.add(node.name()));
     try {
-      return request(chunk);
+      return request(chunk, suspects);
     } catch (DefiniteFailure e) {
-      if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS || avoid.isEmpty()) {
+      if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS || suspects.isEmpty()) {
         throw e;
       }
       // Too few other nodes are left. A node that just failed may work again.
       avoid.clear();
-      return request(chunk);
+      return request(chunk, Set.of());
     }
   }
 
-  private PlanUploadResponse request(int chunk) throws InterruptedException {
+  private PlanUploadResponse request(int chunk, Set<String> suspects) throws InterruptedException {
     PlanUploadRequest request =
         PlanUploadRequest.newBuilder()
             .setPath(path)
@@ -133,7 +135,7 @@ final class UploadPlan {
             .setSeenIndex(call.trace().seenIndex())
             .setFirstChunk(chunk)
             .setCount(windowSize)
-            .addAllAvoid(avoid)
+            .addAllAvoid(suspects)
             .build();
     return loop.read(FileServiceGrpc.getPlanUploadMethod(), request, call);
   }

@@ -1,14 +1,20 @@
 package sandstore.client;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Iterator;
+import java.util.List;
 import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
 
-/** The bytes of one version of a file. It fetches a piece when the reader needs it. */
+/**
+ * The bytes of one version of a file. It fetches a piece, or several small ones, when the reader
+ * needs it.
+ */
 final class VersionStream extends InputStream {
   private final PieceReader reader;
   private final MetadataReads metadata;
@@ -17,6 +23,7 @@ final class VersionStream extends InputStream {
   private Manifest manifest;
   private Iterator<Piece> pieces;
   private long position;
+  private int largestPiece;
   private final LargeChunkCheck largeChunks;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
@@ -33,8 +40,9 @@ final class VersionStream extends InputStream {
   }
 
   private Iterator<Piece> rest(Manifest version) {
-    return Piece.within(Piece.of(version), position, range.to(version.getInfo().getLength()))
-        .iterator();
+    List<Piece> all = Piece.of(version);
+    largestPiece = all.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
+    return Piece.within(all, position, range.to(version.getInfo().getLength())).iterator();
   }
 
   @Override
@@ -63,7 +71,15 @@ final class VersionStream extends InputStream {
   private void fetchNext() throws InterruptedException {
     while (true) {
       try {
-        fetch(pieces.next());
+        if (TransferWindow.areManySmall(manifest.getChunksCount(), largestPiece)) {
+          buffer =
+              ByteBuffer.wrap(
+                  reader.fetchJoined(
+                      ImmutableList.copyOf(Iterators.limit(pieces, TransferWindow.SMALL_DEPTH))));
+          position += buffer.remaining();
+        } else {
+          fetch(pieces.next());
+        }
         return;
       } catch (DefiniteFailure e) {
         manifest = metadata.relocate(manifest, e, call);

@@ -184,6 +184,12 @@ public final class Channels implements AutoCloseable {
         : c.pool().borrow();
   }
 
+  /** Like {@link #conduit}, but returns null instead of opening a connection. It never blocks. */
+  public @Nullable DataConnection idleDataConnection(NodeId peer) {
+    Connection c = connection(peer);
+    return c == null ? null : c.pool().borrowIdle();
+  }
+
   /** Makes an empty call. Its reply flushes the headers that the peer has buffered. */
   private void flush(NodeId peer, Runnable then) {
     try {

@@ -70,13 +70,22 @@ public final class DataConnectionPool implements Closeable {
     this.channel = channel;
   }
 
-  /** Returns a connection for one call, or null if none is available. */
-  public @Nullable DataConnection borrow() {
+  /** Like {@link #borrow}, but opens no connection, and so never waits for the peer. */
+  public @Nullable DataConnection borrowIdle() {
     for (DataConnection pooled = idle.poll(); pooled != null; pooled = idle.poll()) {
       if ((engines == null || !pooled.hasBeenIdleFor(MAX_IDLE_TIME)) && pooled.isReusable()) {
         return pooled;
       }
       pooled.close();
+    }
+    return null;
+  }
+
+  /** Returns a connection for one call, or null if none is available. */
+  public @Nullable DataConnection borrow() {
+    DataConnection pooled = borrowIdle();
+    if (pooled != null) {
+      return pooled;
     }
     if (closed || System.nanoTime() - notBeforeNanos < 0) {
       return null;
