@@ -28,6 +28,8 @@ assert status(put, method='DELETE') == 403
 get = s3.generate_presigned_url('get_object', dict(target, ResponseContentDisposition='attachment; filename="a b"'))
 assert urllib.request.urlopen(get).headers['x-amz-meta-mine'] == 'yes'
 assert status(get + '&attributes') == 403
+attributes = s3.generate_presigned_url('get_object_attributes', dict(target, ObjectAttributes=['ETag', 'ObjectSize']))
+assert b'<ObjectSize>3<' in urllib.request.urlopen(attributes).read()
 assert status(s3.generate_presigned_url('get_object', target, ExpiresIn=-5)) == 403
 assert status(s3.generate_presigned_url('list_objects', {'Bucket': 'demo'})) == 200
 form = s3.generate_presigned_post('demo', 'posted')

@@ -3,10 +3,12 @@ package sandstore.gateway.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class SignatureV2 {
           "analytics",
           "attributes",
           "cors",
+          "defaultObjectAcl",
           "delete",
           "inventory",
           "lifecycle",
@@ -47,6 +50,9 @@ final class SignatureV2 {
           "replication",
           "requestPayment",
           "restore",
+          "select",
+          "select-type",
+          "storageClass",
           "tagging",
           "torrent",
           "uploadId",
@@ -86,14 +92,18 @@ final class SignatureV2 {
     String path = (subdomain.isEmpty() ? "" : "/" + subdomain) + exchange.rawPath();
     // Clients sign a bucket with or without a slash at its end.
     List<String> paths = path.matches("/[^/]+") ? List.of(path, path + "/") : List.of(path);
+    Set<String> suffixes = new HashSet<>(Set.of(subresources(query)));
+    // boto3 does not sign "attributes". The signed header of that operation then identifies it.
+    if (exchange.method().equals("GET")
+        && amazonHeaders(exchange, query)
+            .lines()
+            .anyMatch(line -> line.startsWith("x-amz-object-attributes:"))) {
+      suffixes.add(subresources(Maps.filterKeys(query, name -> !name.equals("attributes"))));
+    }
     SignedRequest.requireMatch(
         paths.stream()
-            .anyMatch(
-                signed ->
-                    signs(
-                        key,
-                        head + signed + subresources(query),
-                        query.getOrDefault("Signature", ""))));
+            .flatMap(signed -> suffixes.stream().map(suffix -> head + signed + suffix))
+            .anyMatch(text -> signs(key, text, query.getOrDefault("Signature", ""))));
   }
 
   /** Verifies the signature of a form's policy. The names of the fields are in lower case. */
