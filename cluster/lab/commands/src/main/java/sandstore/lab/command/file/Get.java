@@ -149,41 +149,15 @@ public final class Get implements LabCommand {
       throw new UsageException(Style.sanitize(local) + " is not a folder", "name a local folder");
     }
     Path to = Files.isDirectory(named) ? named.resolve(RemoteFiles.name(path)) : named;
-    BatchTransfer batch = new BatchTransfer(context, "get");
-    addFolder(context, batch, path, to, source);
-    batch.run(to.toString());
-  }
-
-  private void addFolder(
-      CommandContext context, BatchTransfer batch, String path, Path to, Optional<NodeId> source)
-      throws InterruptedException {
-    StoreClient client = context.cluster().client();
-    batch.addFolder(path, progress -> Files.createDirectories(to));
-    for (FileInfo entry : RemoteFiles.entries(client, path, options.call(context))) {
-      Path below = to.resolve(RemoteFiles.name(entry.getPath()));
-      if (Files.isSymbolicLink(below)) {
-        batch.addRefused(
-            entry.getPath(), below + " is a symbolic link, which may lead out of the folder");
-      } else if (entry.getFolder()) {
-        addFolder(context, batch, entry.getPath(), below, source);
-      } else {
-        Call call = options.call(context, entry.getLength());
-        batch.addFile(
-            entry.getPath(),
-            entry.getLength(),
-            progress -> {
-              try (LocalTarget target = LocalTarget.open(below, context)) {
-                client.get(
-                    entry.getPath(),
-                    target.stream(),
-                    source,
-                    hashed ? call.withHash() : call,
-                    progress);
-                target.finish();
-              }
-            });
-      }
-    }
+    BatchDownload.Downloader downloader =
+        (file, out, progress) -> {
+          Call call = options.call(context, file.getLength());
+          context
+              .cluster()
+              .client()
+              .get(file.getPath(), out, source, hashed ? call.withHash() : call, progress);
+        };
+    new BatchDownload(context, options.call(context), downloader).run(path, to);
   }
 
   /** The local file to write. */

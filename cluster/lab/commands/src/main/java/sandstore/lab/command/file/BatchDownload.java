@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import sandstore.client.Call;
+import sandstore.client.Progress;
+import sandstore.lab.CommandContext;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.error.ErrorText;
+
+/**
+ * Copies a folder of the store to a local folder, while other clients may change it. It reports
+ * each entry that it cannot copy, and continues with the others.
+ */
+final class BatchDownload {
+  /** Fetches one file. */
+  interface Downloader {
+    void get(FileInfo file, OutputStream to, Progress progress) throws InterruptedException;
+  }
+
+  private final CommandContext context;
+  private final Call call;
+  private final Downloader downloader;
+  private final BatchTransfer batch;
+  private final LocalNames names = new LocalNames();
+
+  BatchDownload(CommandContext context, Call call, Downloader downloader) {
+    this.context = context;
+    this.call = call;
+    this.downloader = downloader;
+    this.batch = new BatchTransfer(context, "get");
+  }
+
+  void run(String folder, Path to) throws InterruptedException {
+    addFolder(folder, to);
+    batch.run(to.toString());
+  }
+
+  private void addFolder(String path, Path to) throws InterruptedException {
+    List<FileInfo> entries;
+    try {
+      entries = RemoteFiles.entries(context.cluster().client(), path, call);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND && e.code() != Failure.Code.NOT_A_FOLDER) {
+        throw e;
+      }
+      addRemovedFolder(path);
+      return;
+    }
+    if (entries.stream().anyMatch(entry -> entry.getPath().equals(path))) {
+      addRemovedFolder(path); // a file has its name now
+      return;
+    }
+    batch.addFolder(path, progress -> makeFolder(path, to));
+    for (FileInfo entry : entries) {
+      add(entry, to);
+    }
+  }
+
+  /** This is a failure, because the copy lacks the files of a folder that was only moved. */
+  private void addRemovedFolder(String path) {
+    batch.addFolder(
+        path,
+        progress -> {
+          throw new DefiniteFailure(
+              Failure.Code.NOT_FOUND, "the folder was removed or moved during the copy");
+        });
+  }
+
+  private void add(FileInfo entry, Path folder) throws InterruptedException {
+    String path = entry.getPath();
+    Path local;
+    try {
+      local = folder.resolve(RemoteFiles.name(path));
+    } catch (InvalidPathException e) {
+      batch.addRefused(path, "the local file system does not allow this name");
+      return;
+    }
+    if (Files.isSymbolicLink(local)) {
+      batch.addRefused(path, local + " is a symbolic link, which may lead out of the folder");
+    } else if (entry.getFolder()) {
+      addFolder(path, local);
+    } else {
+      batch.addFile(path, entry.getLength(), progress -> getFile(entry, local, progress));
+    }
+  }
+
+  private void makeFolder(String path, Path local) throws IOException {
+    Optional<String> owner = names.owner(local);
+    if (owner.isPresent() && Files.isDirectory(local)) {
+      context.note(
+          Style.sanitize(
+              path
+                  + " is merged with "
+                  + owner.get()
+                  + ": the local file system treats their names as equal"));
+      return;
+    }
+    requireUnclaimed(local);
+    Files.createDirectories(local);
+    names.claim(local, path);
+  }
+
+  private void requireUnclaimed(Path local) throws IOException {
+    Optional<String> owner = names.owner(local);
+    if (owner.isPresent()) {
+      throw new UsageException(
+          "it would overwrite the copy of "
+              + owner.get()
+              + ", because the local file system treats their names as equal; get it under another name");
+    }
+  }
+
+  private void getFile(FileInfo file, Path local, Progress progress)
+      throws IOException, InterruptedException {
+    requireUnclaimed(local);
+    try (LocalTarget target = LocalTarget.open(local, context)) {
+      downloader.get(file, target.stream(), progress);
+      target.finish();
+    } catch (DefiniteFailure e) {
+      if (e.code() == Failure.Code.TIMEOUT && clusterAnswers()) {
+        // Only the nodes of this file are silent, so the batch continues.
+        throw new DefiniteFailure(Failure.Code.UNREACHABLE, ErrorText.of(e), e);
+      }
+      throw e;
+    } finally {
+      names.claim(local, file.getPath()); // after a failure, this protects an earlier copy
+    }
+  }
+
+  private boolean clusterAnswers() throws InterruptedException {
+    try {
+      var unused = context.cluster().client().stat("/", call);
+      return true;
+    } catch (DefiniteFailure e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Records which path of the store each local file of one download belongs to. On a file system that
+ * ignores case or normalizes Unicode, two names lead to the same file. The rules differ between
+ * file systems, so this class compares the files and not their names.
+ */
+final class LocalNames {
+  private final Map<Object, String> owners = new HashMap<>();
+
+  /** Assigns a local file or folder to a path of the store, if it exists and has no owner. */
+  void claim(Path local, String remote) throws IOException {
+    if (Files.exists(local)) {
+      owners.putIfAbsent(identity(local), remote);
+    }
+  }
+
+  /** Returns the path of the store that has claimed this file, under any of its names. */
+  Optional<String> owner(Path local) throws IOException {
+    return Files.exists(local)
+        ? Optional.ofNullable(owners.get(identity(local)))
+        : Optional.empty();
+  }
+
+  /** Windows has no file keys, but its real paths have the stored spelling. */
+  private static Object identity(Path local) throws IOException {
+    Object key = Files.readAttributes(local, BasicFileAttributes.class).fileKey();
+    return key == null ? local.toRealPath() : key;
+  }
+}
