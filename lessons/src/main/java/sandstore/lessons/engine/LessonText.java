@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import sandstore.lab.CommandContext;
+import sandstore.lab.SidePanel;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -113,7 +114,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
       lines.add("");
     } else if (part instanceof ScreenPart.Look look) {
       lines.addAll(barred(Style.NODE, "look", page(look.text(), 2)));
-      String live = "  at the plain prompt, watch " + look.view() + " shows this live; q returns";
+      String live = SidePanel.PROMPT_ONLY + "watch " + look.view() + " (q returns)";
       lines.add(Style.DIM.of(watch ? live : "  status, votes, log and events show it as text"));
       lines.add("");
     } else if (part instanceof ScreenPart.Question question) {

@@ -24,6 +24,9 @@ public record SidePanel(
     boolean earlier,
     Focus focus) {
 
+  /** Begins a line of a lesson that says how to open a view. An open view omits the line. */
+  public static final String PROMPT_ONLY = "  to see it live: ";
+
   /** A part of the picture. Lessons name it in lower case. */
   public enum Focus {
     NONE,

@@ -39,7 +39,9 @@ public final class LessonTranscript {
 
   /** Adds lines, which may have styles. */
   public synchronized void add(List<String> text) {
-    lines.addAll(WrappedLines.lines(text, columns));
+    List<String> shown =
+        text.stream().filter(line -> !Style.strip(line).startsWith(SidePanel.PROMPT_ONLY)).toList();
+    lines.addAll(WrappedLines.lines(shown, columns));
     int excess = Math.max(0, lines.size() - MAX_LINES);
     lines.subList(0, excess).clear();
     anchor = Math.max(0, anchor - excess);
