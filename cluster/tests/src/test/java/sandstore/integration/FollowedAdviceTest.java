@@ -14,12 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
 
 /** Advice works in the state that produced it, and {@code undo} takes faults back. */
 @Tag("slow")
 final class FollowedAdviceTest {
-  private static final Pattern ADVICE = Pattern.compile("(?m)\\(([^()]+)\\)$");
+  private static final Pattern ADVICE =
+      Pattern.compile("(?m)^  .*\\bto [a-z ]+: ((heal|start|unsafe|member) ?.*)$");
 
   @TempDir private Path home;
 
@@ -46,9 +48,9 @@ final class FollowedAdviceTest {
               () -> {
                 String answer = text(lab, "why");
                 Matcher advice = ADVICE.matcher(answer);
-                if (advice.find() && !advice.group(1).startsWith("logs")) {
+                if (advice.find()) {
                   lab.ok(advice.group(1));
-                } // embedded nodes have no log file
+                }
                 return answer.contains("nothing wrong");
               });
       lab.ok("mkdir /works");
@@ -61,7 +63,7 @@ final class FollowedAdviceTest {
       lab.ok(
           "up raft; put --text a /a; wait nodes.all(n, n.chunks == 1 && n.files == 1) within 30s; kill node1 node3; wipe node1 node3");
       assertThat(text(lab, "why no leader"))
-          .contains("to see what can be saved: recover")
+          .contains("to accept the loss: recover --force")
           .doesNotContain("start node");
       assertThat(text(lab, "why term node1")).contains("has no term");
       assertThat(text(lab, "why chunk /a 0 missing")).contains("node1's copy was wiped");
@@ -69,6 +71,42 @@ final class FollowedAdviceTest {
       assertThat(text(lab, "log")).containsPattern("node3 +wiped");
       assertThat(text(lab, "status")).contains("its data was wiped");
       lab.ok("recover");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "basic"})
+  void aFailingUpNamesTheQuarantineAndLeadsOn(String topology) {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.ok("up " + topology + "; put --text a /a");
+      lab.awaitQuiet();
+      lab.ok(
+          "stop all; corrupt node1 log"
+              + (topology.equals("raft") ? "; corrupt node2 log" : "")
+              + "; down");
+      assertThat(lab.run("up").message())
+          .contains("node1 is quarantined")
+          .endsWith("up --survivors; why");
+      lab.ok("up --survivors");
+      assertThat(text(lab, "why")).containsPattern("recover --force|wipe node1");
+    }
+  }
+
+  @Test
+  void failedFsyncsOutlastHealInEveryReport() {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.ok("up raft");
+      lab.awaitQuiet();
+      lab.ok("disk node2,node3 fsync");
+      await()
+          .until(
+              () ->
+                  lab.run("put --text a /a --timeout 2s").status() != 0
+                      && lab.view().nodeIds(NodeView::fsyncFailed).size() == 2);
+      lab.ok("heal");
+      for (String command : List.of("why", "status", "chunks")) {
+        assertThat(text(lab, command)).contains("writes fail", "to fix it: restart node2,node3");
+      }
     }
   }
 

@@ -44,7 +44,7 @@ final class TwoHistoriesTest {
           .contains("has another history");
       lab.ok("status");
       assertThat(String.join("\n", lab.result("status").text()))
-          .contains("has stopped", "stop node1; wipe node1; start node1");
+          .contains("is quarantined", "stop node1; wipe node1; start node1");
       lab.ok("cat /tuesday; expect node('node2').alive && node('node3').alive");
       assertThat(files(home.resolve("node1/chunks"))).containsAll(chunks);
       assertThat(home.resolve("node1/raft/snapshots")).isEmptyDirectory();

@@ -92,7 +92,8 @@ final class UnsafeTest {
       assertThat(lab.result("unsafe").text().toString()).contains("checksum is off");
       lab.ok("status");
       assertThat(lab.result("status").text().toString())
-          .contains("unsafe: checksum off", "faults: none");
+          .contains("unsafe: checksum off")
+          .doesNotContain("faults:");
 
       lab.ok("unsafe checksum on");
       CommandResult refused = lab.run("get /f COPY --timeout 5s");

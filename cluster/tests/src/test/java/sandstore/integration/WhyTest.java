@@ -35,13 +35,13 @@ class WhyTest {
       lab.ok("heal; kill 3; pause 4; wait leader == '' within 60s");
       CommandResult write = lab.run("mkdir /a --timeout 500ms");
       assertThat(write.message())
-          .endsWith("2 of 4 voters run, 3 are needed")
+          .contains("2 of 4 voters run, 3 are needed")
           .doesNotContain("is not up");
       assertThat(write.hint()).endsWith("start node3; resume node4");
-      assertThat(ask(lab, "why")).contains("dead: node3", "paused: node4");
+      assertThat(ask(lab, "why")).contains("node3 is dead", "node4 is paused");
       lab.ok("start node3; resume node4; wait leader != '' within 60s");
       assertThat(ask(lab, "why failed"))
-          .contains("mkdir /a", "at that time, 2 of 4 voters run")
+          .contains("mkdir /a", "at that time: reads and writes fail: 2 of 4 voters run")
           .doesNotContain("start node3");
     }
   }
@@ -53,7 +53,7 @@ class WhyTest {
       lab.ok("up basic; hold WriteChunk; put --text a /a &");
       lab.ok("wait held.size() > 0 within 60s");
       long held = System.nanoTime();
-      assertThat(ask(lab, "why")).contains("1 held message");
+      assertThat(ask(lab, "why")).contains("holds 1 message");
       long heldMicros = (System.nanoTime() - held) / 1000;
       lab.ok("heal; wait job(1).status == 0 within 60s");
       assertThat(lab.cluster().events().after(0, 100_000))

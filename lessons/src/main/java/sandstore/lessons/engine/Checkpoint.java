@@ -14,7 +14,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.state.ClusterSpec;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
@@ -47,7 +47,7 @@ record Checkpoint(
     ClusterView view = cluster.view();
     boolean restorable =
         view.leaders().size() == 1
-            && MissingQuorum.of(view).isEmpty()
+            && QuorumState.of(view).hasMajority()
             && view.nodes().values().stream()
                 .allMatch(
                     node ->

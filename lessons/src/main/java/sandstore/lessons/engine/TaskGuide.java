@@ -10,7 +10,7 @@ import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionWatch;
 import sandstore.lab.condition.JobStates;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.script.Guidance;
@@ -127,7 +127,7 @@ final class TaskGuide {
   private static boolean isElecting(ClusterView view) {
     return view.leader().isEmpty()
         && view.runs(TopologyKind.RAFT)
-        && MissingQuorum.of(view).isEmpty()
+        && QuorumState.of(view).hasMajority()
         && view.faults().isEmpty()
         && view.running().stream().anyMatch(n -> n.electionTimeoutMillis() > 0);
   }

@@ -6,16 +6,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import sandstore.lab.cluster.joined.HostCommandException;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
+import sandstore.lab.view.ClusterView;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
@@ -87,13 +90,13 @@ final class CommandOutcomes {
       return new CommandResult(1, message, "");
     }
     if (thrown instanceof DefiniteFailure e) {
-      return withMissingQuorum(ofFailure(e), e);
+      return withProblem(ofFailure(e), e);
     }
     if (thrown instanceof UnknownOutcome e) {
       if (e.getCause() instanceof HostCommandException) {
         return new CommandResult(3, message, "status shows it when the host answers again");
       }
-      return withMissingQuorum(new CommandResult(3, withUncertainty(message), LOOK_AT_IT), e);
+      return withProblem(new CommandResult(3, withUncertainty(message), LOOK_AT_IT), e);
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.
@@ -119,17 +122,28 @@ final class CommandOutcomes {
   }
 
   /** The client knows only the node that it asked last. The lab knows the cause. */
-  private CommandResult withMissingQuorum(CommandResult result, StoreException e) {
-    String outcome = result.message().replaceFirst("; the last answer: .*", "");
-    return MissingQuorum.of(lab.view())
-        .filter(quorum -> MissingQuorum.explains(e.code()))
-        .map(
-            quorum ->
-                new CommandResult(
-                    result.status(),
-                    outcome + "; " + quorum.problem(),
-                    (result.hint().isEmpty() ? "" : result.hint() + "; ") + quorum.advice()))
-        .orElse(result);
+  private CommandResult withProblem(CommandResult result, StoreException e) {
+    ClusterView view = lab.view();
+    Optional<Problem> majority = Problems.explaining(e.code(), view);
+    String message =
+        majority
+            .map(
+                problem ->
+                    result.message().replaceFirst("; the last answer: .*", "")
+                        + "; "
+                        + problem.sentence())
+            .orElse(result.message());
+    String advice =
+        majority
+            .or(() -> Problems.blocking(e.code(), view))
+            .map(Problem::recommendation)
+            .orElse("");
+    return new CommandResult(
+        result.status(),
+        message,
+        result.hint().isEmpty() || advice.isEmpty()
+            ? result.hint() + advice
+            : result.hint() + "; " + advice);
   }
 
   /** A path that does not fit the stored files is a usage error, although a node reports it. */

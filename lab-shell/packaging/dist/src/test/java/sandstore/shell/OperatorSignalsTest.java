@@ -125,7 +125,7 @@ final class OperatorSignalsTest extends JoinedLab {
     Files.write(filler, new byte[60 << 20]);
     awaitText("status", "node1 .*disk full");
     assertThat(ok("why; df"))
-        .contains("the disk of node1 is too full")
+        .contains("node1 has a full disk")
         .containsPattern("node1 .* MiB free");
     Files.delete(filler);
     awaitText("why", "nothing wrong");

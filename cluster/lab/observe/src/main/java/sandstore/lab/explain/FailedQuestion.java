@@ -8,6 +8,8 @@ import java.util.Optional;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
@@ -54,18 +56,21 @@ public final class FailedQuestion implements Question {
                 + " may have happened";
     EventStory then = new EventStory(Questions.upTo(timeline, last.get().order()));
     then.cite(last.get());
-    Optional<MissingQuorum> quorum =
-        MissingQuorum.of(then.view()).filter(q -> MissingQuorum.explains(failure.getCode()));
-    String cause = quorum.map(q -> "at that time, " + q.problem()).orElse(failure.getMessage());
-    List<String> problems =
-        isAboutTheRequest(failure.getCode()) ? List.of() : ClusterProblems.earlier(then);
+    Optional<String> majority =
+        Problems.explaining(failure.getCode(), then.view()).map(CitedProblems::inThePast);
+    String cause = majority.orElse(failure.getMessage());
     List<String> details =
-        new ArrayList<>(problems.subList(quorum.isPresent() ? 1 : 0, problems.size()));
-    MissingQuorum.of(story.view()).ifPresent(now -> details.add(now.advice()));
+        new ArrayList<>(
+            isAboutTheRequest(failure.getCode()) ? List.of() : CitedProblems.earlier(then));
+    majority.ifPresent(details::remove);
+    Problems.stoppingWrites(story.view())
+        .map(Problem::recommendation)
+        .filter(advice -> !advice.isEmpty())
+        .ifPresent(details::add);
     return then.answer(Style.sanitize(outcome + ": " + cause)).withDetails(details);
   }
 
-  private static boolean isAboutTheRequest(Failure.Code code) {
+  static boolean isAboutTheRequest(Failure.Code code) {
     return switch (code) {
       case NOT_FOUND,
           ALREADY_EXISTS,

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemKind;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.rules.RequestKind;
@@ -34,7 +37,7 @@ public final class NoLeaderQuestion implements Question {
       Questions.requireWords(this, words);
     }
     ClusterView view = story.view();
-    Optional<MissingQuorum> quorum = MissingQuorum.of(view);
+    Optional<Problem> quorum = Problems.withoutMajority(view);
     if (view.leader().isPresent() && quorum.isEmpty()) {
       NodeView leader = view.leader().get();
       story.citeNewest(EventStory.by(leader.id(), LeadershipPeriod::begins));
@@ -49,7 +52,8 @@ public final class NoLeaderQuestion implements Question {
                     && !e.getRuleApplied().getAccepted()
                     && e.getRuleApplied().getTerm() == view.term())
         .forEach(story::cite);
-    List<String> problems = new ArrayList<>(ClusterProblems.of(story));
+    List<String> problems = new ArrayList<>(CitedProblems.now(story));
+    quorum.ifPresent(problem -> problems.remove(problem.sentence()));
     long left =
         view.nodeIds(
                 n ->
@@ -57,7 +61,8 @@ public final class NoLeaderQuestion implements Question {
                         && n.process() != NodeView.Process.EXITED
                         && n.process() != NodeView.Process.QUARANTINED)
             .size();
-    if (quorum.isPresent() && left < view.majority() && !MissingQuorum.isLostForGood(view)) {
+    if (quorum.filter(q -> q.kind() == ProblemKind.NO_MAJORITY).isPresent()
+        && left < view.majority()) {
       problems.add("if these nodes are lost for good, recover says what can be saved");
     }
     if (quorum.isPresent()) {
@@ -74,7 +79,7 @@ public final class NoLeaderQuestion implements Question {
         view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");
     return story
         .answer(quorum.map(q -> stale + q.sentence()).orElseGet(() -> otherCause(story)))
-        .withDetails(problems.subList(1, problems.size()));
+        .withDetails(problems);
   }
 
   private static String otherCause(EventStory story) {

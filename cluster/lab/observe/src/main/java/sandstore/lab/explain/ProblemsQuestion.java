@@ -3,11 +3,24 @@ package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.health.Problems;
+import sandstore.proto.Event;
+import sandstore.proto.Failure;
 
 /** Says what is wrong now. A bare {@code why} asks this. */
 @AutoService(Question.class)
 public final class ProblemsQuestion implements Question {
+  private static final Set<Failure.Code> CAUSED_BY_CALLER =
+      Set.of(
+          Failure.Code.CANCELLED,
+          Failure.Code.BAD_REQUEST,
+          Failure.Code.UNSUPPORTED,
+          Failure.Code.VERSION_GONE);
+
   @Override
   public String name() {
     return "broken";
@@ -22,10 +35,57 @@ public final class ProblemsQuestion implements Question {
   public Explanation answer(List<String> words, EventTimeline timeline) {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
-    List<String> problems = ClusterProblems.of(story);
-    return problems.isEmpty()
-        ? story.answer(
-            "the lab sees nothing wrong now; why failed and why slow explain earlier operations")
-        : story.answer(problems.get(0)).withDetails(problems.subList(1, problems.size()));
+    List<String> lines = CitedProblems.now(story);
+    if (!lines.isEmpty()) {
+      return story.answer(lines.get(0)).withDetails(lines.subList(1, lines.size()));
+    }
+    Optional<LabEvent> failure = unexplainedFailure(story, timeline);
+    if (failure.isPresent()) {
+      story.cite(failure.get());
+      return story.answer("a recent operation failed, and the lab sees no fault that explains it");
+    }
+    return story.answer(
+        Problems.awaitsCount(story.view())
+            ? "the lab sees no fault, but the leader has not counted the chunks yet"
+            : "the lab sees nothing wrong now; why failed and why slow explain earlier operations");
+  }
+
+  /**
+   * The last failure, if the cluster seemed healthy during it, and neither a later success of that
+   * command nor a change of the cluster has ended it. A hidden fault causes such a failure, and so
+   * does a policy that needs more nodes than there are.
+   */
+  private static Optional<LabEvent> unexplainedFailure(EventStory story, EventTimeline timeline) {
+    return story
+        .newest(ProblemsQuestion::isFailureOfTheStore)
+        .filter(failed -> Problems.of(timeline.viewAt(failed.order())).isEmpty())
+        .filter(
+            failed ->
+                story
+                    .firstAfter(
+                        failed,
+                        e ->
+                            e.hasFaultCleared()
+                                || e.hasNodeSpawned()
+                                || e.hasNodeResumed()
+                                || e.getOperationOk().getKind().equals(command(failed.event())))
+                    .isEmpty());
+  }
+
+  private static boolean isFailureOfTheStore(Event event) {
+    Failure.Code code =
+        (event.hasOperationFailed()
+                ? event.getOperationFailed().getFailure()
+                : event.getOperationUnknown().getFailure())
+            .getCode();
+    return (event.hasOperationFailed() || event.hasOperationUnknown())
+        && !FailedQuestion.isAboutTheRequest(code)
+        && !CAUSED_BY_CALLER.contains(code);
+  }
+
+  private static String command(Event failure) {
+    return failure.hasOperationFailed()
+        ? failure.getOperationFailed().getKind()
+        : failure.getOperationUnknown().getKind();
   }
 }

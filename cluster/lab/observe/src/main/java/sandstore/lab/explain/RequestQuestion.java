@@ -13,6 +13,8 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
@@ -52,8 +54,8 @@ public final class RequestQuestion implements Question {
       activeFaults(events).stream().limit(MAX_CITED).forEach(story::cite);
       story.cite(waiting.get());
       String store =
-          MissingQuorum.of(story.view())
-              .map(MissingQuorum::sentence)
+          Problems.withoutMajority(story.view())
+              .map(Problem::withRecommendation)
               .orElse("it waits for the store, or for the program's bytes");
       Event event = waiting.get().event();
       return story.answer(

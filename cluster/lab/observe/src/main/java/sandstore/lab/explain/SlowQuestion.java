@@ -65,7 +65,7 @@ public final class SlowQuestion implements Question {
             .findFirst()
             .orElse(operations.get(operations.size() - 1));
     EventStory then = new EventStory(Questions.upTo(timeline, last.start().order()));
-    List<String> problems = new ArrayList<>(ClusterProblems.earlier(then));
+    List<String> problems = new ArrayList<>(CitedProblems.earlier(then));
     then.cite(last.start());
     then.cite(last.end());
     story.all(RetainedEvents::isCause).stream()

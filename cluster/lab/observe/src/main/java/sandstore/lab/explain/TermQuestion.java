@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
@@ -78,7 +79,7 @@ public final class TermQuestion implements Question {
                 "before it begins a new term, it asks whether a majority would vote for it",
                 "it reaches %s of %s voters, itself included; %s are needed"
                     .formatted(
-                        MissingQuorum.reachedBy(id, view), view.voters().size(), view.majority())));
+                        QuorumState.reachedBy(id, view), view.voters().size(), view.majority())));
   }
 
   /** Whether the node is a running voter that reaches no majority. */
@@ -86,7 +87,7 @@ public final class TermQuestion implements Question {
     return view.runs(TopologyKind.RAFT)
         && node.alive()
         && view.voters().contains(node.id())
-        && MissingQuorum.reachedBy(node.id(), view) < view.majority();
+        && QuorumState.reachedBy(node.id(), view) < view.majority();
   }
 
   /** Whether the node's timer starts pre-votes. At the manual pace no timer expires. */

@@ -32,13 +32,6 @@ record Readiness(Lab lab) {
   }
 
   private static Optional<String> problem(Cluster cluster) {
-    ClusterView view = cluster.view();
-    if (view.leader().isEmpty() || MissingQuorum.of(view).isPresent()) {
-      return Optional.of("no leader has a majority");
-    }
-    // A folder with --async needs the fewest nodes. The route needs no key, so it names no cause.
-    return new WriteRule(cluster.copies(), cluster.spec().minReplicas(), view.sites())
-        .objection(view.abilities(), Redundancy.DEFAULT, true)
-        .map(unused -> "too few nodes accept chunks");
-  }
+    return Problems.stoppingWrites(cluster.view()).map(Problem::consequence);
+}
 }

@@ -23,6 +23,9 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.ReplicaStates;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.PlacementPicture;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
@@ -71,9 +74,9 @@ public final class Chunks implements LabCommand {
     }
   }
 
-  private static void ofNodes(CommandContext context) {
+  private static void ofNodes(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-    ClusterView view = cluster.view();
+    ClusterView view = CountedView.of(context);
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> nodes = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
@@ -89,7 +92,13 @@ public final class Chunks implements LabCommand {
     }
     FaultToleranceText.Summary summary = new FaultToleranceText(view).summary(cluster);
     text.addAll(summary.text());
-    context.result("chunks", Map.of("nodes", nodes, "promises", summary.files()), text);
+    List<Problem> problems = Problems.of(view);
+    text.addAll(ProblemText.lines(problems));
+    context.result(
+        "chunks",
+        Map.of(
+            "nodes", nodes, "promises", summary.files(), "problems", ProblemText.fields(problems)),
+        text);
   }
 
   private void ofFile(CommandContext context, String path) throws InterruptedException {
@@ -100,7 +109,8 @@ public final class Chunks implements LabCommand {
     ClusterView view = context.view();
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
     Map<NodeId, Map<ChunkKey, ChunkState>> states = new HashMap<>();
-    view.running().forEach(n -> states.put(n.id(), ReplicaStates.on(cluster, n.id(), chunks)));
+    view.nodeIds(n -> n.alive() || n.process() == NodeView.Process.QUARANTINED)
+        .forEach(node -> states.put(node, ReplicaStates.on(cluster, node, chunks)));
     states.forEach(
         (node, on) -> found.put(node, Maps.transformValues(on, ChunkState::getCondition)));
     FaultToleranceText toleranceText = new FaultToleranceText(view);

@@ -4,6 +4,7 @@ import static sandstore.lab.view.NodeView.roleWord;
 
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.grpc.StatusRuntimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
@@ -32,6 +33,9 @@ import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
@@ -44,11 +48,11 @@ import sandstore.lab.view.SiteText;
 import sandstore.lab.view.Survival;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Consistency;
-import sandstore.proto.Role;
 import sandstore.proto.UsageRequest;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.member.NodeCondition;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -74,10 +78,24 @@ import sandstore.wire.chunk.StoragePolicy;
       "Related words: state, faults, health, overview, inspect, leader, who, nodes, term, quorum, topology."
     })
 public final class Status implements LabCommand {
+  /** The conditions that a node's process, role or chunks already show. */
+  private static final Set<NodeCondition> SHOWN_IN_COLUMNS =
+      Sets.immutableEnumSet(
+          NodeCondition.DEAD,
+          NodeCondition.WIPED,
+          NodeCondition.UNREACHABLE,
+          NodeCondition.PAUSED,
+          NodeCondition.STARTING,
+          NodeCondition.QUARANTINED,
+          NodeCondition.WITNESS,
+          NodeCondition.LEARNER);
+
   @Override
-  public void run(CommandContext context) {
-    ClusterView view = context.view();
+  public void run(CommandContext context) throws InterruptedException {
+    ClusterView view = CountedView.of(context);
+    List<Problem> problems = Problems.of(view);
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
+    fields.put("problems", ProblemText.fields(problems));
     List<String> text = new ArrayList<>();
     if (view.topology().isEmpty()) {
       text.add("no cluster is up; " + context.lab().lifecycle().howToStart());
@@ -85,8 +103,10 @@ public final class Status implements LabCommand {
       RepairState repair = view.repairState();
       text.add(headline(view));
       view.nodes().values().forEach(n -> text.add(line(view, n)));
-      view.nodes().values().forEach(n -> text.addAll(QuarantineText.of(n.id(), n.quarantined())));
-      text.add(faults(view));
+      text.addAll(ProblemText.lines(problems));
+      faults(view)
+          .or(() -> problems.isEmpty() ? Optional.of("faults: none") : Optional.empty())
+          .ifPresent(text::add);
       fields.put("fullDisks", NodeId.names(view.nodeIds(NodeView::diskFull)));
       context
           .cluster()
@@ -103,18 +123,14 @@ public final class Status implements LabCommand {
         text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
       }
       warnOfCertificates(context.cluster().certificates(), text, fields);
-      for (SafetySetting setting : SafetySetting.off(view)) {
-        text.add(Style.BAD.of("unsafe: " + setting.word() + " off") + "  " + setting.meaning());
-      }
-      text.add(
-          "files %s   chunks %s   under-replicated %s   corrupt %s   orphans %s"
-              .formatted(
-                  Stream.of("files", "chunks", "underReplicated", "corrupt", "orphans")
-                      .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
-                      .toArray()));
+      text.add(counts(fields));
       text.add(CopiesText.of(context.cluster()));
       fields.put("copies", context.cluster().copies());
-      text.addAll(SurvivalText.ofStore(view));
+      if (Survival.ofStore(view)
+          .filter(survival -> survival.available().isAvailable())
+          .isPresent()) {
+        text.addAll(SurvivalText.ofStore(view));
+      }
       if (!view.sites().isEmpty()) {
         SiteReport.ask(context.cluster(), "/", Consistency.STALE)
             .ifPresent(
@@ -136,9 +152,7 @@ public final class Status implements LabCommand {
           .held()
           .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.obstacles(view, System.nanoTime())
-          .forEach(obstacle -> text.add(Style.WARN.of(obstacle)));
-      repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
+      RepairText.gracePeriod(view, System.nanoTime()).ifPresent(text::add);
     }
     LabServer server = context.lab().server().get();
     if (server != null) {
@@ -146,6 +160,23 @@ public final class Status implements LabCommand {
       text.addAll(server.status());
     }
     context.result("status", fields, text);
+  }
+
+  private static String counts(Map<String, @Nullable Object> fields) {
+    String ofLeader =
+        fields.get("files") == null
+            ? "files and chunks: not counted yet"
+            : "files %s   chunks %s   under-replicated %s"
+                .formatted(
+                    fields.get("files"),
+                    fields.get("chunks"),
+                    known(fields.get("underReplicated")));
+    return "%s   corrupt %s   orphans %s"
+        .formatted(ofLeader, known(fields.get("corrupt")), known(fields.get("orphans")));
+  }
+
+  private static Object known(@Nullable Object count) {
+    return Objects.requireNonNullElse(count, "not known yet");
   }
 
   private static void warnOfCertificates(
@@ -187,7 +218,8 @@ public final class Status implements LabCommand {
         "secondsLeft", work.secondsLeft());
   }
 
-  private static String faults(ClusterView view) {
+  /** The injected faults, with the settings that the list of problems leaves out. */
+  private static Optional<String> faults(ClusterView view) {
     List<String> faults = new ArrayList<>(FaultRules.describe(SiteLink.bySite(view)));
     view.nodeFaults().stream()
         .map(rule -> NodeFault.without(rule, SafetySetting.off(view)))
@@ -198,15 +230,9 @@ public final class Status implements LabCommand {
     if (!holds.isEmpty()) {
       faults.add("held: " + String.join("; ", holds));
     }
-    if (!faults.isEmpty()) {
-      return Style.WARN.of("faults: ") + String.join("; ", faults);
-    }
-    List<NodeId> stopped =
-        view.nodeIds(
-            n -> !n.alive() && n.process() != NodeView.Process.QUARANTINED && !isRemoteOnly(n));
-    return stopped.isEmpty()
-        ? "faults: none"
-        : "faults: none on links and disks; not running: " + NodeText.joined(stopped);
+    return faults.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Style.WARN.of("faults: ") + String.join("; ", faults));
   }
 
   /** Whether a node of a joined cluster is unreachable, or waits with an empty folder. */
@@ -215,14 +241,15 @@ public final class Status implements LabCommand {
   }
 
   private static String headline(ClusterView view) {
-    int leaders = view.leaders().size();
+    List<NodeId> leaders = view.leaders().stream().map(NodeView::id).toList();
     String nodes = Quantities.count(view.nodes().size(), "node", "nodes");
     String leader =
-        view.leader().map(n -> "leader " + Style.NODE.of(n.id())).orElse(Style.BAD.of("no leader"));
+        leaders.isEmpty()
+            ? Style.BAD.of("no leader")
+            : (leaders.size() == 1 ? "leader " : Style.BAD.of("leaders "))
+                + Style.NODE.of(String.join(", ", NodeId.names(leaders)));
     String topology = Style.STRONG.of(view.topology());
-    String line = String.join("   ", topology, nodes, leader, "term " + view.leaderTerm());
-    String warning = Style.BAD.of("   " + leaders + " nodes believe that they lead");
-    return leaders < 2 ? line : line + warning;
+    return String.join("   ", topology, nodes, leader, "term " + view.leaderTerm());
   }
 
   private static String line(ClusterView view, NodeView n) {
@@ -233,7 +260,10 @@ public final class Status implements LabCommand {
           default -> Style.BAD;
         };
     String process = n.process().name().toLowerCase(Locale.ROOT);
-    boolean hasRole = n.process() == NodeView.Process.RUNNING && !roleWord(n.role()).isEmpty();
+    boolean hasRole =
+        n.process() == NodeView.Process.RUNNING
+            && !roleWord(n.role()).isEmpty()
+            && !view.abilities(n.id()).has(NodeCondition.JOINING);
     String state = style.of("%-8s".formatted(hasRole ? roleWord(n.role()) : process));
     if (isRemoteOnly(n)) {
       return "  %s %s %s".formatted(Style.NODE.of(n.id()), state, Style.DIM.of(n.exitCause()));
@@ -246,20 +276,9 @@ public final class Status implements LabCommand {
         !view.sites().storesChunks(n.id())
             ? " witness"
             : " chunks %s (%s)".formatted(n.chunks(), ByteSizes.of(n.chunkBytes()));
-    if (view.slow(n.id())) {
-      line += "  " + Style.WARN.of("slow: gets no new chunks");
-    }
-    if (n.diskFull()) {
-      line += "  " + Style.BAD.of("disk full: no room for new chunks");
-    }
-    boolean lags =
-        view.leader()
-            .filter(l -> l.role() == Role.PRIMARY)
-            .map(l -> l.replicators().get(n.id()))
-            .filter(r -> !r.state().equals(NodeView.Replicator.IN_SYNC))
-            .isPresent();
-    if (lags) {
-      line += "  " + Style.WARN.of("not in sync: the primary does not wait for it");
+    for (NodeCondition condition :
+        Sets.difference(view.abilities(n.id()).conditions(), SHOWN_IN_COLUMNS)) {
+      line += "  " + Style.WARN.of(condition.label());
     }
     return n.exitCause().isEmpty() ? line : line + "  " + Style.DIM.of(n.exitCause());
   }

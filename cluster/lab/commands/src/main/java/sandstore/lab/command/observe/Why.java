@@ -15,6 +15,8 @@ import sandstore.lab.event.EventTimeline;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Question;
 import sandstore.lab.explain.Questions;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -70,21 +72,33 @@ public final class Why implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext context) {
-    EventTimeline events = context.cluster().events().snapshot();
-    Explanation explanation =
-        Questions.ask(words, at.isEmpty() ? events : Questions.upTo(events, order(events)));
+  public void run(CommandContext context) throws InterruptedException {
+    boolean asksHealth = words.isEmpty() || words.equals(List.of("broken"));
+    if (asksHealth && at.isEmpty()) {
+      CountedView.await(context);
+    }
+    EventTimeline all = context.cluster().events().snapshot();
+    EventTimeline events = at.isEmpty() ? all : Questions.upTo(all, order(all));
+    Explanation explanation = Questions.ask(words, events);
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> because = new ArrayList<>();
     text.add(Style.STRONG.of(explanation.says()));
-    explanation.details().forEach(detail -> text.add("  " + detail));
+    explanation.details().forEach(detail -> text.add(asksHealth ? detail : "  " + detail));
     for (var cause : explanation.chain()) {
       text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
       because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
     }
     context.result(
         "why",
-        Map.of("answer", explanation.says(), "because", because, "details", explanation.details()),
+        Map.of(
+            "answer",
+            explanation.says(),
+            "because",
+            because,
+            "details",
+            explanation.details(),
+            "problems",
+            ProblemText.fields(Problems.of(events.viewAt(events.last())))),
         text);
   }
 

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import sandstore.lab.CommandContext;
-import sandstore.lab.eventtext.BlockedRepairText;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -22,7 +24,6 @@ import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
 import sandstore.proto.RepairBlocked;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.settings.TopologyKind;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -79,17 +80,11 @@ public final class RepairText {
     return line.toString();
   }
 
-  /** Why missing copies are not made now, one line for each cause; none if nothing prevents it. */
+  /** Which chunks lack copies, and why repair does not make them now; no line if all is well. */
   public static List<String> obstacles(ClusterView view, long nowNanos) {
     List<String> lines = new ArrayList<>();
-    view.repairState().awaited().ifPresent(awaited -> lines.add(gracePeriod(awaited, nowNanos)));
-    RepairBlocked blocked = view.repairState().health().blocked();
-    lines.addAll(BlockedRepairText.lines(blocked));
-    if (blocked.getNoTarget() > 0) {
-      lines.add(
-          "repair needs another node: start one"
-              + (view.runs(TopologyKind.RAFT) ? ", or: member add" : ""));
-    }
+    gracePeriod(view, nowNanos).ifPresent(lines::add);
+    lines.addAll(ProblemText.lines(Problems.ofChunks(view)));
     return lines;
   }
 
@@ -105,6 +100,11 @@ public final class RepairText {
         blocked.getFailing(),
         "problem",
         blocked.getProblem());
+  }
+
+  /** Says for which absent nodes repair still waits; empty if there are none. */
+  public static Optional<String> gracePeriod(ClusterView view, long nowNanos) {
+    return view.repairState().awaited().map(awaited -> gracePeriod(awaited, nowNanos));
   }
 
   /** {@code repair waits for node3 for 8 s more; without it 12 chunks are copied}. */

@@ -12,6 +12,7 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.health.Problems;
 import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
@@ -170,7 +171,7 @@ public final class ClusterStartup {
       requireNoneExited(view);
       int up = up(view);
       boolean settled = FirstElection.settled(view);
-      if (settled || System.nanoTime() >= restAt) {
+      if (settled || quarantined(view) > 0 || System.nanoTime() >= restAt) {
         restMayStart = true;
       }
       if (restMayStart) {
@@ -188,6 +189,9 @@ public final class ClusterStartup {
       if (up == nodes.size() && settled) {
         return;
       }
+      if (up == nodes.size()) {
+        requireElectable(view);
+      }
       if (up == nodes.size() && ownRaft) {
         awaitOwnRaft();
         continue;
@@ -199,6 +203,7 @@ public final class ClusterStartup {
               anyExited(v)
                   || up(v) != up
                   || replaySteps(v) != steps
+                  || quarantined(v) != quarantined(view)
                   || (needsLeader && FirstElection.settled(v));
       Duration used = startingCpuTime(view);
       if (!feed.await(changed, left) && restMayStart) {
@@ -258,6 +263,35 @@ public final class ClusterStartup {
     }
   }
 
+  private static int quarantined(ClusterView view) {
+    return view.nodeIds(node -> node.process() == NodeView.Process.QUARANTINED).size();
+  }
+
+  /** Ends the wait early if quarantined nodes prevent a leader. */
+  private void requireElectable(ClusterView view) throws InterruptedException {
+    if (quarantined(view) == 0 || Problems.withoutMajority(view).isEmpty()) {
+      return;
+    }
+    // The backups choose a primary without a quarantined node, unless that node was in sync.
+    if (spec.isRaft()
+        || view.running().isEmpty()
+        || !feed.await(FirstElection::settled, HEARTBEAT_TIMEOUT)) {
+      throw new DefiniteFailure(
+          Failure.Code.QUARANTINED, "the cluster did not start" + problem(view));
+    }
+  }
+
+  /** Names what stops the cluster. The remedy needs running nodes, and a failed start ends them. */
+  private static String problem(ClusterView view) {
+    return Problems.withoutMajority(view)
+        .map(
+            problem ->
+                "; "
+                    + problem.sentence()
+                    + "; to start the nodes and get advice: up --survivors; why")
+        .orElse("");
+  }
+
   /** Describes the cluster as it is now, because a leader can be elected during a wait. */
   private DefiniteFailure timedOut(Duration withoutProgress) {
     ClusterView view = feed.view();
@@ -267,7 +301,8 @@ public final class ClusterStartup {
         "%s of %s nodes are up after %s s without progress"
                 .formatted(up(view), nodes.size(), withoutProgress.toSeconds())
             + (view.leader().isEmpty() ? ", and none leads" : "")
-            + (missing.isEmpty() ? "" : "; " + String.join(", ", missing) + " did not start"));
+            + (missing.isEmpty() ? "" : "; " + String.join(", ", missing) + " did not start")
+            + problem(view));
   }
 
   /** The names of the nodes that have not reported their state. */

@@ -19,6 +19,9 @@ import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.figures.ProcessMeter;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemKind;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteState;
@@ -87,10 +90,24 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     if (leader != null && leader.hasReplication()) {
       addDataHealth(leader.getReplication(), page);
     }
+    addProblems(Problems.of(view), page);
     if (!view.sites().isEmpty()) {
       addSites(view.siteState(), led, page);
     }
     return led;
+  }
+
+  private static void addProblems(List<Problem> problems, MetricFamilies page) {
+    for (ProblemKind kind : ProblemKind.values()) {
+      page.gauge(
+          "problems",
+          "Problems of this kind, as the command why lists them.",
+          (double) problems.stream().filter(problem -> problem.kind() == kind).count(),
+          "problem",
+          kind.word(),
+          "severity",
+          kind.severity().word());
+    }
   }
 
   static void addUnderReplicated(long chunks, MetricFamilies page) {

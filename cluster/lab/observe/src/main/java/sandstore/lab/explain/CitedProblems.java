@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.explain;
+
+import java.util.List;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
+import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Event;
+
+/** Lists the problems at the end of a story, and cites the events that caused them. */
+final class CitedProblems {
+  private static final int MAX_CITED_RULES = 4;
+
+  private CitedProblems() {}
+
+  /** The lines of {@link ProblemText#lines}, without styles. */
+  static List<String> now(EventStory story) {
+    return ProblemText.lines(cited(story)).stream().map(Style::strip).toList();
+  }
+
+  /** One line for each problem of a past moment, without remedies. */
+  static List<String> earlier(EventStory story) {
+    if (!story.hasView()) {
+      return List.of("the lab has dropped the state of the cluster at that time");
+    }
+    return cited(story).stream().map(CitedProblems::inThePast).toList();
+  }
+
+  static String inThePast(Problem problem) {
+    return "at that time: " + problem.sentence();
+  }
+
+  private static List<Problem> cited(EventStory story) {
+    ClusterView view = story.view();
+    for (NodeView node : view.nodes().values()) {
+      var unused = story.whyUnreachable(node.id(), node.id());
+      if (node.alive() && node.diskFull()) {
+        story.citeNewest(EventStory.by(node.id(), Event::hasDiskSpaceChanged));
+      }
+      if (node.alive() && node.fsyncFailed()) {
+        story.citeNewest(EventStory.by(node.id(), e -> e.getDiskFailed().getRefusesChunks()));
+      }
+    }
+    view.faults().stream()
+        .limit(MAX_CITED_RULES)
+        .forEach(rule -> story.citeNewest(e -> e.getFaultSet().getRule().equals(rule)));
+    view.nodeFaults().stream()
+        .filter(NodeFault::isFault)
+        .forEach(rule -> story.citeNewest(e -> e.getFaultSet().getNodeRule().equals(rule)));
+    return Problems.of(view);
+  }
+}

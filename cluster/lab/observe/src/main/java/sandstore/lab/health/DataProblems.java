@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import sandstore.lab.eventtext.BlockedRepairText;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.RepairBlocked;
+import sandstore.proto.ReplicationCounted;
+import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
+import sandstore.wire.settings.TopologyKind;
+
+/** Finds the chunks that are lost or at risk, and what prevents new chunks from being stored. */
+record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, FaultList faults) {
+  Stream<Problem> find() {
+    return Streams.concat(
+        brokenInvariants(),
+        QuorumState.workingLeader(view).flatMap(this::noWrites).stream(),
+        view.repairState().health().recent().stream()
+            .flatMap(
+                count -> Streams.concat(unreadable(count), underReplicated(count), siteLag(count))),
+        damagedCopies());
+  }
+
+  private Stream<Problem> brokenInvariants() {
+    return view.invariants().entrySet().stream()
+        .filter(invariant -> invariant.getValue().broken())
+        .map(
+            invariant ->
+                new Problem(
+                        ProblemKind.BROKEN_INVARIANT,
+                        "invariant " + invariant.getKey() + " is broken",
+                        "the store has broken a guarantee: invariant " + invariant.getKey())
+                    .because(List.of(invariant.getValue().sentence()))
+                    .otherwise("\"invariants\" shows the evidence"));
+  }
+
+  private List<NodeId> lacking(Predicate<NodeAbilities> ability) {
+    return List.copyOf(
+        Maps.filterValues(
+                abilities, node -> !ability.test(node) && !node.has(NodeCondition.WITNESS))
+            .keySet());
+  }
+
+  private Optional<Problem> noWrites(NodeView leader) {
+    if (view.leaders().stream().noneMatch(node -> view.connected(NodeId.CLIENT, node.id()))) {
+      return Optional.of(
+          new Problem(
+                  ProblemKind.NO_WRITES,
+                  "writes fail",
+                  "writes fail: the client is cut off from " + leader.id() + ", which leads")
+              .causedBy(faults.disabling(List.of(NodeId.CLIENT)), Problem.TO_FIX));
+    }
+    if (view.leaders().size() > 1) {
+      return Optional.empty(); // each primary has its own nodes
+    }
+    List<Problem> causes = faults.refusingChunks(lacking(NodeAbilities::acceptsChunks));
+    return view.writeRule()
+        .flatMap(rule -> rule.shortage(abilities))
+        .map(
+            shortage ->
+                new Problem(ProblemKind.NO_WRITES, "writes fail", "writes fail: " + shortage))
+        .map(
+            problem ->
+                causes.isEmpty()
+                    ? needingMember(problem)
+                    : problem.causedBy(causes, Problem.TO_FIX));
+  }
+
+  /** With sites, the new node belongs in the data site that has the fewest. */
+  private Problem needingMember(Problem problem) {
+    String site =
+        view.sites().names().stream()
+            .filter(name -> !name.equals(view.sites().proto().getWitness()))
+            .min(
+                Comparator.comparingInt(
+                    name ->
+                        view.nodeIds(node -> view.sites().siteOf(node.id()).equals(name)).size()))
+            .map(name -> " --site " + name)
+            .orElse("");
+    Problem explained = problem.because(List.of("the cluster has too few nodes"));
+    return view.runs(TopologyKind.RAFT) ? explained.fixedBy("member add" + site) : explained;
+  }
+
+  private Stream<Problem> unreadable(ReplicationCounted count) {
+    long chunks = count.getBlocked().getNoSource();
+    if (chunks == 0) {
+      return count.getTolerance().getNodes() < 0
+          ? Stream.of(lost("some chunks are"))
+          : Stream.empty();
+    }
+    List<NodeId> holders = view.nodeIds(node -> mayReturnChunks(node, count));
+    if (holders.isEmpty()) {
+      return Stream.of(lost(chunksAre(chunks)));
+    }
+    boolean clientReaches =
+        holders.stream()
+            .anyMatch(node -> abilities.getOrDefault(node, NodeAbilities.HEALTHY).servesChunks());
+    String headline =
+        clientReaches
+            ? EventSentence.count(chunks, "chunk") + " may be unreadable"
+            : chunksAre(chunks) + " unreadable";
+    return Stream.of(
+        new Problem(
+                ProblemKind.UNREADABLE_CHUNKS,
+                headline,
+                headline + " without " + NodeCondition.enumerate(NodeId.names(holders)))
+            .causedBy(
+                faults.disabling(holders, ProblemKind.DISK_FAULT, ProblemKind.NODE_BEHIND),
+                Problem.TO_FIX));
+  }
+
+  /** The wipe of a quarantined node keeps its chunks. An older leader does not name the holders. */
+  private boolean mayReturnChunks(NodeView node, ReplicationCounted count) {
+    if (node.wiped()) {
+      return !node.quarantined().isEmpty();
+    }
+    return abilities.getOrDefault(node.id(), NodeAbilities.HEALTHY).has(NodeCondition.DISK_FAILING)
+        || (count.hasCopies()
+            ? count.getRisks().getAbsentHoldersList().contains(node.id().name())
+            : !count.getBelievedAliveList().contains(node.id().name()));
+  }
+
+  private static Problem lost(String subject) {
+    return new Problem(
+            ProblemKind.LOST_CHUNKS,
+            subject + " lost",
+            subject + " lost: no intact copy is left, or too few fragments")
+        .otherwise(
+            "\"get -r / saved\" names the affected files; put them again from a backup, or remove them");
+  }
+
+  private Stream<Problem> underReplicated(ReplicationCounted count) {
+    RepairBlocked blocked = count.getBlocked();
+    long chunks = count.getUnderReplicated() - blocked.getNoSource();
+    if (chunks <= 0) {
+      return Stream.empty();
+    }
+    long noSpare = Math.min(chunks, count.getRisks().getNoSpare());
+    String headline = chunksAre(chunks) + " under-replicated";
+    boolean isBlocked = blocked.getNoTarget() + blocked.getFailing() > 0;
+    List<Problem> causes =
+        isBlocked
+            ? faults.refusingChunks(lacking(NodeAbilities::acceptsChunks))
+            : faults.disabling(lacking(NodeAbilities::countsAsCopy), ProblemKind.DISK_FAULT);
+    Problem problem =
+        new Problem(
+                ProblemKind.UNDER_REPLICATED,
+                headline,
+                headline
+                    + (noSpare == 0
+                        ? ""
+                        : ", and one more failure can make " + noSpare + " unreadable"))
+            .causedBy(causes, Problem.TO_FIX)
+            .because(
+                BlockedRepairText.lines(
+                    blocked.toBuilder().clearNoSource().clearNoTarget().build()));
+    if (blocked.getNoTarget() > 0
+        && causes.isEmpty()
+        && count.getBelievedAliveList().containsAll(NodeId.names(abilities.keySet()))) {
+      return Stream.of(needingMember(problem));
+    }
+    return Stream.of(isBlocked ? problem : problem.otherwise("repair will add the missing copies"));
+  }
+
+  private static Stream<Problem> siteLag(ReplicationCounted count) {
+    long chunks = count.getLag().getChunks();
+    return chunks == 0
+        ? Stream.empty()
+        : Stream.of(
+            Problem.fault(
+                    ProblemKind.SITE_LAG,
+                    chunksAre(chunks) + " not yet in a second site",
+                    "the loss of a site would lose data")
+                .otherwise("\"sites\" shows the lag"));
+  }
+
+  private Stream<Problem> damagedCopies() {
+    List<NodeView> damaged =
+        view.running().stream().filter(node -> node.corruptChunks() > 0).toList();
+    if (damaged.isEmpty()) {
+      return Stream.empty();
+    }
+    List<NodeId> nodes = damaged.stream().map(NodeView::id).toList();
+    long copies = damaged.stream().mapToLong(NodeView::corruptChunks).sum();
+    String headline =
+        NodeCondition.enumerate(NodeId.names(nodes))
+            + " found "
+            + copies
+            + (copies == 1 ? " damaged copy" : " damaged copies");
+    return Stream.of(
+        Problem.fault(ProblemKind.DAMAGED_COPIES, headline, "reads need another copy")
+            .on(nodes)
+            .otherwise("repair replaces a damaged copy if an intact one is left"));
+  }
+
+  private static String chunksAre(long chunks) {
+    return chunks + (chunks == 1 ? " chunk is" : " chunks are");
+  }
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import com.google.common.collect.Streams;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.SafetySetting;
+import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
+import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeCondition;
+
+/** Finds the faults that the user has injected into links, disks, clocks and safety mechanisms. */
+record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
+  private static final int MAX_NAMED_LINKS = 2;
+
+  Stream<Problem> find() {
+    return Streams.concat(
+        cutsBetweenNodes(),
+        cutsOfClients(),
+        badLinks(rule -> rule.getDelayMillis() > 0 || rule.getJitterMillis() > 0, "slow link"),
+        badLinks(
+            rule -> !isCut(rule) && (rule.getLoss() > 0 || rule.getDuplicate() > 0),
+            "unreliable link"),
+        view.nodeFaults().stream().flatMap(this::ofRule),
+        SafetySetting.off(view).stream().map(InjectedProblems::unsafe),
+        heldMessages());
+  }
+
+  private static boolean isCut(LinkRule rule) {
+    return rule.getCut() || rule.getLoss() >= 1;
+  }
+
+  private static Stream<NodeId> ends(LinkRule rule) {
+    return Stream.of(new NodeId(rule.getFrom()), new NodeId(rule.getTo()));
+  }
+
+  private boolean isCutBothWays(LinkRule rule) {
+    return view.rule(new NodeId(rule.getTo()), new NodeId(rule.getFrom()))
+        .filter(InjectedProblems::isCut)
+        .isPresent();
+  }
+
+  private Stream<Problem> cutsBetweenNodes() {
+    List<LinkRule> cuts =
+        view.faults().stream()
+            .filter(rule -> isCut(rule) && ends(rule).allMatch(abilities::containsKey))
+            .toList();
+    if (cuts.isEmpty()) {
+      return Stream.empty();
+    }
+    List<NodeId> cutOff =
+        view.nodeIds(
+            node ->
+                abilities
+                    .getOrDefault(node.id(), NodeAbilities.HEALTHY)
+                    .has(NodeCondition.CUT_OFF));
+    List<NodeId> others = view.nodeIds(node -> !cutOff.contains(node.id()));
+    boolean isPartition =
+        !cutOff.isEmpty()
+            && cuts.stream().allMatch(this::isCutBothWays)
+            && cutOff.stream()
+                .noneMatch(one -> others.stream().anyMatch(other -> view.connected(one, other)));
+    String headline =
+        !isPartition
+            ? describe(cuts)
+            : others.isEmpty()
+                ? "the network is partitioned"
+                : NodeCondition.CUT_OFF.describe(cutOff);
+    String effect =
+        cutOff.isEmpty()
+            ? "some requests may be slow or fail"
+            : others.isEmpty()
+                ? "no node reaches a majority"
+                : "new writes are not confirmed by "
+                    + NodeCondition.enumerate(NodeId.names(cutOff));
+    return Stream.of(
+        Problem.fault(ProblemKind.CUT_LINKS, headline, effect)
+            .on(isPartition ? cutOff : cuts.stream().flatMap(InjectedProblems::ends).toList())
+            .fixedBy("heal"));
+  }
+
+  private Stream<Problem> cutsOfClients() {
+    List<LinkRule> cuts =
+        view.faults().stream()
+            .filter(rule -> isCut(rule) && !ends(rule).allMatch(NodeId::isNode))
+            .toList();
+    return cuts.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            Problem.fault(
+                    ProblemKind.CUT_LINKS, describe(cuts), "some requests may be slow or fail")
+                .on(
+                    cuts.stream()
+                        .flatMap(InjectedProblems::ends)
+                        .filter(end -> !end.isNode())
+                        .toList())
+                .fixedBy("heal"));
+  }
+
+  private String describe(List<LinkRule> cuts) {
+    List<String> links =
+        cuts.stream()
+            .filter(rule -> !isCutBothWays(rule) || rule.getFrom().compareTo(rule.getTo()) < 0)
+            .map(rule -> rule.getFrom() + (isCutBothWays(rule) ? " <-> " : " -> ") + rule.getTo())
+            .sorted()
+            .toList();
+    if (links.size() > MAX_NAMED_LINKS) {
+      boolean ofClient = cuts.stream().allMatch(rule -> ends(rule).anyMatch(NodeId.CLIENT::equals));
+      return links.size()
+          + " links"
+          + (ofClient ? " of the client" : "")
+          + " are cut"
+          + (cuts.stream().anyMatch(this::isCutBothWays) ? "" : " one way");
+    }
+    return links.size() == 1
+        ? "the link " + links.get(0) + " is cut"
+        : "the links " + NodeCondition.enumerate(links) + " are cut";
+  }
+
+  private Stream<Problem> badLinks(Predicate<LinkRule> which, String noun) {
+    int links = view.badLinks(which);
+    String headline = EventSentence.count(links, noun);
+    return links == 0
+        ? Stream.empty()
+        : Stream.of(
+            new Problem(
+                    ProblemKind.BAD_LINKS,
+                    headline,
+                    "requests may be slow or time out: " + headline)
+                .fixedBy("heal"));
+  }
+
+  /** Leaves out the parts of the rule that are conditions of the node; see {@link NodeProblems}. */
+  private Stream<Problem> ofRule(NodeRule rule) {
+    NodeId node = new NodeId(rule.getNode());
+    NodeAbilities known = abilities.getOrDefault(node, NodeAbilities.HEALTHY);
+    NodeRule.Builder rest =
+        NodeFault.without(rule, List.of(SafetySetting.values())).toBuilder().clearDiskFails();
+    if (known.has(NodeCondition.DISK_FULL)) {
+      rest.clearDiskFull().clearDiskLeft();
+    }
+    if (known.has(NodeCondition.FSYNC_FAILED)) {
+      rest.clearFsyncError();
+    }
+    if (!NodeFault.isFault(rest.build()) || (node.isNode() && !abilities.containsKey(node))) {
+      return Stream.empty();
+    }
+    String headline = Style.sanitize(NodeFault.describe(rest.build()));
+    String effect =
+        NodeFault.isFault(rest.clearSkewMillis().build())
+            ? "some requests may be slow or fail"
+            : "its timestamps and leases are wrong";
+    return Stream.of(
+        Problem.fault(ProblemKind.INJECTED_FAULT, headline, effect)
+            .on(List.of(node))
+            .fixedBy("heal"));
+  }
+
+  private static Problem unsafe(SafetySetting setting) {
+    String headline = "unsafe: " + setting.word() + " off";
+    return new Problem(
+            ProblemKind.UNSAFE_SETTING, headline, setting.meaning() + " (" + headline + ")")
+        .fixedBy("unsafe " + setting.word() + " on");
+  }
+
+  /** At the manual pace, the rules that hold messages are no fault. */
+  private Stream<Problem> heldMessages() {
+    int held = view.heldMessages().held().size();
+    boolean manual = LeadershipProblems.hasNoTimers(view);
+    if (held == 0 && (manual || view.heldMessages().rules().isEmpty())) {
+      return Stream.empty();
+    }
+    String headline =
+        held == 0
+            ? "a rule holds messages"
+            : "the lab holds " + EventSentence.count(held, "message");
+    Problem problem =
+        Problem.fault(ProblemKind.HELD_MESSAGES, headline, "requests may have to wait");
+    return Stream.of(
+        manual
+            ? problem.advise("to deliver the oldest", List.of("step"))
+            : problem.fixedBy("heal holds"));
+  }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import java.util.List;
+import java.util.stream.Stream;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeCondition;
+import sandstore.wire.settings.TopologyKind;
+
+/** Finds out why no node can commit writes, or why several nodes try to. */
+record LeadershipProblems(ClusterView view, FaultList faults) {
+  private static final String FAILS = "reads and writes fail: ";
+
+  Stream<Problem> find() {
+    return Stream.concat(
+        severalLeaders(),
+        QuorumState.workingLeader(view).isPresent()
+            ? Stream.empty()
+            : Stream.of(view.runs(TopologyKind.RAFT) ? withoutRaftLeader() : withoutPrimary()));
+  }
+
+  /** Whether the nodes run at the manual pace. */
+  static boolean hasNoTimers(ClusterView view) {
+    return view.runs(TopologyKind.RAFT)
+        && !view.running().isEmpty()
+        && view.running().stream()
+            .allMatch(node -> node.known() && node.electionTimeoutMillis() == 0);
+  }
+
+  private Stream<Problem> severalLeaders() {
+    List<NodeId> leaders = view.leaders().stream().map(NodeView::id).toList();
+    if (leaders.size() < 2) {
+      return Stream.empty();
+    }
+    String names = NodeCondition.enumerate(NodeId.names(leaders));
+    String all = leaders.size() == 2 ? "both" : "all";
+    Problem problem =
+        view.runs(TopologyKind.RAFT)
+            ? new Problem(
+                ProblemKind.STALE_LEADER,
+                names + " " + all + " claim to lead",
+                names
+                    + " "
+                    + all
+                    + " claim to lead, but only "
+                    + view.leader().orElseThrow().id()
+                    + " has the newest term and can commit")
+            : new Problem(
+                ProblemKind.SPLIT_BRAIN,
+                names + " are " + all + " primary",
+                "acknowledged writes will be lost: "
+                    + names
+                    + " are "
+                    + all
+                    + " primary, and the writes of only one will remain");
+    return Stream.of(problem.causedBy(faults.disabling(leaders), Problem.TO_FIX).on(leaders));
+  }
+
+  private Problem withoutRaftLeader() {
+    List<NodeId> voters =
+        view.voters().isEmpty() ? List.copyOf(view.nodes().keySet()) : view.voters();
+    long intact =
+        voters.stream()
+            .filter(
+                voter ->
+                    !view.hasNode(
+                        voter,
+                        node ->
+                            NodeProblems.needsWipe(node)
+                                || NodeProblems.needsAdmission(node, view)))
+            .count();
+    if (intact < voters.size() && intact <= voters.size() / 2) {
+      return lostMajority(intact, voters.size());
+    }
+    QuorumState quorum = QuorumState.of(view);
+    if (!quorum.hasMajority()) {
+      return new Problem(ProblemKind.NO_MAJORITY, "no majority", shortage(quorum))
+          .causedBy(faults.disabling(voters), "to get a majority back");
+    }
+    Problem problem =
+        view.leader()
+            .map(
+                leader ->
+                    new Problem(
+                        ProblemKind.NO_LEADER,
+                        leader.id() + " leads, but reaches no majority",
+                        "reads and writes wait for an election: "
+                            + leader.id()
+                            + " leads, but reaches no majority"))
+            .orElseGet(
+                () ->
+                    new Problem(
+                        ProblemKind.NO_LEADER,
+                        "no leader",
+                        "reads and writes wait for an election: no node leads"))
+            .causedBy(
+                faults.of(ProblemKind.CUT_LINKS, ProblemKind.HELD_MESSAGES, ProblemKind.BAD_LINKS),
+                Problem.TO_FIX);
+    return problem.remedy().isEmpty() && hasNoTimers(view)
+        ? problem.advise("to start an election", List.of("elect any"))
+        : problem.otherwise("an election usually takes a few seconds");
+  }
+
+  private String shortage(QuorumState quorum) {
+    String of = " of " + quorum.voters() + " voters ";
+    String needed = ", " + quorum.needed() + (quorum.needed() == 1 ? " is" : " are") + " needed";
+    if (quorum.running() >= quorum.needed()) {
+      return FAILS + "at most " + quorum.working() + of + "can reach each other" + needed;
+    }
+    if (!view.nodeIds(node -> node.process() == NodeView.Process.UNREACHABLE).isEmpty()) {
+      return "reads and writes may fail: the lab sees " + quorum.running() + of + "run" + needed;
+    }
+    return FAILS + quorum.running() + of + (quorum.running() == 1 ? "runs" : "run") + needed;
+  }
+
+  /** A forced recovery uses the running nodes, so every node with a log must run first. */
+  private Problem lostMajority(long intact, int voters) {
+    List<Problem> causes = faults.disabling(view.nodes().keySet());
+    if (damaged().size() == view.nodes().size()) {
+      return allLost()
+          .causedBy(causes, "")
+          .advise("to begin with an empty store", List.of("down", "reset", "up"));
+    }
+    Problem problem =
+        new Problem(
+                ProblemKind.LOST_METADATA,
+                "the majority is lost",
+                "reads and writes fail, and the latest writes may be lost: %s of %s voters %s an intact log, %s needed"
+                    .formatted(intact, voters, intact == 1 ? "has" : "have", voters / 2 + 1))
+            .causedBy(causes, "to prepare for \"recover\"");
+    if (!problem.remedy().isEmpty()) {
+      return problem;
+    }
+    boolean injected =
+        !view.faults().isEmpty()
+            || !view.nodeFaults().isEmpty()
+            || !view.heldMessages().rules().isEmpty();
+    return problem.advise(
+        "\"recover\" shows what can be saved; to accept the loss",
+        injected ? List.of("heal", "recover --force") : List.of("recover --force"));
+  }
+
+  private List<NodeId> damaged() {
+    return view.nodeIds(node -> node.wiped() || NodeProblems.needsWipe(node));
+  }
+
+  private static Problem allLost() {
+    return new Problem(
+        ProblemKind.LOST_METADATA,
+        "all files are lost",
+        "all files are lost: no node has intact metadata");
+  }
+
+  /** After a total failure, the backups wait for each node that may have acknowledged more. */
+  private Problem withoutPrimary() {
+    List<NodeId> damaged = damaged();
+    List<Problem> causes = faults.disabling(view.nodes().keySet());
+    if (!damaged.isEmpty() && damaged.size() == view.nodes().size()) {
+      return allLost().causedBy(causes, "to begin with an empty store");
+    }
+    if (!damaged.isEmpty()) {
+      return new Problem(
+              ProblemKind.LOST_METADATA,
+              "no primary",
+              FAILS
+                  + "no node is primary, and any write that only "
+                  + NodeCondition.enumerate(NodeId.names(damaged))
+                  + " had is lost")
+          .causedBy(causes, "to continue without such writes");
+    }
+    String headline = view.running().isEmpty() ? "no node runs" : "no primary";
+    return new Problem(
+            ProblemKind.NO_LEADER,
+            headline,
+            FAILS + (view.running().isEmpty() ? headline : "no node is primary"))
+        .causedBy(causes, Problem.TO_FIX)
+        .otherwise("a failover usually takes a few seconds");
+  }
+}

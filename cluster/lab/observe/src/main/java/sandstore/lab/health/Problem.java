@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import java.util.List;
+import java.util.stream.Stream;
+import sandstore.lab.reply.Style;
+import sandstore.wire.NodeId;
+
+/**
+ * One thing that is wrong with the cluster. All texts are free of styles and control characters.
+ *
+ * @param headline a few words for a top line, such as {@code node2 is dead}
+ * @param consequence a sentence that says what the problem means for the user; it needs no headline
+ * @param causes one clause for each known cause
+ * @param advice introduces the remedy, such as {@code to fix it}. Without a remedy, it says what to
+ *     do or to wait for, or is empty
+ * @param remedy the commands to type, in order
+ * @param nodes the nodes that have or cause the problem
+ */
+public record Problem(
+    ProblemKind kind,
+    String headline,
+    String consequence,
+    List<String> causes,
+    String advice,
+    List<String> remedy,
+    List<NodeId> nodes) {
+  static final String TO_FIX = "to fix it";
+
+  /** Copies the lists, without duplicates. */
+  public Problem {
+    causes = causes.stream().map(Style::sanitize).distinct().toList();
+    remedy = remedy.stream().distinct().toList();
+    nodes = nodes.stream().distinct().sorted().toList();
+  }
+
+  Problem(ProblemKind kind, String headline, String consequence) {
+    this(kind, headline, consequence, List.of(), "", List.of(), List.of());
+  }
+
+  /** A fault whose sentence is its headline, followed by its effect. */
+  static Problem fault(ProblemKind kind, String headline, String effect) {
+    return new Problem(kind, headline, headline + ", so " + effect);
+  }
+
+  /** The severity of its kind. */
+  public ProblemKind.Severity severity() {
+    return kind.severity();
+  }
+
+  /** The advice with its commands: {@code to fix it: heal; start node2}. It may be empty. */
+  public String recommendation() {
+    return remedy.isEmpty() ? advice : advice + ": " + String.join("; ", remedy);
+  }
+
+  /** The consequence, followed by the causes in brackets. */
+  public String sentence() {
+    return causes.isEmpty() ? consequence : consequence + " (" + String.join("; ", causes) + ")";
+  }
+
+  /** The sentence and the recommendation in one line. */
+  public String withRecommendation() {
+    return recommendation().isEmpty() ? sentence() : sentence() + "; " + recommendation();
+  }
+
+  Problem on(List<NodeId> affected) {
+    return new Problem(kind, headline, consequence, causes, advice, remedy, affected);
+  }
+
+  Problem because(List<String> more) {
+    return new Problem(
+        kind,
+        headline,
+        consequence,
+        Stream.concat(causes.stream(), more.stream()).toList(),
+        advice,
+        remedy,
+        nodes);
+  }
+
+  Problem advise(String words, List<String> commands) {
+    return new Problem(kind, headline, consequence, causes, words, commands, nodes);
+  }
+
+  Problem fixedBy(String command) {
+    return advise(TO_FIX, List.of(command));
+  }
+
+  /** Sets the advice for the case that no command helps. */
+  Problem otherwise(String words) {
+    return remedy.isEmpty() ? advise(words, List.of()) : this;
+  }
+
+  /** Takes the causes, the nodes and the remedy from the faults behind this problem. */
+  Problem causedBy(List<Problem> faults, String purpose) {
+    List<String> commands = faults.stream().flatMap(fault -> fault.remedy.stream()).toList();
+    return because(faults.stream().map(Problem::headline).toList())
+        .on(faults.stream().flatMap(fault -> fault.nodes.stream()).toList())
+        .advise(commands.isEmpty() ? "" : purpose, commands);
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import java.util.Locale;
+
+/** The kinds of problems, worst first. */
+public enum ProblemKind {
+  BROKEN_INVARIANT(Severity.DATA_LOSS),
+  /** Several primaries accept writes. */
+  SPLIT_BRAIN(Severity.DATA_LOSS),
+  /** Too few nodes have an intact log, so the cluster can continue only with a possible loss. */
+  LOST_METADATA(Severity.DATA_LOSS),
+  LOST_CHUNKS(Severity.DATA_LOSS),
+  NO_MAJORITY(Severity.UNAVAILABLE),
+  NO_LEADER(Severity.UNAVAILABLE),
+  /** Chunks that can be read again when a node returns. */
+  UNREADABLE_CHUNKS(Severity.UNAVAILABLE),
+  NO_WRITES(Severity.UNAVAILABLE),
+  /** A deposed leader of Raft has not noticed its successor. */
+  STALE_LEADER(Severity.DEGRADED),
+  UNSAFE_SETTING(Severity.DEGRADED),
+  CUT_LINKS(Severity.DEGRADED),
+  DISK_FAULT(Severity.DEGRADED),
+  NODE_DOWN(Severity.DEGRADED),
+  QUARANTINED(Severity.DEGRADED),
+  FSYNC_FAILED(Severity.DEGRADED),
+  HALF_ADDED(Severity.DEGRADED),
+  /** A node runs, but the leader does not hear it, or does not wait for it. */
+  NODE_BEHIND(Severity.DEGRADED),
+  HELD_MESSAGES(Severity.DEGRADED),
+  DAMAGED_COPIES(Severity.DEGRADED),
+  UNDER_REPLICATED(Severity.DEGRADED),
+  BAD_LINKS(Severity.DEGRADED),
+  /** A slow disk, a wrong clock, or a fault of the S3 server. */
+  INJECTED_FAULT(Severity.DEGRADED),
+  SITE_LAG(Severity.NOTICE),
+  SLOW_NODE(Severity.NOTICE),
+  DRAINING(Severity.NOTICE);
+
+  /** What a problem means for the user, worst first. */
+  public enum Severity {
+    /** Acknowledged data is lost, or may be lost. */
+    DATA_LOSS,
+    /** Reads or writes fail now. */
+    UNAVAILABLE,
+    /** The store tolerates fewer failures, or some requests may be slow or fail. */
+    DEGRADED,
+    /** Worth knowing, and part of normal operation. */
+    NOTICE;
+
+    /** The name in JSON and in metrics, such as {@code data_loss}. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Severity severity;
+
+  ProblemKind(Severity severity) {
+    this.severity = severity;
+  }
+
+  /** How bad each problem of this kind is. */
+  public Severity severity() {
+    return severity;
+  }
+
+  /** The name in JSON and in metrics, such as {@code no_majority}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import com.google.common.collect.Streams;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.Failure;
+import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeAbilities;
+
+/** Computes what is wrong with a cluster. Pure. */
+public final class Problems {
+  private static final Comparator<Problem> WORST_FIRST = Comparator.comparing(Problem::kind);
+
+  private Problems() {}
+
+  /** All problems, worst first; none if the cluster is healthy, or no cluster is up. */
+  public static List<Problem> of(ClusterView view) {
+    if (view.topology().isEmpty()) {
+      return List.of();
+    }
+    Map<NodeId, NodeAbilities> abilities = view.abilities();
+    List<Problem> faults =
+        Stream.concat(
+                new InjectedProblems(view, abilities).find(),
+                new NodeProblems(view, abilities).find())
+            .sorted(WORST_FIRST)
+            .toList();
+    FaultList causes = new FaultList(faults);
+    return Streams.concat(
+            new LeadershipProblems(view, causes).find(),
+            new DataProblems(view, abilities, causes).find(),
+            faults.stream())
+        .sorted(WORST_FIRST)
+        .toList();
+  }
+
+  /** The problems of stored chunks, worst first. */
+  public static List<Problem> ofChunks(ClusterView view) {
+    Set<ProblemKind> kinds =
+        EnumSet.of(
+            ProblemKind.LOST_CHUNKS,
+            ProblemKind.UNREADABLE_CHUNKS,
+            ProblemKind.DAMAGED_COPIES,
+            ProblemKind.UNDER_REPLICATED);
+    return of(view).stream().filter(problem -> kinds.contains(problem.kind())).toList();
+  }
+
+  /** The problem that prevents an election until the user acts, if there is one. */
+  public static Optional<Problem> withoutMajority(ClusterView view) {
+    return first(view, EnumSet.of(ProblemKind.LOST_METADATA, ProblemKind.NO_MAJORITY));
+  }
+
+  /** The worst problem that stops all writes, if there is one. */
+  public static Optional<Problem> stoppingWrites(ClusterView view) {
+    return first(
+        view,
+        EnumSet.of(
+            ProblemKind.LOST_METADATA,
+            ProblemKind.NO_MAJORITY,
+            ProblemKind.NO_LEADER,
+            ProblemKind.NO_WRITES));
+  }
+
+  /** The missing majority behind a failure whose own message names only the last node asked. */
+  public static Optional<Problem> explaining(Failure.Code code, ClusterView view) {
+    return switch (code) {
+      case TIMEOUT, NO_LEADER, NOT_LEADER, LEADER_STEPPED_DOWN, UNREACHABLE, QUARANTINED ->
+          withoutMajority(view);
+      default -> Optional.empty();
+    };
+  }
+
+  /** The problem whose remedy ends a failure to store or to read chunks, if there is one. */
+  public static Optional<Problem> blocking(Failure.Code code, ClusterView view) {
+    return switch (code) {
+      case INSUFFICIENT_REPLICAS, DISK_FAILED, NO_SPACE, UNREACHABLE, TIMEOUT, DATA_LOSS ->
+          first(view, EnumSet.of(ProblemKind.NO_WRITES, ProblemKind.UNREADABLE_CHUNKS))
+              .filter(problem -> !problem.remedy().isEmpty());
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether a leader works, but has not counted the chunks since the last fault. */
+  public static boolean awaitsCount(ClusterView view) {
+    return QuorumState.workingLeader(view).isPresent()
+        && view.repairState().health().recent().isEmpty();
+  }
+
+  private static Optional<Problem> first(ClusterView view, Set<ProblemKind> kinds) {
+    return of(view).stream().filter(problem -> kinds.contains(problem.kind())).findFirst();
+  }
+}

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import sandstore.lab.reply.Style;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.Trace;
+import sandstore.proto.DiskFailed;
+import sandstore.proto.DrainingSet;
+import sandstore.proto.Event;
+import sandstore.proto.FileCommitted;
+import sandstore.proto.NodeState;
+import sandstore.proto.NodeWiped;
+import sandstore.proto.Quarantined;
+import sandstore.proto.ReplicationCounted;
+import sandstore.wire.GoldenFile;
+import sandstore.wire.NodeId;
+
+/** The problems of views that traces of events lead to. */
+final class ProblemsTest {
+  private static Trace healthy() {
+    return counted(new Trace().up("raft", 3).wins(1, 1, 2, 3), ReplicationCounted.newBuilder());
+  }
+
+  private static Trace counted(Trace trace, ReplicationCounted.Builder count) {
+    count.getCopiesBuilder().setWanted(3).setMinimum(2);
+    count.addAllBelievedAlive(NodeId.names(trace.view().nodeIds(NodeView::alive)));
+    return trace.node(1, Event.newBuilder().setReplicationCounted(count));
+  }
+
+  private static Event.Builder quarantine() {
+    return Event.newBuilder()
+        .setQuarantined(Quarantined.newBuilder().setWhat("log").setReason("entry 4 is missing"));
+  }
+
+  private static Event.Builder failedFsync() {
+    return Event.newBuilder().setDiskFailed(DiskFailed.newBuilder().setRefusesChunks(true));
+  }
+
+  private static Event.Builder drain(String node) {
+    return Event.newBuilder().setDrainingSet(DrainingSet.newBuilder().setNode(node).setOn(true));
+  }
+
+  private static Event.Builder wipe(String node) {
+    return Event.newBuilder().setNodeWiped(NodeWiped.newBuilder().setNode(node));
+  }
+
+  private static ReplicationCounted.Builder withoutSource() {
+    var count = ReplicationCounted.newBuilder().setUnderReplicated(5);
+    count.getBlockedBuilder().setNoSource(2);
+    count.getRisksBuilder().addAbsentHolders("node3").setNoSpare(1);
+    return count;
+  }
+
+  @Test
+  void eachProblemHasItsConsequenceItsCausesAndItsRemedy() {
+    Map<String, Trace> stories = new LinkedHashMap<>();
+    stories.put("a dead and a paused node", healthy().exited(2).paused(3));
+    stories.put("two failed fsyncs", healthy().node(2, failedFsync()).node(3, failedFsync()));
+    stories.put("a drain and a dead node", healthy().node(1, drain("node2")).exited(3));
+    stories.put("a quarantine", healthy().node(3, quarantine()));
+    stories.put("a stopped node in quarantine", healthy().node(3, quarantine()).exited(3));
+    stories.put("a quarantine without a majority", healthy().node(3, quarantine()).exited(2));
+    stories.put("a quarantined majority", healthy().node(2, quarantine()).node(3, quarantine()));
+    stories.put(
+        "a dead survivor", healthy().exited(1).node(2, quarantine()).exited(3).lab(wipe("node3")));
+    stories.put("the only node in quarantine", new Trace().up("basic", 1).node(1, quarantine()));
+    stories.put("a half-added node", healthy().spawned(4).state(4, NodeState.newBuilder(), 3));
+    stories.put("a one-way cut", healthy().cut("node1", "node3"));
+    stories.put("a client without its leader", healthy().cut("client", "node1"));
+    stories.put("chunks on a dead node", counted(healthy().exited(3), withoutSource()));
+    stories.put(
+        "chunks on a wiped node", counted(healthy().exited(3).lab(wipe("node3")), withoutSource()));
+    stories.put(
+        "two primaries",
+        new Trace()
+            .up("replicated", 2)
+            .primary(1, 1, "")
+            .cut("node1", "node2")
+            .cut("node2", "node1")
+            .primary(2, 2, ""));
+    StringBuilder text = new StringBuilder();
+    stories.forEach(
+        (name, trace) -> {
+          text.append("# ").append(name).append('\n');
+          ProblemText.lines(Problems.of(trace.view()))
+              .forEach(line -> text.append(Style.strip(line)).append('\n'));
+        });
+    GoldenFile.verify("health/problems", text.toString());
+  }
+
+  @Test
+  void aProblemEndsWithItsCause() {
+    assertThat(Problems.of(healthy().view())).isEmpty();
+    assertThat(Problems.of(healthy().paused(2).resumed(2).view())).isEmpty();
+    Trace restarted =
+        healthy()
+            .node(2, failedFsync())
+            .exited(2)
+            .spawned(2)
+            .state(2, NodeState.newBuilder().setTopology("raft"), 3);
+    assertThat(Problems.of(restarted.view())).isEmpty();
+  }
+
+  @Test
+  void aWriteDoesNotHideTheProblemsOfChunks() {
+    Trace trace = counted(healthy().exited(3), withoutSource());
+    List<Problem> before = Problems.ofChunks(trace.view());
+    trace.node(
+        1,
+        Event.newBuilder().setFileCommitted(FileCommitted.newBuilder().setIndex(9).setPath("/f")));
+    assertThat(Problems.ofChunks(trace.view())).isNotEmpty().isEqualTo(before);
+  }
+
+  @Test
+  void theManualListsEachKind() throws IOException {
+    String page = Files.readString(Path.of("../../docs/health.md"));
+    assertThat(ProblemKind.values()).allMatch(kind -> page.contains("`" + kind.word() + "`"));
+  }
+}
