@@ -178,6 +178,9 @@ final class MemoryClient {
       List<String> chain = plan.getChains(index).getNodesList();
       for (int i = 0; i < redundancy.nodes(chain.size()); i++) {
         Host host = i < chain.size() ? nodes.hosts.get(new NodeId(chain.get(i))) : null;
+        if (host != null && host.refusesChunks()) {
+          throw new AssertionError("the plan names " + chain.get(i) + ", which refuses chunks");
+        }
         if (host != null && !host.full) {
           host.disk.put(key.withFragment(redundancy.isCoded() ? i + 1 : 0), Condition.SOUND);
           chunk.addReplicas(chain.get(i));

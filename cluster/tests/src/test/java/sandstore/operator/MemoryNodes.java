@@ -52,11 +52,17 @@ final class MemoryNodes implements RepairPeers {
     boolean alive = true;
     boolean full;
     boolean wiped;
+    boolean quarantined;
+    boolean fsyncFailed;
 
     /** Reads a replica whole, and returns whether it is sound. */
     boolean read(ChunkKey key) {
       disk.replace(key, Condition.ROTTEN, Condition.QUARANTINED);
       return disk.get(key) == Condition.SOUND;
+    }
+
+    boolean refusesChunks() {
+      return quarantined || fsyncFailed;
     }
 
     boolean has(ChunkKey key) {
@@ -85,6 +91,11 @@ final class MemoryNodes implements RepairPeers {
 
   boolean isAlive(NodeId node) {
     return hosts.containsKey(node) && hosts.get(node).alive;
+  }
+
+  /** Whether the node votes and reports. */
+  boolean takesPart(NodeId node) {
+    return isAlive(node) && !hosts.get(node).quarantined;
   }
 
   /** Compares a disk with the namespace, and deletes what no file has. */
@@ -142,6 +153,9 @@ final class MemoryNodes implements RepairPeers {
     }
     Host target = hosts.get(node);
     if (!target.read(key)) {
+      if (target.refusesChunks()) {
+        throw new DefiniteFailure(Failure.Code.DISK_FAILED, node + " refuses chunks");
+      }
       if (target.full) {
         throw new DefiniteFailure(Failure.Code.NO_SPACE, node + " is full");
       }

@@ -34,9 +34,11 @@ import sandstore.node.service.UploadPlanner;
 import sandstore.operator.MemoryNodes.Condition;
 import sandstore.operator.MemoryNodes.Host;
 import sandstore.proto.AdmitNode;
+import sandstore.proto.ChunkRefusal;
 import sandstore.proto.Health;
 import sandstore.proto.Member;
 import sandstore.proto.Operation;
+import sandstore.proto.ReportRequest;
 import sandstore.proto.Result;
 import sandstore.proto.RetireNode;
 import sandstore.proto.SetDraining;
@@ -47,6 +49,8 @@ import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.WriteRule;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -114,6 +118,10 @@ final class MemoryTarget implements OperatorTarget {
                     .setNode(node.name())
                     .setZone(home.zones().get(node))
                     .setHealth(host.alive ? Health.ALIVE : Health.DEAD)
+                    .setRefusal(
+                        ChunkRefusal.newBuilder()
+                            .setQuarantined(host.quarantined)
+                            .setFsyncFailed(host.fsyncFailed))
                     .setFreeBytes(
                         host.full
                             ? 0
@@ -125,15 +133,15 @@ final class MemoryTarget implements OperatorTarget {
   }
 
   private boolean hasMajority(Collection<NodeId> voters) {
-    return voters.stream().filter(nodes::isAlive).count() > voters.size() / 2;
+    return voters.stream().filter(nodes::takesPart).count() > voters.size() / 2;
   }
 
   /** A new leader knows nothing of the old one's reports and copies. */
   private void elect() {
-    if (leads == null || !nodes.isAlive(leads) || !hasMajority(home.voters())) {
+    if (leads == null || !nodes.takesPart(leads) || !hasMajority(home.voters())) {
       leads =
           hasMajority(home.voters())
-              ? home.voters().stream().filter(nodes::isAlive).findFirst().orElseThrow()
+              ? home.voters().stream().filter(nodes::takesPart).findFirst().orElseThrow()
               : null;
       leader =
           new MemoryLeader(
@@ -173,6 +181,8 @@ final class MemoryTarget implements OperatorTarget {
             .toList();
     switch (step.kind()) {
       case KILL -> named.forEach(node -> nodes.hosts.get(node).alive = false);
+      case QUARANTINE -> named.forEach(node -> nodes.hosts.get(node).quarantined = true);
+      case FAIL_FSYNC -> named.forEach(node -> nodes.hosts.get(node).fsyncFailed = true);
       case START -> start(named);
       case RESTART -> {
         leads = null;
@@ -282,6 +292,7 @@ final class MemoryTarget implements OperatorTarget {
 
   /** A wiped node needs a majority that admits its next generation. */
   private void start(List<NodeId> named) {
+    named.forEach(node -> nodes.hosts.get(node).fsyncFailed = false);
     named.stream().map(node -> nodes.hosts.get(node)).forEach(host -> host.alive = !host.wiped);
     for (NodeId node : named) {
       if (nodes.hosts.get(node).wiped && hasMajority(home.voters())) {
@@ -293,6 +304,7 @@ final class MemoryTarget implements OperatorTarget {
 
   private void drain(NodeId node, boolean on) {
     if (on) {
+      require(leavesWrites(node));
       leader.checkDrain(node);
     }
     commit(
@@ -300,8 +312,21 @@ final class MemoryTarget implements OperatorTarget {
             .setSetDraining(SetDraining.newBuilder().setNode(node.name()).setOn(on)));
   }
 
+  private boolean leavesWrites(NodeId leaving) {
+    Map<NodeId, NodeAbilities> abilities = new TreeMap<>();
+    for (Member member : members()) {
+      NodeId node = new NodeId(member.getNode());
+      abilities.put(
+          node,
+          NodeAbilities.of(member, journal.namespace().draining().contains(node), home.sites()));
+    }
+    return new WriteRule(home.copies().getWanted(), home.copies().getMinimum(), home.sites())
+        .objectionWithout(leaving, abilities)
+        .isEmpty();
+  }
+
   private void remove(NodeId node, boolean force) {
-    require(force || !leader.needsForce(node));
+    require(force || (!leader.needsForce(node) && leavesWrites(node)));
     require(nodes.hosts.size() > home.copies().getMinimum());
     require(hasMajority(home.voters().stream().filter(voter -> !voter.equals(node)).toList()));
     retire(node);
@@ -311,7 +336,7 @@ final class MemoryTarget implements OperatorTarget {
 
   /** The nodes that do not run are lost. They can only return as new generations. */
   private void recover() {
-    require(leads == null && nodes.hosts.keySet().stream().anyMatch(nodes::isAlive));
+    require(leads == null && nodes.hosts.keySet().stream().anyMatch(nodes::takesPart));
     nodes.hosts.forEach(
         (node, host) -> {
           home.setVote(node, host.alive);
@@ -347,7 +372,7 @@ final class MemoryTarget implements OperatorTarget {
 
   private boolean reportAndTick() {
     nodes.hosts.keySet().stream()
-        .filter(nodes::isAlive)
+        .filter(nodes::takesPart)
         .forEach(node -> leader.accept(nodes.report(node)));
     return leader.tick();
   }
@@ -376,8 +401,13 @@ final class MemoryTarget implements OperatorTarget {
           new ReplicaCensus.Member(
               member.getZone(),
               host.alive,
-              sites.storesChunks(node) && !namespace.draining().contains(node)));
+              sites.storesChunks(node)
+                  && !namespace.draining().contains(node)
+                  && !host.quarantined));
       hidden |= host.alive && host.disk.containsValue(Condition.ROTTEN);
+      ReportRequest unsent =
+          host.quarantined ? nodes.report(node) : ReportRequest.getDefaultInstance();
+      hidden |= unsent.getFaultyCount() + unsent.getUnlistedCount() > 0;
       host.disk.forEach(
           (key, condition) -> {
             if (condition == Condition.SOUND && chunks.containsKey(key.whole())) {

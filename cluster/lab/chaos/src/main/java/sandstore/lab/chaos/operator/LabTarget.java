@@ -128,7 +128,13 @@ public final class LabTarget implements OperatorTarget {
   @Override
   public Optional<ReplicaCensus> census() throws InterruptedException {
     Optional<Cluster> cluster = lab.cluster().filter(up -> hasMajority(up.view()));
+    // A quarantined node reports neither damaged nor unlisted replicas.
     if (cluster.isEmpty()
+        || !cluster
+            .get()
+            .view()
+            .nodeIds(node -> node.process() == NodeView.Process.QUARANTINED)
+            .isEmpty()
         || !cluster.get().await(view -> view.leader().isPresent(), LEADER_TIMEOUT)) {
       return Optional.empty();
     }
@@ -175,9 +181,7 @@ public final class LabTarget implements OperatorTarget {
         members.put(
             node.name(),
             new ReplicaCensus.Member(
-                cluster.zoneOf(node),
-                alive,
-                view.sites().storesChunks(node) && !view.repairState().draining().contains(node)));
+                cluster.zoneOf(node), alive, view.abilities(node).keepsChunks()));
         if (alive || cluster.isWiped(node)) {
           disks.put(node, alive ? soundOn(cluster, node, census.chunks()) : Set.of());
         }

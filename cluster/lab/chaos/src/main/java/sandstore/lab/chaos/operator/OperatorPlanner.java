@@ -120,7 +120,7 @@ public final class OperatorPlanner {
 
   private void draw() {
     String node = pick(members);
-    switch (random.nextInt(23)) {
+    switch (random.nextInt(24)) {
       case 0, 1 -> put(pick(cluster.paths()));
       case 2, 3 ->
           steps.add(
@@ -154,6 +154,7 @@ public final class OperatorPlanner {
                       new OperatorStep(Kind.DELETE, pick(written)))));
       case 18 -> convert();
       case 19, 20 -> put(pick(cluster.pathsIn("/shared")));
+      case 23 -> refuseChunks(node);
       default -> add(Kind.WAIT, "");
     }
   }
@@ -208,6 +209,19 @@ public final class OperatorPlanner {
     if (random.nextBoolean()) {
       add(Kind.SCRUB, "");
     }
+  }
+
+  /** A node refuses chunks while a file is written, and then gets its remedy. */
+  private void refuseChunks(String node) {
+    boolean quarantine = random.nextBoolean();
+    add(quarantine ? Kind.QUARANTINE : Kind.FAIL_FSYNC, node);
+    put(pick(cluster.paths()));
+    sometimes(Kind.WAIT, "");
+    add(Kind.KILL, node);
+    if (quarantine) {
+      add(Kind.WIPE, node);
+    }
+    add(Kind.START, node);
   }
 
   /** A zone goes down. When it returns, another one may go down at once. */

@@ -40,6 +40,8 @@ public record OperatorStep(Kind kind, String target, String path) {
     KILL(true, "kill %s"),
     WIPE(true, "wipe %s"),
     CORRUPT(true, "corrupt %s %s"),
+    FAIL_FSYNC(true, "disk %s fsync"),
+    QUARANTINE(true, "corrupt %s log", "restart %s"),
     FILL_DISK(true, "disk %s full");
 
     private final boolean mayLose;

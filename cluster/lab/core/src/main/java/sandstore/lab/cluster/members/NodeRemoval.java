@@ -64,7 +64,8 @@ record NodeRemoval(
     }
     String loss = cost.needsForce() ? loss(cost, node) : "";
     String unit = feed.view().failureUnit();
-    report.accept("now " + steps.quorumText() + (loss.isEmpty() ? "" : "; " + loss));
+    report.accept(
+        "quorum before the change: " + steps.quorum() + (loss.isEmpty() ? "" : "; " + loss));
     if (MembershipSteps.leads(feed.view(), node)) {
       NodeId successor = successor(node);
       steps.transfer(successor);
