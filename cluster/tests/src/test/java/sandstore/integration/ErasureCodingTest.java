@@ -98,7 +98,8 @@ final class ErasureCodingTest {
     requireBytes(lab, bytes);
     lab.ok("kill " + others.get(2));
     assertThat(lab.run("put " + lab.path("file") + " /c/h").message())
-        .contains("3+2 needs 4", "nothing was stored");
+        .contains("3+2 needs 4")
+        .containsAnyOf("nothing was stored", "the file was not written");
     lab.ok("start " + others.get(1) + "," + others.get(2));
   }
 

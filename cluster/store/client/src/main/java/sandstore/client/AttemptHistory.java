@@ -133,7 +133,9 @@ final class AttemptHistory {
     return end instanceof UnknownOutcome
         ? end
         : new UnknownOutcome(
-            end.code(), "an earlier attempt may have succeeded; then: " + end.getMessage(), end);
+            end.code(),
+            "an earlier attempt may have succeeded; the retry failed: " + end.getMessage(),
+            end);
   }
 
   /** Returns the failure of the operation after its deadline. */
@@ -144,7 +146,7 @@ final class AttemptHistory {
       return new UnknownOutcome(
           Failure.Code.TIMEOUT, late + "; it may have happened" + after, last);
     }
-    String nothing = mutates ? "; nothing was proposed" : "";
+    String nothing = mutates ? "; nothing was changed" : "";
     return new DefiniteFailure(Failure.Code.TIMEOUT, late + nothing + after, last);
   }
 }

@@ -155,7 +155,7 @@ final class BlockCompression {
   static DefiniteFailure corrupt(@Nullable Throwable cause) {
     return new DefiniteFailure(
         Failure.Code.CHUNK_CORRUPT,
-        "a compressed chunk does not give the bytes that the manifest lists",
+        "a compressed chunk is damaged and cannot be decompressed",
         cause);
   }
 

@@ -235,7 +235,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
       readFrame(frame);
     }
     if (filled != length) {
-      throw corrupt("ended after " + filled + " of " + length + " bytes");
+      throw corrupt("the transfer ended after " + filled + " of " + length + " bytes");
     }
   }
 
@@ -272,7 +272,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   private void readFrame(DataFrame frame) throws InterruptedException {
     int size = frame.getLength() + frame.getData().size();
     if (frame.getOffset() != race.piece.offset() + filled || size < 0 || size > length - filled) {
-      throw corrupt("sent bytes that were not asked for");
+      throw corrupt("sent the wrong byte range");
     }
     int crc;
     if (frame.getLength() == 0) {
@@ -283,7 +283,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     }
     if (crc != frame.getCrc32C()) {
       damaged = true;
-      throw corrupt("a frame at " + frame.getOffset() + " arrived damaged");
+      throw corrupt("the data at byte " + frame.getOffset() + " arrived damaged");
     }
     crc32c = Crc32c.join(crc32c, frame.getCrc32C(), size);
     filled += size;
@@ -309,7 +309,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   private void receive(ByteBuffer into) throws InterruptedException {
     try {
       if (connection == null || !connection.read(into, this::keepWaiting)) {
-        throw corrupt("announced bytes that did not come");
+        throw corrupt("sent fewer bytes than it announced");
       }
     } catch (IOException e) {
       throw reason(e);

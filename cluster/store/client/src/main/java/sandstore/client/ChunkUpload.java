@@ -75,6 +75,7 @@ record ChunkUpload(
     Redundancy redundancy = policy.redundancy().forLength(length);
     List<ReplicaOutcome> failed = new ArrayList<>();
     int minReplicas = 1;
+    int mostStored = 0;
     SiteGroups sites = SiteGroups.NONE;
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !call.deadline().passed(); attempt++) {
       if (attempt > 0) {
@@ -116,11 +117,12 @@ record ChunkUpload(
       plan.invalidate();
       meter.moved(-length, index, chain);
       failed.addAll(notStored);
+      mostStored = Math.max(mostStored, stored.size());
       notStored.stream()
           .findFirst()
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
-    throw failure(index, redundancy, minReplicas, !sites.isEmpty(), failed);
+    throw failure(shortfall(index, redundancy, mostStored, minReplicas, !sites.isEmpty()), failed);
   }
 
   /** Keeps later attempts and chunks away from the nodes that have failed in this attempt. */
@@ -191,34 +193,35 @@ record ChunkUpload(
     return outcomes;
   }
 
-  private DefiniteFailure failure(
-      int index,
-      Redundancy redundancy,
-      int minReplicas,
-      boolean acrossSites,
-      List<ReplicaOutcome> failed) {
+  private static String shortfall(
+      int index, Redundancy redundancy, int stored, int required, boolean acrossSites) {
+    if (acrossSites && stored > 0) {
+      return "a write without --async must survive the loss of a site, but chunk "
+          + index
+          + " reached too few nodes";
+    }
+    if (redundancy.isCoded()) {
+      return "%s needs %s live nodes to write, but chunk %s reached %s"
+          .formatted(redundancy.describe(0), required, index, stored);
+    }
+    return required == 1
+        ? "no node stored chunk " + index
+        : "chunk %s reached %s of the %s required nodes".formatted(index, stored, required);
+  }
+
+  private DefiniteFailure failure(String shortfall, List<ReplicaOutcome> failed) {
     String problems =
         failed.stream()
             .map(o -> o.getNode() + ": " + o.getProblem())
             .distinct()
             .collect(Collectors.joining("; "));
     boolean late = call.deadline().passed();
-    String nodes =
-        acrossSites
-            ? "enough nodes to survive the loss of a site, as it must without --async"
-            : minReplicas + (minReplicas == 1 ? " node" : " nodes");
+
     String within = late ? " within " + call.deadline().timeoutText() : "";
     String why = problems.isEmpty() ? "" : " (" + problems + ")";
-    if (redundancy.isCoded() && !acrossSites) {
-      return new DefiniteFailure(
-          late ? Failure.Code.TIMEOUT : code(failed),
-          "%s needs %s live nodes to write, and fewer took chunk %s%s%s; nothing was stored"
-              .formatted(redundancy.describe(0), minReplicas, index, within, why));
-    }
     return new DefiniteFailure(
         late ? Failure.Code.TIMEOUT : code(failed),
-        "chunk %s was not stored on %s%s%s; nothing is visible"
-            .formatted(index, nodes, within, why));
+        shortfall + within + why + "; the file was not written");
   }
 
   /** No space is the reason only if no node gave another. */

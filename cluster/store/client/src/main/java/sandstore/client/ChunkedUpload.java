@@ -128,7 +128,8 @@ record ChunkedUpload(
       }
     }
     if (length >= 0 && total != length) {
-      throw badRequest("the source gave " + total + " bytes instead of " + length, null);
+      throw badRequest(
+          "the source had " + total + " bytes instead of the expected " + length, null);
     }
     stored.stream()
         .mapToInt(chunk -> ChunkRefs.nodes(chunk).size())
@@ -167,7 +168,7 @@ record ChunkedUpload(
 
   private static void checkCount(long chunks) {
     if (chunks > ChunkKey.MAX_CHUNKS) {
-      throw badRequest("a file has at most " + ChunkKey.MAX_CHUNKS + " chunks", null);
+      throw badRequest("a file can have at most " + ChunkKey.MAX_CHUNKS + " chunks", null);
     }
   }
 
@@ -176,7 +177,7 @@ record ChunkedUpload(
    */
   static void requireEmpty(InputStream from) throws InterruptedException {
     if (read(from, new byte[1]) != 0) {
-      throw badRequest("the source gave more than the 0 bytes announced", null);
+      throw badRequest("the source was expected to be empty, but has data", null);
     }
   }
 
@@ -214,6 +215,7 @@ record ChunkedUpload(
   }
 
   private static DefiniteFailure badRequest(String reason, @Nullable Throwable cause) {
-    return new DefiniteFailure(Failure.Code.BAD_REQUEST, reason + "; nothing is visible", cause);
+    return new DefiniteFailure(
+        Failure.Code.BAD_REQUEST, reason + "; the file was not written", cause);
   }
 }

@@ -169,7 +169,7 @@ final class FileDownload {
       throw new InterruptedException();
     } catch (IOException e) {
       throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST, "the copy cannot be written: " + ErrorText.of(e), e);
+          Failure.Code.BAD_REQUEST, "the downloaded data cannot be written: " + ErrorText.of(e), e);
     }
     if (sha != null) {
       Sha256.update(sha, bytes, piece.length());
@@ -201,7 +201,7 @@ final class FileDownload {
     if (written != expected(info) || (compare && !listed.equals(digest))) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT,
-          "the bytes are not those that were stored as " + info.getPath() + "; discard the copy");
+          "the download of " + info.getPath() + " is damaged (checksum mismatch); discard it");
     }
     return new Read(info, response.getStamp().getAppliedIndex(), digest);
   }

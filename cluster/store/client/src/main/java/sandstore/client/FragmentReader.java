@@ -123,9 +123,9 @@ final class FragmentReader {
           code.describe(0)
               + " needs "
               + code.data()
-              + " fragments, and "
+              + " fragments, but "
               + checksums.size()
-              + " came");
+              + " could be read");
     }
     List<Integer> first = List.copyOf(checksums.keySet());
     if (decode(first, buffer) || !client.verifyChecksums().get()) {
@@ -145,11 +145,8 @@ final class FragmentReader {
       }
     }
     throw failure(
-        "no "
-            + code.data()
-            + " of its "
-            + checksums.size()
-            + " readable fragments give the chunk's checksum");
+        "the chunk has a wrong checksum with every choice of %s of its %s readable fragments"
+            .formatted(code.data(), checksums.size()));
   }
 
   private ByteBuffer place(byte[] buffer, int dataFragment) {

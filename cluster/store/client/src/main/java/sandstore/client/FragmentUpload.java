@@ -151,7 +151,7 @@ final class FragmentUpload {
     client.latencies().record(node, Waited.For.WRITE, sender.waitedMicros());
     return result.getReplicasCount() == 1
         ? result.getReplicas(0)
-        : problem(node, "gave no outcome");
+        : problem(node, "did not confirm the write");
   }
 
   private interface Step {

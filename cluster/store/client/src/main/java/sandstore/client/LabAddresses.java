@@ -49,7 +49,7 @@ final class LabAddresses implements Supplier<List<NodeId>> {
     } catch (NoSuchFileException e) {
       throw new IOException(down, e);
     } catch (IllegalArgumentException e) {
-      throw new IOException(path + " is damaged; down and up write it again", e);
+      throw new IOException(path + " is damaged; to recreate it, run down and then up", e);
     }
   }
 

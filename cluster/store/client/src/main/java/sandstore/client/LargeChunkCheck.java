@@ -41,7 +41,7 @@ final class LargeChunkCheck {
         && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT,
-          "chunk " + piece.index() + " is not what the manifest lists; discard the copy");
+          "chunk " + piece.index() + " is damaged (checksum mismatch); discard the download");
     }
   }
 }

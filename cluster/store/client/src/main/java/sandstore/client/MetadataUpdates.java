@@ -113,7 +113,8 @@ record MetadataUpdates(
         Shortage shortage = history.shortage().orElseThrow(() -> refusal);
         shortage
             .getNodesList()
-            .forEach(node -> call.trace().retried(node, "it did not verify its chunks"));
+            .forEach(
+                node -> call.trace().retried(node, "it did not confirm that it has the chunks"));
         try {
           var rewrite = new ChunkRewrite(client, call, operation.getCommitFile(), shortage);
           operation = operation.toBuilder().setCommitFile(rewrite.run()).build();

@@ -122,7 +122,7 @@ final class PieceReader {
         && Crc32c.of(whole) != chunk.getCrc32C()
         && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT, "chunk " + index + " is not what the manifest lists");
+          Failure.Code.CHUNK_CORRUPT, "chunk " + index + " is damaged (checksum mismatch)");
     }
     return whole;
   }

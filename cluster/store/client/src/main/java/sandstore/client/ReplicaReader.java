@@ -141,7 +141,7 @@ final class ReplicaReader {
     boolean compare = client.verifyChecksums().get() && piece.isWholeChunk();
     if (compare && from.crc32c() != piece.chunk().getCrc32C()) {
       throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT, "its bytes are not those that the manifest lists");
+          Failure.Code.CHUNK_CORRUPT, "its copy is damaged (checksum mismatch)");
     }
     return true;
   }

@@ -165,7 +165,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget, Sil
   static InterruptedException interrupted(AttemptHistory history, InterruptedException e) {
     if (history.mayHaveHappened()) {
       throw new UnknownOutcome(
-          Failure.Code.CANCELLED, "cancelled while an answer was awaited; it may have happened", e);
+          Failure.Code.CANCELLED,
+          "cancelled while waiting for the answer; it may have happened",
+          e);
     }
     return e;
   }

@@ -100,7 +100,9 @@ final class UploadPlan {
     }
     PlanUploadResponse fresh = fetch(chunk);
     if (fresh.getChainsCount() == 0 || fresh.getChunkSize() <= 0) {
-      throw new DefiniteFailure(Failure.Code.INTERNAL, "a plan without chains");
+      throw new DefiniteFailure(
+          Failure.Code.INTERNAL,
+          "the node returned an empty upload plan; the file was not written");
     }
     changes =
         changes.toBuilder()

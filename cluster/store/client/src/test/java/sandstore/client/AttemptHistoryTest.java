@@ -28,7 +28,7 @@ class AttemptHistoryTest {
   void aTimeoutAfterRefusalsSaysThatNothingWasProposed() {
     AttemptHistory history = new AttemptHistory(true, false);
     history.failed(failure("NO_LEADER"));
-    assertThat(history.timedOut("1 s")).hasMessageContaining("nothing was proposed");
+    assertThat(history.timedOut("1 s")).hasMessageContaining("nothing was changed");
   }
 
   @Test

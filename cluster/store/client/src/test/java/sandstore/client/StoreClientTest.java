@@ -61,7 +61,7 @@ class StoreClientTest {
     InputStream source = new ByteArrayInputStream(new byte[] {1});
     assertThat(failure(() -> store.put(source, 0, "/e", null, PATIENT, Progress.NONE)))
         .isInstanceOf(DefiniteFailure.class)
-        .hasMessageContaining("nothing is visible");
+        .hasMessageContaining("the file was not written");
     assertThat(nodes.trace()).isEmpty();
   }
 
@@ -114,7 +114,7 @@ class StoreClientTest {
     nodes.onlyUnreachableNode();
     assertThat(failure(() -> store.makeFolder("/b", false, call(500))))
         .isInstanceOf(DefiniteFailure.class)
-        .hasMessageContaining("nothing was proposed");
+        .hasMessageContaining("nothing was changed");
     assertThat(store.openQuestions()).isEmpty();
   }
 

@@ -131,7 +131,7 @@ class TransferTest {
     nodes.stop(4);
     assertThat(failure(() -> put(random(CHUNK), CHUNK, Progress.NONE)))
         .isInstanceOf(DefiniteFailure.class)
-        .hasMessageContaining("nothing is visible")
+        .hasMessageContaining("the file was not written")
         .extracting(StoreException::code)
         .isEqualTo(Failure.Code.INSUFFICIENT_REPLICAS);
     assertThat(failure(this::get).code()).isEqualTo(Failure.Code.NOT_FOUND);

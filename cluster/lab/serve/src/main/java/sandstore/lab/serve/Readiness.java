@@ -8,11 +8,9 @@ import java.util.Optional;
 import sandstore.gateway.http.Exchange;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
 import sandstore.lab.serve.rest.RestApi;
-import sandstore.lab.view.ClusterView;
-import sandstore.wire.chunk.Redundancy;
-import sandstore.wire.member.WriteRule;
 
 /** The route {@code /ready}. It needs no key, so it reads only the lab's view and calls no node. */
 record Readiness(Lab lab) {
@@ -33,5 +31,5 @@ record Readiness(Lab lab) {
 
   private static Optional<String> problem(Cluster cluster) {
     return Problems.stoppingWrites(cluster.view()).map(Problem::consequence);
-}
+  }
 }

@@ -66,7 +66,7 @@ final class AwsChunkedInput extends BulkInput {
     }
     left -= n;
     if (left == 0) {
-      S3Error.INCOMPLETE_BODY.unless(line().isEmpty(), "A chunk is longer than it says.");
+      S3Error.INCOMPLETE_BODY.unless(line().isEmpty(), "A chunk is longer than its declared size.");
       verifyChunk();
     }
     return n;

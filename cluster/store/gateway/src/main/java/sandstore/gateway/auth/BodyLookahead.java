@@ -70,7 +70,7 @@ public final class BodyLookahead implements AutoCloseable {
       total += n;
       S3Error.ENTITY_TOO_LARGE.unless(
           Math.max(total, request.exchange.length()) <= MAX_BYTES,
-          "One request has at most 5 GiB. Use a multipart upload.");
+          "A request can have at most 5 GiB. Use a multipart upload.");
       try {
         spool.write(buffer, 0, n);
       } catch (IOException e) {

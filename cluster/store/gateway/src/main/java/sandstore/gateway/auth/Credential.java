@@ -34,7 +34,7 @@ record Credential(
         "Signature version 2 is supported only in presigned URLs and forms. Please use AWS4-HMAC-SHA256.");
     if (query.containsKey("X-Amz-Algorithm")) {
       S3Error.INVALID_ARGUMENT.unless(
-          header.isEmpty(), "Sign the header or the address, not both.");
+          header.isEmpty(), "Use either the Authorization header or a presigned URL, not both.");
       return inQuery(query, now);
     }
     S3Error.ACCESS_DENIED.unless(
@@ -110,7 +110,7 @@ record Credential(
     Instant time = time(query.getOrDefault("X-Amz-Date", ""));
     S3Error.ACCESS_DENIED.unless(now.isBefore(time.plusSeconds(seconds)), "Request has expired");
     S3Error.ACCESS_DENIED.unless(
-        time.isBefore(now.plus(MAX_SKEW)), "The address is not valid yet.");
+        time.isBefore(now.plus(MAX_SKEW)), "The presigned URL is not valid yet.");
     return of(query, time, true);
   }
 

@@ -65,9 +65,9 @@ public final class Payload extends BulkInput {
     var named = ChecksumAlgorithm.named(exchange.header("x-amz-sdk-checksum-algorithm"));
     if (checksummed && named.isPresent()) {
       S3Error.INVALID_REQUEST.unless(
-          sent.isPresent(), "The request names a checksum algorithm, and has no checksum.");
+          sent.isPresent(), "The request names a checksum algorithm, but has no checksum.");
       S3Error.BAD_DIGEST.unless(
-          sent.equals(named), "The request names one checksum algorithm, and uses another.");
+          sent.equals(named), "The request names one checksum algorithm, but uses another.");
     }
     algorithm = sent.or(() -> otherwise);
     checksum = algorithm.map(ChecksumAlgorithm::begin);
@@ -166,7 +166,8 @@ public final class Payload extends BulkInput {
   public byte[] document() throws IOException {
     byte[] bytes = readNBytes(length > MAX_DOCUMENT_BYTES ? 0 : MAX_DOCUMENT_BYTES + 1);
     S3Error.MAX_MESSAGE_LENGTH_EXCEEDED.unless(
-        Math.max(length, bytes.length) <= MAX_DOCUMENT_BYTES, "A document has at most 4 MiB.");
+        Math.max(length, bytes.length) <= MAX_DOCUMENT_BYTES,
+        "An XML body can have at most 4 MiB.");
     verify(ChecksumAlgorithm.SHA256.begin().digest(bytes));
     return bytes;
   }

@@ -74,11 +74,12 @@ final class SignatureV2 {
   static void verifyUrl(
       AccessKey key, Exchange exchange, String subdomain, Map<String, String> query, Instant now) {
     S3Error.INVALID_ARGUMENT.unless(
-        exchange.header("authorization").isEmpty(), "Sign the header or the address, not both.");
+        exchange.header("authorization").isEmpty(),
+        "Use either the Authorization header or a presigned URL, not both.");
     String expires = query.getOrDefault("Expires", "");
     S3Error.ACCESS_DENIED.unless(
         expires.matches("[0-9]{1,18}") && query.containsKey("Signature"),
-        "The address needs AWSAccessKeyId, Signature, and Expires in seconds since 1970.");
+        "A presigned URL needs AWSAccessKeyId, Signature, and Expires in seconds since 1970.");
     S3Error.ACCESS_DENIED.unless(
         now.getEpochSecond() < Long.parseLong(expires), "Request has expired");
     String head =

@@ -38,7 +38,7 @@ public final class UriText {
     byte[] bytes =
         URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
             .getBytes(StandardCharsets.ISO_8859_1);
-    Preconditions.checkArgument(Utf8.isWellFormed(bytes), "the address is not UTF-8");
+    Preconditions.checkArgument(Utf8.isWellFormed(bytes), "the URL is not valid UTF-8");
     return new String(bytes, StandardCharsets.UTF_8);
   }
 

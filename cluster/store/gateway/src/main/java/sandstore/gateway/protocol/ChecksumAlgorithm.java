@@ -52,7 +52,7 @@ public enum ChecksumAlgorithm {
     var found = Optional.ofNullable(BY_NAME.get(name));
     S3Error.INVALID_REQUEST.unless(
         name.isEmpty() || found.isPresent(),
-        "The checksums are CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512 and MD5.");
+        "The supported checksums are CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512 and MD5.");
     return found;
   }
 

@@ -31,7 +31,7 @@ public final class S3Exception extends RuntimeException {
       error = XmlElement.parse(document, "Error");
     } catch (S3Exception malformed) {
       return new S3Exception(
-          status, "UnreadableAnswer", "The answer is no error document of S3.", status < 500);
+          status, "UnreadableAnswer", "The response is not an S3 error document.", status < 500);
     }
     return new S3Exception(
         status,
@@ -52,7 +52,7 @@ public final class S3Exception extends RuntimeException {
       case NOT_A_FOLDER -> S3Error.NO_SUCH_BUCKET.because("There is no such bucket.");
       case NOT_EMPTY ->
           S3Error.BUCKET_NOT_EMPTY.because(
-              "The bucket still has files or older versions. The lab's ls also shows those without a key.");
+              "The bucket still has files or older versions. The lab's ls also shows files that S3 cannot list.");
       case ETAG_MISMATCH -> conditionFailed();
       case BAD_PATH -> S3Error.KEY_TOO_LONG_ERROR.because(failed);
       case NO_SPACE -> S3Error.INSUFFICIENT_STORAGE.because(failed);
@@ -66,7 +66,7 @@ public final class S3Exception extends RuntimeException {
   /** The answer to a conditional write whose condition is false. */
   public static S3Exception conditionFailed() {
     return S3Error.PRECONDITION_FAILED.because(
-        "The condition is false, or another write came first. This request changed nothing."
+        "The precondition failed, or another write came first. This request changed nothing."
             + " If it is a retry without the"
             + " same amz-sdk-invocation-id, your own first attempt may have succeeded.");
   }

@@ -67,7 +67,7 @@ enum BucketDocument {
   private S3Response set(S3Request request, String document, S3Response response)
       throws IOException, InterruptedException {
     S3Error.MAX_MESSAGE_LENGTH_EXCEEDED.unless(
-        Utf8.encodedLength(document) <= MAX_BYTES, "This setting has at most 64 KiB.");
+        Utf8.encodedLength(document) <= MAX_BYTES, "This setting can have at most 64 KiB.");
     if (document.equals(of(request.objects, request.target.folder()))) {
       return response;
     }

@@ -73,7 +73,7 @@ final class Buckets {
     try {
       request.requireBucket();
       S3Error.BUCKET_ALREADY_OWNED_BY_YOU.unless(
-          region.isEmpty() || region.equals(SignatureV4.REGION), "You have this bucket already.");
+          region.isEmpty() || region.equals(SignatureV4.REGION), "You already own this bucket.");
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.NOT_A_FOLDER) {
         throw e;
@@ -98,7 +98,7 @@ final class Buckets {
   private static void make(S3Request request) throws InterruptedException {
     S3Error.INVALID_BUCKET_NAME.unless(
         NAME.matcher(request.target.bucket()).matches(),
-        "A bucket name has 3 to 63 small letters, digits, dots and hyphens.");
+        "A bucket name must have 3 to 63 lowercase letters, digits, dots and hyphens.");
     S3Error.INVALID_BUCKET_NAME.unless(
         !RESERVED.matcher(request.target.bucket()).matches(),
         "S3 reserves names that begin or end like this one.");

@@ -47,7 +47,7 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
     int status =
         ObjectMetadata.validators(version.getInfo())
             .status(name -> request.header(HEADER + "-" + name));
-    S3Error.PRECONDITION_FAILED.unless(status == 200, "The condition on the source is false.");
+    S3Error.PRECONDITION_FAILED.unless(status == 200, "The precondition on the source failed.");
     return new CopySource(
         source.object(),
         version,

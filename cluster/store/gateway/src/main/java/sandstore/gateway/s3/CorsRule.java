@@ -50,17 +50,18 @@ record CorsRule(
             element.textOf("MaxAgeSeconds").strip());
     S3Error.MALFORMED_XML.unless(
         element.children().stream().allMatch(child -> ELEMENTS.contains(child.name())),
-        "A rule has only " + String.join(", ", ELEMENTS) + ".");
+        "A rule can contain only " + String.join(", ", ELEMENTS) + ".");
     S3Error.MALFORMED_XML.unless(
         !rule.origins.isEmpty() && !rule.methods.isEmpty() && rule.maxAge.matches("[0-9]{0,9}"),
         "A rule needs an AllowedOrigin and an AllowedMethod. MaxAgeSeconds is a whole number.");
     S3Error.INVALID_REQUEST.unless(
-        METHODS.containsAll(rule.methods), "The methods are " + String.join(", ", METHODS) + ".");
+        METHODS.containsAll(rule.methods),
+        "The supported methods are " + String.join(", ", METHODS) + ".");
     S3Error.INVALID_REQUEST.unless(
         Stream.concat(rule.origins.stream(), rule.headers.stream())
                 .allMatch(text -> text.indexOf('*') == text.lastIndexOf('*'))
             && rule.exposed.stream().noneMatch(text -> text.contains("*")),
-        "An origin or an allowed header has at most one *, and an exposed header has none.");
+        "An origin or an allowed header can contain one *, but an exposed header cannot.");
     return rule;
   }
 

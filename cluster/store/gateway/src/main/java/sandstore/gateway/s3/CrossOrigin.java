@@ -56,7 +56,7 @@ final class CrossOrigin {
     (preflight ? S3Error.ACCESS_FORBIDDEN : S3Error.ACCESS_DENIED)
         .unless(
             rule.isPresent() || !(foreign || preflight),
-            "No CORS rule of the bucket admits this Origin with this method and these headers.");
+            "No CORS rule of the bucket allows this Origin with this method and these headers.");
     rule.ifPresent(r -> r.answer(origin, asked).forEach(exchange::set));
   }
 

@@ -86,7 +86,7 @@ final class MissingFeatures {
       throw new S3Exception(404, code, "This store has no such setting.");
     }
     S3Error.METHOD_NOT_ALLOWED.unless(
-        !subresource.isEmpty(), "This method does not apply to this address.");
+        !subresource.isEmpty(), "This method is not allowed for this resource.");
     throw missing(request.exchange.method() + " ?" + UriText.encode(subresource));
   }
 

@@ -98,7 +98,7 @@ final class ObjectMetadata {
     }
     S3Error.METADATA_TOO_LARGE.unless(
         user <= MAX_USER_BYTES && all <= MAX_BYTES,
-        "User metadata has at most 2 KiB, and all metadata 6 KiB.");
+        "User metadata is limited to 2 KiB, and all metadata to 6 KiB.");
     return metadata;
   }
 

@@ -51,7 +51,7 @@ final class ObjectReads {
     FileInfo info = version.getInfo();
     Validators validators = ObjectMetadata.validators(info);
     int condition = validators.status(request::header);
-    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
+    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The precondition failed.");
     Map<String, String> headers = validators.headers();
     headers.putAll(ObjectVersions.header(info, request));
     if (condition == 304) {
@@ -150,7 +150,8 @@ final class ObjectReads {
     int number = MultipartUpload.partNumber(request.target);
     String runs = ObjectMetadata.of(info).get(ObjectMetadata.PARTS);
     List<Long> sizes = runs == null ? List.of(info.getLength()) : PartSizes.decode(runs);
-    S3Error.INVALID_PART_NUMBER.unless(number <= sizes.size(), "The object has fewer parts.");
+    S3Error.INVALID_PART_NUMBER.unless(
+        number <= sizes.size(), "The object has no part with this number.");
     if (runs != null) {
       headers.put("x-amz-mp-parts-count", Integer.toString(sizes.size()));
     }
@@ -181,7 +182,7 @@ final class ObjectReads {
   static S3Response attributes(S3Request request) throws InterruptedException {
     FileInfo info = ObjectVersions.open(request).getInfo();
     int condition = ObjectMetadata.validators(info).status(request::header);
-    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
+    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The precondition failed.");
     Map<String, String> attributes = ObjectMetadata.of(info);
     String etag = ObjectMetadata.etag(info).replace("\"", "");
     XmlWriter xml = XmlWriter.of("GetObjectAttributesResponse");
@@ -208,7 +209,7 @@ final class ObjectReads {
         }
         default ->
             throw S3Error.INVALID_ARGUMENT.because(
-                "The attributes are ETag, ObjectSize, StorageClass, Checksum and ObjectParts.");
+                "The supported attributes are ETag, ObjectSize, StorageClass, Checksum and ObjectParts.");
       }
     }
     Map<String, String> headers = ObjectMetadata.validators(info).headers();

@@ -47,13 +47,13 @@ final class ObjectTags {
     S3Error.INVALID_TAG.unless(!key.startsWith("aws:"), "The prefix aws: is reserved.");
     S3Error.INVALID_TAG.unless(
         !key.isEmpty() && key.length() <= 128 && value.length() <= 256,
-        "The key of a tag has 1 to 128 characters, and its value at most 256.");
+        "The key of a tag must have 1 to 128 characters, and its value at most 256.");
     S3Error.INVALID_TAG.unless(
         TEXT.matcher(key + value).matches(),
-        "A tag has only letters, digits, spaces and + - = . _ : / @");
+        "A tag can contain only letters, digits, spaces and + - = . _ : / @");
     S3Error.INVALID_TAG.unless(
         tags.put(PREFIX + key, value) == null && tags.size() <= most,
-        "There are at most " + most + " tags, with different keys.");
+        "Use at most " + most + " tags, with different keys.");
   }
 
   /** The attributes for a document {@code Tagging}. */

@@ -122,7 +122,7 @@ final class ObjectVersions {
   }
 
   static long parse(String id) {
-    S3Error.INVALID_ARGUMENT.unless(id.matches("[1-9][0-9]{0,17}"), "This is no version id.");
+    S3Error.INVALID_ARGUMENT.unless(id.matches("[1-9][0-9]{0,17}"), "The version id is invalid.");
     return Long.parseLong(id);
   }
 

@@ -98,7 +98,7 @@ final class ObjectWrites {
     Payload payload = new Payload(request.signed, true, otherwise);
     S3Error.ENTITY_TOO_LARGE.unless(
         payload.length() <= MAX_PUT_BYTES,
-        "One request has at most 5 GiB. Use a multipart upload.");
+        "A request can have at most 5 GiB. Use a multipart upload.");
     return payload;
   }
 

@@ -189,7 +189,7 @@ public final class S3Handler implements AutoCloseable {
     exchange.trustSender();
     faults.beforeRequest(route.name(), target.name());
     S3Error.ACCESS_DENIED.unless(
-        exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
+        exchange.onlyReads() || !signed.key().readOnly(), "This access key is read-only.");
     S3Request request =
         new S3Request(exchange, target, signed, backend, sender, copies, faults.timeout());
     if (form != null) {

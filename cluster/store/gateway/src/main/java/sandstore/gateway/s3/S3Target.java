@@ -24,11 +24,11 @@ record S3Target(String bucket, String key, Map<String, String> query) {
           new S3Target(parts[0], parts.length > 1 ? parts[1] : "", UriText.query(rawQuery));
       S3Error.INVALID_BUCKET_NAME.unless(
           isBucket(parts[0]) || (path.isEmpty() && subdomain.isEmpty()),
-          "No bucket can have this name.");
+          "The bucket name is invalid.");
       return target;
     } catch (IllegalArgumentException e) {
       throw S3Error.INVALID_URI.because(
-          "The address must be percent-encoded UTF-8, with each parameter once.");
+          "The URL must be percent-encoded UTF-8, with each parameter once.");
     }
   }
 
@@ -54,7 +54,7 @@ record S3Target(String bucket, String key, Map<String, String> query) {
 
   ObjectName object(String other) {
     S3Error.KEY_TOO_LONG_ERROR.unless(
-        Utf8.encodedLength(other) <= MAX_KEY_BYTES, "A key has at most 1024 bytes.");
+        Utf8.encodedLength(other) <= MAX_KEY_BYTES, "A key can have at most 1024 bytes.");
     return new ObjectName(folder(), other);
   }
 

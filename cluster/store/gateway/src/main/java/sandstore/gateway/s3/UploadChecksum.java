@@ -87,7 +87,7 @@ final class UploadChecksum {
   private byte[] listedChecksums() {
     S3Error.INVALID_PART_ORDER.unless(
         listed.lastKey() == listed.size(),
-        "With a composite checksum, the parts have the numbers 1, 2, 3 without a gap.");
+        "With a composite checksum, the parts must be numbered 1, 2, 3 without a gap.");
     ByteArrayOutputStream checksums = new ByteArrayOutputStream();
     listed.forEach(
         (number, part) -> {

@@ -67,7 +67,7 @@ final class UploadCompletion {
             request.target.object().path() + "\n" + request.target.parameter("uploadId"));
     for (XmlElement part : all) {
       int number = Objects.requireNonNullElse(Ints.tryParse(part.textOf("PartNumber").strip()), 0);
-      S3Error.INVALID_ARGUMENT.unless(number >= 1, "Each part needs a PartNumber from 1 on.");
+      S3Error.INVALID_ARGUMENT.unless(number >= 1, "Each part needs a PartNumber of 1 or more.");
       S3Error.INVALID_PART_ORDER.unless(
           listed.isEmpty() || number > listed.lastKey(), "List the parts in ascending order.");
       listed.put(number, part);
@@ -122,7 +122,7 @@ final class UploadCompletion {
     long length = sizes.stream().mapToLong(Long::longValue).sum();
     S3Error.ENTITY_TOO_SMALL.unless(
         sizes.stream().limit(sizes.size() - 1L).allMatch(size -> size >= minPartBytes),
-        "Each part but the last has at least 5 MiB.");
+        "Each part except the last must have at least 5 MiB.");
     requireLength(length);
     Long ifEtag = ObjectWrites.checkTarget(request, length);
     Map<String, String> attributes = new TreeMap<>(upload.attributes());

@@ -88,8 +88,9 @@ public final class Append implements LabCommand {
         long rewritten = report.uploadedBytes() - source.length();
         if (rewritten > Math.max(COSTLY_REWRITE_BYTES, source.length())) {
           context.note(
-              ByteSizes.of(rewritten)
-                  + " of the file were stored again; if the folder keeps versions, that costs disk space (help append)");
+              "this append rewrote "
+                  + ByteSizes.of(rewritten)
+                  + " of the file, which takes extra disk space if the folder keeps versions (help append)");
         }
         report.uploaded("append", info, source.remark());
         return;

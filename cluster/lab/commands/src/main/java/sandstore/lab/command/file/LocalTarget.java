@@ -81,7 +81,7 @@ public final class LocalTarget implements AutoCloseable {
           file, temporary, Files.newOutputStream(temporary, StandardOpenOption.CREATE_NEW));
     } catch (FileSystemException e) {
       throw new UsageException(
-          "no file can be made in " + folder + (e.getReason() == null ? "" : ": " + e.getReason()),
+          "cannot create a file in " + folder + (e.getReason() == null ? "" : ": " + e.getReason()),
           "name a file in another folder");
     }
   }

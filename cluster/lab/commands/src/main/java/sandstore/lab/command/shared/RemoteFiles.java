@@ -97,17 +97,17 @@ public final class RemoteFiles {
       return path + ": " + length + " in " + chunks + ", version " + info.getVersion();
     }
     Quota quota = info.getQuota();
-    return "%s: a folder of %s; below it %s%s with %s%s"
+    return "%s: a folder with %s; in total %s%s, %s%s"
         .formatted(
             path,
             Quantities.count(info.getEntries(), "entry", "entries"),
             Quantities.count(info.getFilesBelow(), "file", "files"),
-            quota.hasFiles() ? " (of at most " + quota.getFiles() + ")" : "",
+            quota.hasFiles() ? " (quota " + quota.getFiles() + ")" : "",
             ByteSizes.of(info.getBytesBelow())
                 + (info.getOlderBytes() == 0
                     ? ""
                     : ", and " + ByteSizes.of(info.getOlderBytes()) + " in older versions"),
-            quota.hasBytes() ? " (of at most " + ByteSizes.of(quota.getBytes()) + ")" : "");
+            quota.hasBytes() ? " (quota " + ByteSizes.of(quota.getBytes()) + ")" : "");
   }
 
   /** How old the answer of a node is that read its own state. */
