@@ -24,8 +24,10 @@ import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.proto.ListedVersion;
+import sandstore.proto.ManifestResponse;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.VersionsResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
@@ -106,7 +108,7 @@ final class ReplicaInspection {
           long number = version.getInfo().getVersion();
           if (!version.getCurrent()) {
             for (ChunkRef ref :
-                client.versions().manifest(after, number, CALL).getManifest().getChunksList()) {
+                chunksOf(() -> client.versions().manifest(file.getPath(), number, CALL))) {
               chunks.add(new Chunk(after + " version " + number, false, ref, new TreeMap<>()));
             }
           }
@@ -123,13 +125,15 @@ final class ReplicaInspection {
       String after = "";
       boolean more = true;
       while (more) {
-        ListResponse page = client.list(folder, after, 0, CALL);
+        String last = after;
+        ListResponse page =
+            unlessRemoved(
+                () -> client.list(folder, last, 0, CALL), ListResponse.getDefaultInstance());
         for (FileInfo info : page.getEntriesList()) {
           if (info.getFolder()) {
             folders.push(info.getPath());
           } else if (info.getLength() > 0) {
-            for (ChunkRef ref :
-                client.manifest(info.getPath(), CALL).getManifest().getChunksList()) {
+            for (ChunkRef ref : chunksOf(() -> client.manifest(info.getPath(), CALL))) {
               chunks.add(new Chunk(info.getPath(), true, ref, new TreeMap<>()));
             }
           }
@@ -139,6 +143,29 @@ final class ReplicaInspection {
       }
     }
     return chunks;
+  }
+
+  private interface Lookup<T> {
+    T get() throws InterruptedException;
+  }
+
+  private static List<ChunkRef> chunksOf(Lookup<ManifestResponse> manifest)
+      throws InterruptedException {
+    return unlessRemoved(manifest, ManifestResponse.getDefaultInstance())
+        .getManifest()
+        .getChunksList();
+  }
+
+  /** Another client may remove or replace an entry after it was listed. */
+  private static <T> T unlessRemoved(Lookup<T> lookup, T empty) throws InterruptedException {
+    try {
+      return lookup.get();
+    } catch (DefiniteFailure e) {
+      return switch (e.code()) {
+        case NOT_FOUND, NOT_A_FOLDER, IS_A_FOLDER -> empty;
+        default -> throw e;
+      };
+    }
   }
 
   private static void statReplicas(Cluster cluster, List<Chunk> chunks) {

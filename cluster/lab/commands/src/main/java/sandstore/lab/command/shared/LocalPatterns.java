@@ -6,6 +6,8 @@ import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
@@ -85,6 +87,8 @@ public final class LocalPatterns {
           .filter(name -> !name.startsWith(".") || pattern.startsWith("."))
           .sorted()
           .toList();
+    } catch (NoSuchFileException | NotDirectoryException removed) {
+      return List.of();
     } catch (PatternSyntaxException e) {
       throw new UsageException(
           Style.sanitize(pattern) + " is neither a local file nor a pattern",
