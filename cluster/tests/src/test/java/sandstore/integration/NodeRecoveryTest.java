@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.nemesis.NodeRecovery;
-import sandstore.lab.reply.Reply;
 import sandstore.proto.ConfigureRequest;
 import sandstore.wire.NodeId;
 
@@ -51,12 +48,9 @@ final class NodeRecoveryTest {
           .members(new NodeId(lab.leader()), Duration.ofSeconds(30))
           .configure(remove.build());
       lab.ok("wait learners.size() == 0 within 30s; kill node6; mkdir /later");
-      List<Reply> replies = new ArrayList<>();
-      lab.lab().run("start node6; kill node6", replies::add);
-      assertThat(replies)
-          .contains(
-              new Reply.Note(
-                  "node6 is outside Raft's group and gets no log; member add node6 adds it"));
+      lab.ok("start node6; kill node6");
+      assertThat(String.join(" ", lab.result("start").text()))
+          .contains("does not receive the log", "member add node6");
       long committed = lab.view().leader().orElseThrow().commitIndex();
 
       assertThat(NodeRecovery.recover(lab.lab(), lab.cluster(), Duration.ofSeconds(60))).isTrue();

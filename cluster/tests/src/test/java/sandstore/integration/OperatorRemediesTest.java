@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.Operation;
@@ -32,10 +33,13 @@ final class OperatorRemediesTest {
   @ValueSource(strings = {"raft", "replicated"})
   void wipeKeepsTheOnlyCopiesOfAQuarantinedNode(String topology) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up " + topology + " --replicas 1 --placement random --chunk-size 64KiB --pace slow");
-      putOnAllNodes(lab, "/f", "");
+      lab.ok("up " + topology + " --replicas 1 --chunk-size 64KiB --pace slow");
+      putOnlyOnNode3(lab, "/f");
       lab.ok("repair --grace 10m --rate 64KiB");
       quarantine(lab, "node3");
+      assertThat(Style.strip(String.join(" ", lab.result("start").text())))
+          .startsWith("node3 is started, but quarantined")
+          .contains("stop node3; wipe node3; start node3");
       lab.ok("stop node3; wipe node3; wipe node3; down; up");
       lab.ok("wait underReplicated == 0 within 60s");
       assertIntact(lab, "/f");
@@ -50,14 +54,15 @@ final class OperatorRemediesTest {
   @Test
   void aForcedRecoveryKeepsTheChunksOfQuarantinedNodes() throws Exception {
     try (TestLab lab = TestLab.withoutElections(folder)) {
-      lab.ok("up raft --replicas 1 --placement random --chunk-size 64KiB; transfer node1");
-      putOnAllNodes(lab, "/f", "");
-      putOnAllNodes(lab, "/coded", " --code 2+1");
+      lab.ok("up raft --replicas 1 --chunk-size 64KiB; transfer node1");
+      putOnlyOnNode3(lab, "/f");
+      put(lab, "/coded", " --code 2+1");
       quarantine(lab, "node2", "node3");
       lab.ok("recover --force");
       assertThat(lab.result("recovery").fields().get("unreadableFiles")).isEqualTo(0L);
       assertThat(lab.run("undo").message()).startsWith("undo cannot take back \"recover --force\"");
       assertThat(lab.view().running()).hasSize(1);
+      assertThat(lab.run("member remove node2").message()).contains("its kept chunks");
       lab.ok("down; up --survivors");
       assertThat(lab.view().nodeIds(NodeView::wiped)).hasSize(2);
       lab.ok("start all; expect voters.size() == 3");
@@ -118,10 +123,16 @@ final class OperatorRemediesTest {
     assertThat(retired.getResult().hasFailure()).isFalse();
   }
 
-  private static void putOnAllNodes(TestLab lab, String path, String options) throws Exception {
-    lab.ok("put " + lab.bigFile(path.substring(1), 3 << 20) + " " + path + options);
-    lab.ok(
-        "wait nodes.all(n, n.chunks > 0 && n.appliedIndex == node(leader).lastIndex) within 30s");
+  private static void putOnlyOnNode3(TestLab lab, String path) throws Exception {
+    lab.awaitHeartbeats();
+    lab.ok("drain node1; drain node2");
+    put(lab, path, "");
+    lab.ok("drain node1 --off; drain node2 --off");
+  }
+
+  private static void put(TestLab lab, String path, String options) throws Exception {
+    lab.ok("put " + lab.bigFile(path.substring(1), 1 << 20) + " " + path + options);
+    lab.ok("wait nodes.all(n, n.appliedIndex == node(leader).lastIndex) within 30s");
   }
 
   private static void quarantine(TestLab lab, String... nodes) {

@@ -29,8 +29,10 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.command.shared.SiteReport;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.process.MachineMemory;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -224,11 +226,9 @@ public final class Up implements LabCommand {
                 ? " is up: "
                 : String.format(Locale.ROOT, " is up in %.1f s: ", seconds))
             + view.leader().map(l -> leader(l, view)).orElse(Style.WARN.of("no leader yet"))
-            + problems(view));
-    if (onlySurvivors) {
-      MissingQuorum.of(view)
-          .ifPresent(quorum -> text.add(quorum.problem() + "; recover says what can be saved"));
-    }
+            + unheard(view));
+    text.addAll(
+        onlySurvivors ? ProblemText.lines(Problems.of(view)) : RemainingProblems.lines(view));
     if (ownRaft.isPresent()) {
       text.add(NodeText.OWN_RAFT);
     }
@@ -307,19 +307,18 @@ public final class Up implements LabCommand {
     return Style.NODE.of(leader.id()) + " is " + role + " in term " + view.leaderTerm();
   }
 
-  /** The nodes that were started and do not take part. */
-  private static String problems(ClusterView view) {
-    List<String> problems = new ArrayList<>();
-    for (NodeView node : view.nodes().values()) {
-      if (node.process() == NodeView.Process.QUARANTINED) {
-        String reasons = String.join("; ", node.quarantined());
-        problems.add(node.id() + " is in quarantine (" + reasons + ")");
-      }
-    }
-    for (NodeId unheard : view.unheard()) {
-      view.leader().ifPresent(l -> problems.add(l.id() + " has not heard " + unheard + " yet"));
-    }
-    return problems.isEmpty() ? "" : "; " + Style.WARN.of(String.join("; ", problems));
+  private static String unheard(ClusterView view) {
+    return view.leader()
+        .filter(leader -> !view.unheard().isEmpty())
+        .map(
+            leader ->
+                "; "
+                    + Style.WARN.of(
+                        leader.id()
+                            + " has not heard from "
+                            + NodeText.joined(view.unheard())
+                            + " yet"))
+        .orElse("");
   }
 
   /** For completion. */

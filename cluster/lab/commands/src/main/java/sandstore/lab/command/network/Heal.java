@@ -13,6 +13,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
@@ -103,10 +104,11 @@ public final class Heal implements LinkCommand {
     new FaultReply(context, "heal")
         .changeLinks(
             rules -> FaultRules.without(rules, links),
-            text.isEmpty() ? "there was nothing to heal" : String.join("; ", text));
+            text.isEmpty() ? "there was no injected fault to heal" : String.join("; ", text));
     if (holdsHealed > 0) {
       removeHolds(context, holds); // last, so that no other fault stops the messages
     }
+    RemainingProblems.lines(context.view()).forEach(context::note);
   }
 
   /** A rule for every link belongs to no single link. */

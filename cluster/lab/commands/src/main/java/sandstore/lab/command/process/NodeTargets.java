@@ -1,14 +1,18 @@
 package sandstore.lab.command.process;
 
+import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -93,7 +97,7 @@ public final class NodeTargets {
             .toList();
     String otherwise = state == NodeView.Process.PAUSED ? " is not paused" : " is running already";
     if (!stopped.isEmpty()) {
-      each(
+      revive(
           context, verb, stopped, change, state == NodeView.Process.PAUSED ? "running" : "started");
     } else if (named.size() == 1) {
       boolean unreachable =
@@ -125,13 +129,42 @@ public final class NodeTargets {
     reply(context, verb, nodes, state);
   }
 
+  /** Like {@link #each} for nodes that should serve afterwards. It reports those that do not. */
+  static void revive(
+      CommandContext context, String verb, List<NodeId> nodes, Change change, String state)
+      throws InterruptedException {
+    for (NodeId node : nodes) {
+      change.apply(node);
+      context.changed(verb, node);
+    }
+    ClusterView view = context.view();
+    var byState =
+        Multimaps.index(
+            nodes,
+            node ->
+                switch (ProcessControl.state(view, node)) {
+                  case QUARANTINED -> state + ", but " + Style.BAD.of("quarantined");
+                  case EXITED -> Style.BAD.of("dead again");
+                  case STARTING -> state + ", but not ready yet";
+                  case RUNNING, PAUSED, UNREACHABLE -> state;
+                });
+    List<String> text = new ArrayList<>();
+    text.add(
+        byState.keySet().stream()
+            .map(now -> sentence(byState.get(now), now))
+            .collect(Collectors.joining("; ")));
+    text.addAll(RemainingProblems.lines(view));
+    context.result(verb, Map.of("nodes", NodeId.names(nodes)), text);
+  }
+
+  private static String sentence(List<NodeId> nodes, String state) {
+    return Style.NODE.of(NodeText.joined(nodes)) + (nodes.size() > 1 ? " are " : " is ") + state;
+  }
+
   /** Reports that the nodes now have this state. */
   static void reply(CommandContext context, String verb, List<NodeId> nodes, String state)
       throws InterruptedException {
-    context.result(
-        verb,
-        Map.of("nodes", NodeId.names(nodes)),
-        Style.NODE.of(NodeText.joined(nodes)) + (nodes.size() == 1 ? " is " : " are ") + state);
+    context.result(verb, Map.of("nodes", NodeId.names(nodes)), sentence(nodes, state));
     SiteReport.afterLoss(context, nodes);
   }
 }

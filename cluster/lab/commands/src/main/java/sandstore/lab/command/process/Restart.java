@@ -1,6 +1,7 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
+import java.util.Comparator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
@@ -22,8 +23,14 @@ public final class Restart implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    NodeTargets.each(
-        context, "restart", targets.nodes(context), id -> restart(context, id), "running again");
+    NodeTargets.revive(
+        context,
+        "restart",
+        targets.nodes(context).stream()
+            .sorted(Comparator.comparing(context.cluster()::isWiped))
+            .toList(),
+        id -> restart(context, id),
+        "running again");
   }
 
   private static void restart(CommandContext context, NodeId id) throws InterruptedException {

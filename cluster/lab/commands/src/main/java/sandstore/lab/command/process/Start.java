@@ -43,26 +43,6 @@ public final class Start implements LabCommand {
     }
     targets.run(
         context, "start", NodeView.Process.EXITED, node -> NodeTargets.start(context, node));
-    ClusterView view = context.view();
-    named.stream()
-        .filter(node -> isOutsideGroup(view, node))
-        .forEach(
-            node ->
-                context.note(
-                    node
-                        + " is outside Raft's group and gets no log; member add "
-                        + node
-                        + " adds it"));
-  }
-
-  /** This happens if the removal of a member stopped halfway. */
-  private static boolean isOutsideGroup(ClusterView view, NodeId node) {
-    return view.runs(TopologyKind.RAFT)
-        && view.hasNode(node, NodeView::alive)
-        && view.leader()
-            .filter(leader -> !leader.voters().isEmpty())
-            .filter(leader -> !leader.voters().contains(node) && !leader.learners().contains(node))
-            .isPresent();
   }
 
   /** Whether a running node is no voter, although the Raft group has room for one more. */

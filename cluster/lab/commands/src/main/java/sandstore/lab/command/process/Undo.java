@@ -11,6 +11,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.FaultHistory;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -95,5 +96,6 @@ public final class Undo implements LabCommand {
             + line
             + "\": "
             + String.join("; ", text));
+    RemainingProblems.lines(context.view()).forEach(context::note);
   }
 }

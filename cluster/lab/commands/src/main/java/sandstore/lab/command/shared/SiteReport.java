@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -169,7 +169,7 @@ public final class SiteReport {
     }
     // Only a new leader knows whether the last entries were committed.
     boolean leads =
-        MissingQuorum.of(view).isEmpty()
+        QuorumState.of(view).hasMajority()
             && !context.cluster().spec().manual()
             && context.await(
                 now -> now.leader().isPresent(),
@@ -185,7 +185,7 @@ public final class SiteReport {
         down
             + (whole
                 ? "; the other sites have every file"
-                : MissingQuorum.of(view).isEmpty()
+                : QuorumState.of(view).hasMajority()
                     ? ""
                     : ", and no majority is left; run \"why\""));
     answer.ifPresent(found -> unavailable(found, FEW_FILES).forEach(context::note));

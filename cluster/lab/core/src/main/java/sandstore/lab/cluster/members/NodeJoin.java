@@ -16,7 +16,9 @@ import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.event.EventFeed;
-import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -198,7 +200,7 @@ record NodeJoin(
   private boolean hasMajority() {
     NodeList members = stateFile.nodeList();
     long running = members.voters().stream().filter(control::hasProcess).count();
-    return MissingQuorum.of(feed.view()).isEmpty()
+    return QuorumState.of(feed.view()).hasMajority()
         && (feed.view().leader().isPresent() || running > members.voters().size() / 2);
   }
 
@@ -315,7 +317,7 @@ record NodeJoin(
           view.leader()
               .filter(leader -> !view.connected(leader.id(), node))
               .map(leader -> "its link to the leader " + leader.id() + " is cut")
-              .or(() -> MissingQuorum.of(view).map(missing -> "the cluster has no majority"));
+              .or(() -> Problems.withoutMajority(view).map(Problem::headline));
     };
   }
 
