@@ -91,7 +91,7 @@ final class PromisesTest {
               () -> {
                 lab.ok("status");
                 assertThat(text(lab, "status"))
-                    .contains("cannot repair 24 chunks", "give its checksum", "unreadable");
+                    .contains("cannot repair 24 chunks", "give its checksum", "chunks are lost");
               });
       lab.ok("chunks /hopeless");
       assertThat(text(lab, "chunks")).contains("unreadable");

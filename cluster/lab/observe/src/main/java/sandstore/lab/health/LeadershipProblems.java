@@ -127,7 +127,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
         new Problem(
                 ProblemKind.LOST_METADATA,
                 "the majority is lost",
-                "reads and writes fail, and the latest writes may be lost: %s of %s voters %s an intact log, %s needed"
+                "reads and writes fail, and the latest writes may be lost: %s of %s voters %s an intact log, and a majority is %s"
                     .formatted(intact, voters, intact == 1 ? "has" : "have", voters / 2 + 1))
             .causedBy(causes, "to prepare for \"recover\"");
     if (!problem.remedy().isEmpty()) {

@@ -59,7 +59,13 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
     }
     String names = Joiner.on(',').join(nodes);
     Problem down =
-        problem(ProblemKind.NODE_DOWN, condition, nodes, "the cluster tolerates fewer failures");
+        problem(
+            ProblemKind.NODE_DOWN,
+            condition,
+            nodes,
+            QuorumState.workingLeader(view).isPresent()
+                ? "the cluster tolerates fewer failures"
+                : "no request is served there");
     return switch (condition) {
       case DEAD ->
           Stream.of(
@@ -128,6 +134,7 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
   private List<String> exitCauses(List<NodeId> nodes) {
     return view.nodes().values().stream()
         .filter(node -> nodes.contains(node.id()) && !node.exitCause().isEmpty())
+        .filter(node -> !node.exitCause().endsWith("by the lab")) // the user knows that
         .map(node -> (nodes.size() == 1 ? "" : node.id() + ": ") + node.exitCause())
         .toList();
   }

@@ -66,9 +66,7 @@ public record UploadPlanner(
           rule.objection(abilities, Redundancy.DEFAULT, true).isEmpty() && !sites.isEmpty());
     }
     List<PlacementCandidate> candidates = candidates(known, abilities);
-    int required = rule.needed(redundancy);
-    // At least two copies, unless fewer nodes are alive or fewer are wanted.
-    int minReplicas = Math.max(required, Math.min(2, Math.min(alive(candidates), wanted)));
+    int minReplicas = rule.needed(redundancy, abilities);
     Set<NodeId> avoid = new HashSet<>(slowWriters.get());
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();

@@ -23,6 +23,23 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
     return Math.min(redundancy.neededToCommit(minimum), redundancy.nodes(wanted));
   }
 
+  /**
+   * How many nodes must store a new chunk now. A write waits for a second copy whenever a second
+   * node seems able to store it, and the planner does not know of a full or failing disk.
+   */
+  public int needed(Redundancy redundancy, Map<NodeId, NodeAbilities> nodes) {
+    long planned =
+        nodes.values().stream()
+            .filter(
+                node ->
+                    node.without(NodeCondition.DISK_FULL)
+                        .without(NodeCondition.DISK_FAILING)
+                        .acceptsChunks())
+            .count();
+    return Math.max(
+        needed(redundancy), (int) Math.min(2, Math.min(planned, redundancy.nodes(wanted))));
+  }
+
   /** Says why a write to a folder without a policy is impossible; empty if it is possible. */
   public Optional<String> objection(Map<NodeId, NodeAbilities> nodes) {
     return objection(nodes, Redundancy.DEFAULT, false);
@@ -56,7 +73,7 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    int needed = needed(redundancy);
+    int needed = needed(redundancy, nodes);
     if (accepting.size() < needed) {
       return Optional.of(
           "%s needs %s, but %s"
