@@ -41,7 +41,7 @@ record CommandInput(ProgramCall call, LabSession lab) {
     Script script = script(afterCommand).run(new TextLines("standard input", System.in));
     if (script.commands() == 0 && script.status() == 0) {
       throw new StartException(
-          "there is no terminal, and no command on standard input; give some: lab -c 'help'");
+          "there is no terminal, and no command on standard input; try: lab -c 'help'");
     }
     return script.status();
   }
@@ -80,7 +80,7 @@ record CommandInput(ProgramCall call, LabSession lab) {
       return Optional.empty();
     }
     if (call.arguments().commands != null) {
-      throw new StartException("either -c or a file, not both");
+      throw new StartException("give either -c or a script file, not both");
     }
     Path file = call.workingFolder().resolve(named);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {

@@ -53,7 +53,7 @@ final class GatewayMode implements MachineMode {
     ConsoleLog.open();
     ResolvedAddresses.shortenDnsCache();
     if (port < 0 || port > 65_535) {
-      throw new StartException("a port is a number up to 65535");
+      throw new StartException("the port must be a number from 0 to 65535");
     }
     InetSocketAddress address = new InetSocketAddress(bind, port);
     if (address.isUnresolved()) {

@@ -45,8 +45,7 @@ final class HomeFolder {
       return Path.of(userHome).resolve(Path.of("~").relativize(path));
     }
     if (path.toString().startsWith("~")) {
-      throw new StartException(
-          path + ": only ~/ stands for a folder; write out another account's, or ./" + path);
+      throw new StartException(path + ": only ~/ is expanded; write the full path, or ./" + path);
     }
     return path;
   }

@@ -79,7 +79,7 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
     }
     new CommandLine(arguments).parseArgs(words.program().toArray(String[]::new));
     if (arguments.commands != null) {
-      throw new StartException("either check or -c, not both");
+      throw new StartException("give either check or -c, not both");
     }
     parser.parseArgs(words.own().toArray(String[]::new));
     return Optional.of(check);

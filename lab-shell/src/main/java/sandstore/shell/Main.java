@@ -90,7 +90,8 @@ public final class Main {
       return FAILURE;
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(Main.class).error("internal error", e);
-      err.println("lab: internal error: " + ErrorText.of(e) + " (details: lab.log in its home)");
+      err.println(
+          "lab: internal error: " + ErrorText.of(e) + " (details: lab.log in the home folder)");
       return BUG;
     }
   }

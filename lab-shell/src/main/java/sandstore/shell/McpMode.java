@@ -12,7 +12,7 @@ record McpMode(ProgramCall call, Path home) {
       throw new StartException("mcp takes only --act, --config and --home DIR");
     }
     if (arguments().act && arguments().readOnly) {
-      throw new StartException("either --act or --read-only, not both");
+      throw new StartException("give either --act or --read-only, not both");
     }
     McpProgram program = new McpProgram(home, arguments().act);
     if (arguments().config) {

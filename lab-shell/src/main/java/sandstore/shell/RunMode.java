@@ -91,7 +91,7 @@ final class RunMode {
           "the command is missing: lab run --script faults.lab -- python3 upload.py");
     }
     if (seeds != null && seeds < 1) {
-      throw new StartException("--seeds needs a number from 1 on");
+      throw new StartException("--seeds must be at least 1");
     }
     List<Statement> lines =
         script == null

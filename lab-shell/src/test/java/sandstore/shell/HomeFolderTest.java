@@ -32,7 +32,7 @@ class HomeFolderTest {
         .isEqualTo(Path.of("~/lab").toAbsolutePath());
     assertThatThrownBy(() -> HomeFolder.choose(Path.of("~anna/lab"), Map.of(), "/users/me"))
         .isInstanceOf(StartException.class)
-        .hasMessageStartingWith("~anna/lab: only ~/ stands for a folder");
+        .hasMessageStartingWith("~anna/lab: only ~/ is expanded");
   }
 
   @Test

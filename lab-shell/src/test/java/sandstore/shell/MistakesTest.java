@@ -313,7 +313,7 @@ class MistakesTest {
             + " UTF-8; if it is in Windows-1252: iconv -f WINDOWS-1252 -t UTF-8 binary >"
             + " NEW-FILE\n",
         binary.toString());
-    refused("either -c or a file, not both\n", "-c", "status", "file");
+    refused("give either -c or a script file, not both\n", "-c", "status", "file");
     refused(
         "no lab runs on "
             + home
@@ -321,7 +321,7 @@ class MistakesTest {
         "attach");
     refused("one script at a time, not b.lab as well\n", "a.lab", "b.lab");
     refused(
-        "there is no terminal, and no command on standard input; give some: lab -c 'help'\n",
+        "there is no terminal, and no command on standard input; try: lab -c 'help'\n",
         new String[0]);
   }
 

@@ -123,7 +123,8 @@ final class TouchTest {
             text -> text.matches("(?s).*why not committed \\d+ → (?!refused)\\w.*"));
     hand.select("● node2", "n\033[D", "node2: follower");
     hand.act("t time out", "elect node2");
-    hand.screen.sees("node3 is cut off and cannot commit");
+    hand.screen.sees("★ node2");
+    hand.screen.sees("node3 is cut off");
     hand.screen.sees("≠ configuration");
     hand.act("a heal all", "heal");
     await()

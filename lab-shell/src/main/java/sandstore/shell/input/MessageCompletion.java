@@ -36,7 +36,7 @@ final class MessageCompletion {
 
   private static List<CompletionOffer> kinds(boolean reply) {
     List<CompletionOffer> offers = new ArrayList<>();
-    offers.add(CompletionOffer.of("raft", "all of Raft's but heartbeats"));
+    offers.add(CompletionOffer.of("raft", "all Raft messages except heartbeats"));
     if (!reply) {
       offers.add(CompletionOffer.of("reply", "the replies, not the requests"));
     }
@@ -74,7 +74,9 @@ final class MessageCompletion {
       offers.add(CompletionOffer.of(h.id(), h.message().getKind() + " " + link));
     }
     all.forEach(
-        h -> offers.add(CompletionOffer.of(h.message().getKind(), "all held ones of this kind")));
+        h ->
+            offers.add(
+                CompletionOffer.of(h.message().getKind(), "all held messages of this kind")));
     offers.addAll(way);
     offers.add(CompletionOffer.of("first", "the oldest"));
     offers.add(CompletionOffer.of("all"));
@@ -93,7 +95,7 @@ final class MessageCompletion {
     if (typed.size() == 1) {
       return from.isEmpty()
           ? List.of()
-          : List.of(CompletionOffer.of("->", "all held ones on this link"));
+          : List.of(CompletionOffer.of("->", "all held messages on this link"));
     }
     return typed.size() == 2 ? ends(from.stream().map(Held::to)) : List.of();
   }

@@ -21,7 +21,8 @@ final class PathCompletion {
     if (found.more()) {
       String common = found.common();
       offers.add(
-          new CompletionOffer(before(parent, common) + common, "..", "and more; type on", false));
+          new CompletionOffer(
+              before(parent, common) + common, "..", "and more; keep typing", false));
     }
     return offers;
   }

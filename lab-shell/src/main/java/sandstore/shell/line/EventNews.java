@@ -32,7 +32,7 @@ final class EventNews implements AutoCloseable {
     this.lab = lab;
     this.output = output;
     this.notifier = new EventNotifier(lab.view());
-    String task = "the news of the cluster";
+    String task = "the display of events";
     this.subscription =
         lab.listenDeferrable((e, after) -> failures.attempt(task, () -> onEvent(e, after)));
   }

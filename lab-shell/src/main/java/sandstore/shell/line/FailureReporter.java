@@ -44,7 +44,8 @@ final class FailureReporter {
   private void failed(String part, Throwable e) {
     if (failed.add(part)) {
       LOG.error("{} failed", part, e);
-      unread.add(part + " failed; the lab goes on without it (lab.log in its home says why)");
+      unread.add(
+          part + " failed; the lab continues without it (details: lab.log in the home folder)");
     }
   }
 

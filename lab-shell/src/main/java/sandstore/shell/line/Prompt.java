@@ -318,7 +318,7 @@ public final class Prompt {
     Thread reading = Thread.currentThread();
     return () -> {
       failures.attempt("the progress bar", promptPrinter::tick);
-      failures.attempt("the news of the cluster", () -> news.ifPresent(EventNews::tick));
+      failures.attempt("the display of events", () -> news.ifPresent(EventNews::tick));
       failures.next().ifPresent(line -> output.printAbove(Style.WARN.of(line)));
       lab.endReason().ifPresent(why -> stopReading(reading));
     };
@@ -335,7 +335,7 @@ public final class Prompt {
     } catch (RuntimeException e) {
       LOG.error("running {}", entered, e);
       output.printAbove(
-          Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
+          Style.BAD.of("the answer could not be shown (details: lab.log in the home folder)"));
       return true;
     } finally {
       turnPages(running);
@@ -388,7 +388,7 @@ public final class Prompt {
     } catch (IOException | RuntimeException e) {
       LOG.error("the view", e);
       output.printAbove(
-          Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
+          Style.BAD.of("the view failed and was closed (details: lab.log in the home folder)"));
     }
     refresher.forget();
   }

@@ -2,9 +2,10 @@ package sandstore.shell.line;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import sandstore.lab.health.ProblemKind;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 
@@ -17,7 +18,7 @@ final class PromptText {
   /**
    * {@code raft node2 t3 (1 bad link) > }; {@code lab > } without a cluster. A red {@code !} means
    * that something is wrong that must never be: two leaders in one term, a node with damaged data,
-   * a broken invariant.
+   * a broken invariant, lost data.
    *
    * @param where the place in a lesson, shown instead of the state; empty outside of a lesson
    */
@@ -61,10 +62,13 @@ final class PromptText {
 
   static boolean alarm(ClusterView view) {
     long terms = view.leaders().stream().mapToLong(NodeView::term).distinct().count();
-    return InvariantSummary.of(view).broken()
-        || terms < view.leaders().size()
-        || view.nodes().values().stream()
-            .anyMatch(n -> n.process() == NodeView.Process.QUARANTINED || n.corruptChunks() > 0);
+    return terms < view.leaders().size()
+        || Problems.of(view).stream()
+            .anyMatch(
+                problem ->
+                    problem.severity() == ProblemKind.Severity.DATA_LOSS
+                        || problem.kind() == ProblemKind.QUARANTINED
+                        || problem.kind() == ProblemKind.DAMAGED_COPIES);
   }
 
   /**

@@ -80,7 +80,7 @@ final class RunningCommand {
     } catch (ExecutionException | CancellationException e) {
       LOG.error("running {}", line, e);
       return new CommandResult(
-          70, "internal error: " + e.getCause(), "lab.log in its home has details");
+          70, "internal error: " + e.getCause(), "details: lab.log in the home folder");
     } finally {
       terminal.handle(Signal.CONT, continueBefore);
       terminal.handle(Signal.INT, before);

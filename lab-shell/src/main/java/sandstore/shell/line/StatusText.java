@@ -6,18 +6,26 @@ import static org.jline.utils.AttributedStyle.GREEN;
 import static org.jline.utils.AttributedStyle.RED;
 import static org.jline.utils.AttributedStyle.YELLOW;
 
+import java.util.List;
 import java.util.StringJoiner;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemKind;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeStatus;
 import sandstore.lab.view.NodeView;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.wire.NodeId;
 
-/** The status line: a symbol for each node, then the most important numbers. Pure. */
+/**
+ * The status line: a symbol for each node, the term and commit index, and the problems, worst
+ * first. Pure.
+ */
 final class StatusText {
   private StatusText() {}
 
@@ -53,7 +61,7 @@ final class StatusText {
   }
 
   /**
-   * {@code node1● node2★ node3‖ node4✖ term 3 commit 120 1 bad link}; empty without a cluster.
+   * {@code node1● node2★ node3‖ node4✖ term 3 commit 120 1 slow link}; empty without a cluster.
    *
    * @param columns of the terminal; longer lines are cut
    */
@@ -68,25 +76,33 @@ final class StatusText {
           .styled(DEFAULT.foreground(colour(status)), String.valueOf(status.glyph()))
           .append(' ');
     }
-    if (view.leaderTerm() > 0) {
-      line.append("  term ").append(Long.toString(view.leaderTerm()));
-    }
+    // The symbols show the nodes that are down, and the invariants have their own field.
+    List<Problem> problems =
+        Problems.of(view).stream()
+            .filter(
+                problem ->
+                    problem.kind() != ProblemKind.NODE_DOWN
+                        && problem.kind() != ProblemKind.BROKEN_INVARIANT)
+            .toList();
     long commit = view.nodes().values().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
-    if (commit > 0) {
-      line.append("  commit ").append(Long.toString(commit));
+    String numbers =
+        (view.leaderTerm() > 0 ? "  term " + view.leaderTerm() : "")
+            + (commit > 0 ? "  commit " + commit : "");
+    if (problems.isEmpty()
+        || line.length() + numbers.length() + 2 + problems.get(0).headline().length() < columns) {
+      line.append(numbers);
     }
     InvariantSummary invariants = InvariantSummary.of(view);
     if (!invariants.text().isEmpty()) {
       int color = invariants.broken() ? RED : invariants.unknown() ? YELLOW : GREEN;
       line.styled(DEFAULT.foreground(color), "  " + invariants.text());
     }
-    String wrong = wrong(view);
-    if (!wrong.isEmpty()) {
-      line.styled(DEFAULT.foreground(YELLOW), "  " + wrong);
-    }
-    long underReplicated = view.underReplicated().orElse(0);
-    if (underReplicated > 0) {
-      line.styled(DEFAULT.foreground(YELLOW), "  " + underReplicated + " under-replicated");
+    String separator = "  ";
+    for (Problem problem : problems) {
+      line.styled(
+          DEFAULT.foreground(HealthHeadlines.isHarmful(problem) ? RED : YELLOW),
+          separator + problem.headline());
+      separator = "; ";
     }
     return line.columnSubSequence(0, columns - 1);
   }

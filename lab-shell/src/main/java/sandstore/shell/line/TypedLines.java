@@ -72,8 +72,8 @@ final class TypedLines {
       output.printAbove(
           Style.WARN.of(
               failures < MOST_FAILURES
-                  ? "the line editor failed; the line was not run (lab.log in the home says why)"
-                  : "the line editor failed again: from here on lines are read without it"));
+                  ? "the line editor failed; the line was not run (details: lab.log in the home folder)"
+                  : "the line editor failed again: line editing is now off"));
       return true;
     } catch (RuntimeException gone) {
       LOG.warn("the terminal", gone);

@@ -19,8 +19,8 @@ final class Welcome {
         stored
             .map(cluster -> line("up", "starts the cluster whose data is here: " + cluster))
             .orElse(line("up raft", "starts three nodes that agree by Raft")),
-        line("help", "says what else you can type; Tab completes it"),
-        line("Ctrl-D", "leaves, and takes the cluster down"));
+        line("help", "lists the commands; Tab completes them"),
+        line("Ctrl-D", "exits, and stops the cluster"));
   }
 
   private static String line(String typed, String effect) {
@@ -35,6 +35,6 @@ final class Welcome {
 
   /** For a user who has joined a cluster. */
   static String joined() {
-    return Style.DIM.of("help says what you can type; Ctrl-D leaves, and the cluster stays up");
+    return Style.DIM.of("help lists the commands; Ctrl-D leaves, and the cluster stays up");
   }
 }

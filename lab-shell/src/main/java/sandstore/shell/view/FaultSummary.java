@@ -3,6 +3,7 @@ package sandstore.shell.view;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Joiner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import sandstore.lab.eventtext.EventSentence;
@@ -24,11 +25,12 @@ public final class FaultSummary {
     if (sides.size() > 1) {
       String names = sides.stream().map(Joiner.on(",")::join).collect(joining(" │ "));
       words.add("partition " + names.replace("node", ""));
-    } else {
-      count(words, view.faults().stream().filter(LinkRule::getCut).count(), "one-way cut");
     }
-    count(words, view.badLinks(r -> r.getDelayMillis() > 0), "slow link");
+    cuts(words, view, sides);
+    count(
+        words, view.badLinks(r -> r.getDelayMillis() > 0 || r.getJitterMillis() > 0), "slow link");
     count(words, view.badLinks(r -> r.getLoss() > 0 && !r.getCut()), "lossy link");
+    count(words, view.badLinks(r -> r.getDuplicate() > 0), "duplicating link");
     held(words, view.heldMessages());
     count(words, view, NodeSymbol.GONE);
     count(words, view, NodeSymbol.PAUSED);
@@ -41,14 +43,38 @@ public final class FaultSummary {
                 words.add(
                     r.getNode().equals(NodeId.S3.name())
                         ? "S3 faults"
-                        : r.getNode() + " " + NodeFault.disk(r).replace("ok", "clock")));
+                        : r.getNode() + " " + String.join(" and ", NodeLabels.injected(r))));
     return words.toString();
+  }
+
+  /** The cuts that no partition explains. A single one is named. */
+  private static void cuts(StringJoiner words, ClusterView view, List<List<NodeId>> sides) {
+    List<String> oneWay = new ArrayList<>();
+    List<String> bothWays = new ArrayList<>();
+    for (LinkRule rule : view.faults()) {
+      NodeId from = new NodeId(rule.getFrom());
+      NodeId to = new NodeId(rule.getTo());
+      if (!rule.getCut() || PartitionSides.separate(sides, from, to)) {
+        continue;
+      }
+      if (view.rule(to, from).filter(LinkRule::getCut).isEmpty()) {
+        oneWay.add(from + " → " + to);
+      } else if (from.compareTo(to) < 0) {
+        bothWays.add(from + " ↔ " + to);
+      }
+    }
+    if (!bothWays.isEmpty()) {
+      words.add(bothWays.size() == 1 ? "cut " + bothWays.get(0) : bothWays.size() + " links cut");
+    }
+    if (!oneWay.isEmpty()) {
+      words.add(oneWay.size() == 1 ? "cut " + oneWay.get(0) : oneWay.size() + " links cut one way");
+    }
   }
 
   /** Held messages; if there are none yet, that a rule holds them. */
   private static void held(StringJoiner words, HeldMessagesView messages) {
     if (messages.held().isEmpty() && !messages.rules().isEmpty()) {
-      words.add("holds messages");
+      words.add("holding messages");
     } else if (!messages.held().isEmpty()) {
       words.add(messages.held().size() + " held");
     }

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /**
- * The sides of a partition. Two nodes are on one side if links without cuts connect them, directly
- * or over other nodes.
+ * The sides of a partition. Two nodes are on one side if messages can pass between them in at least
+ * one direction, directly or through other nodes.
  */
 public final class PartitionSides {
   private PartitionSides() {}
@@ -27,7 +28,7 @@ public final class PartitionSides {
     Set<NodeId> left = new TreeSet<>(view.nodes().keySet());
     while (!left.isEmpty()) {
       SuccessorsFunction<NodeId> peers =
-          a -> left.stream().filter(b -> !cut(view, a, b) && !cut(view, b, a)).toList();
+          a -> left.stream().filter(b -> !cut(view, a, b) || !cut(view, b, a)).toList();
       Set<NodeId> side = new TreeSet<>();
       Traverser.forGraph(peers).breadthFirst(left.iterator().next()).forEach(side::add);
       left.removeAll(side);
@@ -36,7 +37,8 @@ public final class PartitionSides {
     return sides;
   }
 
-  private static boolean cut(ClusterView view, NodeId from, NodeId to) {
+  /** Whether no message passes in this direction. */
+  static boolean cut(ClusterView view, NodeId from, NodeId to) {
     return view.rule(from, to).map(r -> r.getCut() || r.getLoss() >= 1).orElse(false);
   }
 
@@ -47,23 +49,27 @@ public final class PartitionSides {
       return EventSentence.count(side.size(), "node");
     }
     long alive = runningVoters(view, side);
-    String quorum = alive >= majority(voters) ? "quorum" : "no quorum";
+    String quorum = hasQuorum(view, side) ? "quorum" : "no quorum";
     return alive + " of " + voters.size() + ", " + quorum;
   }
 
-  public static int majority(List<NodeId> voters) {
-    return voters.size() / 2 + 1;
+  /** Whether the majority that can work together is on this side. */
+  public static boolean hasQuorum(ClusterView view, List<NodeId> side) {
+    return view.voters().stream().filter(side::contains).count() >= view.majority()
+        && QuorumState.of(view).hasMajority();
   }
 
   /** The running voters on one side. */
-  public static long runningVoters(ClusterView view, List<NodeId> side) {
+  private static long runningVoters(ClusterView view, List<NodeId> side) {
     return view.voters().stream()
         .filter(n -> side.contains(n) && view.node(n).map(NodeView::alive).orElse(false))
         .count();
   }
 
-  /** Number of running voters on the largest side. */
-  public static long votersOnLargestSide(ClusterView view) {
-    return of(view).stream().mapToLong(side -> runningVoters(view, side)).max().orElse(0);
+  /** Whether both ends of a link are nodes, and no side has them both. */
+  public static boolean separate(List<List<NodeId>> sides, NodeId from, NodeId to) {
+    return from.isNode()
+        && to.isNode()
+        && sides.stream().noneMatch(side -> side.contains(from) && side.contains(to));
   }
 }

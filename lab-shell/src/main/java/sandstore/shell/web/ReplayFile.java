@@ -71,7 +71,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     long end = Math.min(to, newest);
     if (begin >= end) {
       throw new UsageException(
-          "that part is empty; nothing was written",
+          "that time range has no events; nothing was written",
           "the events go from %s s to %s s".formatted(oldest / 1e3, newest / 1e3));
     }
     addEvents(writer, begin, end, last);

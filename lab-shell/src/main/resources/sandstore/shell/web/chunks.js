@@ -2,7 +2,7 @@
 // Which node has which copy of each chunk.
 
 const COPIES = {
-  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'], x: ['on a node that does not run', 'bad'],
+  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'], x: ['on an unavailable node', 'bad'],
   '-': ['listed, but lost', 'bad'], '○': ['in the trash', 'dim'], '·': ['no copy', 'dim'], '?': ['not reported', 'dim'],
 };
 
@@ -30,13 +30,13 @@ function drawChunks(view, actions) {
   if (from > 0 && chunkPage.changed !== changed) turnChunkPage(from, changed);
   const turn = (name, to) => h('button', {disabled: to < 0 || to >= all || to === from, onclick: () => turnChunkPage(to, changed)}, name);
   return [
-    h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
-      chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies by the leader’s count`]),
+    h('p', {}, files === undefined ? 'The leader has not counted the files yet.' : [count(files, 'file'),
+      chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} under-replicated`]),
     h('ul', {}, safety?.map(line => h('li', {}, line))), // always there, so the table below keeps its scroll position
     drawChunkTable(view, from > 0 ? chunkPage.rows : view.chunks, actions, node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))),
     all > page && h('p', {class: 'row'}, `Rows ${from + 1} to ${Math.min(all, from + page)} of ${all}`,
       turns && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]),
-    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), '1 2 3 data fragments, P Q parities; 4 of 3+2: four are live, and any three give the chunk',
+    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), '1, 2, 3: data fragments. P, Q: parity fragments.',
       'The least safe files are first.'),
   ];
 }

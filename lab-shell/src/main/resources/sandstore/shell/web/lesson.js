@@ -81,7 +81,7 @@ class Polls {
 
   #state({id, counts, answers}) {
     if (counts) return 'This question is closed.';
-    const own = this.#chosen[id] ? `Your answer is ${this.#chosen[id]}.` : this.#problems[id] ?? 'Choose one. Your answer has no name.';
+    const own = this.#chosen[id] ? `Your answer is ${this.#chosen[id]}.` : this.#problems[id] ?? 'Choose one. Your answer is anonymous.';
     return `${own} ${count(answers, 'answer')} so far.`;
   }
 

@@ -42,8 +42,8 @@ function draw() {
   const {view} = moment;
   const [drawView, ...sections] = VIEWS[shownView];
   const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, view.cluster, view.nodes, ...sections.map(name => view[name]));
+  if (changed('status', view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
   if (fresh && view.cluster) {
-    render($('status'), drawStatus(view));
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
       h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)),
       actions && nodesOf(view).length > 0 && h('span', {id: 'tools', class: 'row'}, actions.toolbar()));
@@ -74,14 +74,16 @@ function showLesson(lesson) {
 }
 
 function drawStatus(view) {
-  const {topology, term, faults, unsafe, invariants} = view.cluster;
+  const {topology, term, unsafe, invariants} = view.cluster;
+  const {harm, quorum, alerts} = view.health;
+  const faults = [...quorum ? [] : ['no quorum'], ...alerts].join('; ');
   if (!topology) return 'no cluster';
   const nodes = nodesOf(view);
   const leaders = nodes.filter(node => node.leads).map(node => `★ ${node.id} leads${node.term ? ` in term ${node.term}` : ''}`);
   return [
     h('span', {}, `${topology}, ${count(nodes.length, 'node')}`),
     h('strong', {class: leaders.length !== 1 && 'bad'}, leaders.join(', ') || `no leader, term ${term}`),
-    h('span', {class: (faults || unsafe) && 'warn'}, [faults && `▲ ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
+    h('span', {class: harm ? 'bad' : (faults || unsafe) && 'warn'}, [faults && `▲ ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
     h('span', {}, invariants && `invariants: ${invariants}`),
   ];
 }

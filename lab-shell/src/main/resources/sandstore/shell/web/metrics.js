@@ -8,7 +8,7 @@ function drawMetrics(view) {
   const minute = all.map(([millis, values]) => ({age: Math.round((end - millis) / 1000), values})).filter(({age}) => age < 60);
   return [
     scrolling('Metrics', h('div', {class: 'charts'}, view.metrics.names.map(([name, unit], i) => drawChart(name, unit, minute.map(({age, values}) => [age, values[i]]))))),
-    legend(['bar', `one second, up to ${seconds(+end + 1000, 0)} at the right`], ['p50, p99', 'half of all, and 99 of 100, took no longer'], 'Each chart has its own scale.'),
+    legend(['bar', `one second, up to ${seconds(+end + 1000, 0)} at the right`], ['p50, p99', 'the median time, and the 99th percentile'], 'Each chart has its own scale.'),
   ];
 }
 

@@ -51,7 +51,7 @@ function drawRing(view, actions) {
       h('g', {}, frames?.map(frame => drawSite(frame, at))),
       !view.cluster.sites && h('text', {class: 'dim halo', dy: 4, ...at('client')}, 'clients'),
       h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
-      h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
+      h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions, view.cluster.nodeLabels?.[node.id] ?? [])))),
     h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'}));
 }
 
@@ -83,7 +83,7 @@ function showCall({from, to, text, fate, held, reason}, actions) {
 function drawOverview(view, actions) {
   const {links, held, siteLinks, sides} = view.cluster;
   return [
-    h('p', {id: 'state'}, h('strong', {}, view.story.state), h('span', {class: 'dim'}, view.story.client)),
+    h('p', {id: 'state'}, h('strong', {class: view.health.harm && 'bad'}, view.story.state), h('span', {class: 'dim'}, view.story.client)),
     h('div', {class: `together highlight-${view.lesson?.focus}`},
       drawRing(view, actions),
       h('div', {class: 'stored'}, drawLogTable(view, actions, shortHeading), drawChunkTable(view, view.chunks, actions, shortHeading))),
@@ -107,17 +107,26 @@ function drawSite({title, clients, ...box}, at) {
     clients.length > 0 && h('text', {class: 'halo accent', dy: 4, ...at(clients[0])}, clients.join(', ')));
 }
 
-function drawNode(node, place, actions) {
+/**
+ * @param {any} node
+ * @param {{x: number, y: number}} place
+ * @param {Actions | undefined} actions
+ * @param {string[]} labels its conditions and faults; they take the place of its vote and, if they are long, of its log
+ */
+function drawNode(node, place, actions, labels) {
   const vote = node.votedFor && `voted for ${node.votedFor === node.id ? 'itself' : node.votedFor}`;
   const facts = [`${node.state}, term ${node.term}`, `log ${node.lastIndex}, commit ${node.commitIndex}`, vote];
+  const half = labels.join(', ').length > 19 ? Math.ceil(labels.length / 2) : 0;
+  const faults = [labels.slice(0, half).join(', '), labels.slice(half).join(', ')].filter(Boolean);
+  const rows = [...facts.slice(0, facts.length - faults.length), ...faults];
   const tone = NODE_TONES[node.state];
   return h('g', {
       id: node.id, class: `node ${node.leads ? 'leads' : tone ?? 'accent'}`, transform: translate(place),
-      role: 'img', 'aria-label': [node.id, ...facts].filter(Boolean).join(', '), ...actions?.onNode(node.id),
+      role: 'img', 'aria-label': [node.id, ...facts, ...labels].filter(Boolean).join(', '), ...actions?.onNode(node.id),
     },
     h('rect', {class: tone ? 'box dashed' : 'box', x: -BOX.width / 2, y: -BOX.height / 2, rx: 10, ...BOX}),
     h('text', {class: 'name', y: -21}, `${node.sign} ${node.id}`),
-    facts.map((fact, i) => h('text', {class: 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
+    rows.map((fact, i) => h('text', {class: faults.includes(fact) ? 'fact condition' : 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
 }
 
 /** The same fault in both directions is one link. */

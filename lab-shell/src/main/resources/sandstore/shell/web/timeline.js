@@ -52,7 +52,7 @@ function drawTime(source, player) {
 function captions(source, {mode, moment, time, walk, problem}) {
   const notes = source.marks.filter(mark => mark.kind === 'note' && time >= mark.t && time < mark.t + NOTE_MILLIS);
   const step = walk.includes(moment.n) ? `Step ${walk.indexOf(moment.n) + 1} of ${walk.length}` : `Event e${moment.e}`;
-  const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'The picture is paused. The cluster goes on.';
+  const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'The picture is paused. The cluster keeps running.';
   return [problem || (isStill(mode) && sentence), ...notes.map(note => `✎ ${note.text}`)];
 }
 

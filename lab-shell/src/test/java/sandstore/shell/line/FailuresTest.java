@@ -72,7 +72,7 @@ class FailuresTest {
     try (PromptDriver person = new PromptDriver(labSession(), home)) {
       broken.addAll(List.of("view", "commands", "sheet", "spec", "where"));
       person.types("he\t");
-      person.sees("completion failed; the lab goes on without it");
+      person.sees("completion failed; the lab continues without it");
       person.types("\025");
       runsALine(person);
       person.sees("the status line failed");

@@ -59,7 +59,9 @@ class PromptTextsTest {
   @Test
   void theStatusLineHasASymbolForEachNode() {
     assertThat(StatusText.of(Views.five(), 80).toString())
-        .isEqualTo("node1● node2★ node3‖ node4✖ node5◇   term 3  commit 120  1 bad link");
+        .isEqualTo("node1● node2★ node3‖ node4✖ node5◇   the link node1 -> node2 is cut");
+    assertThat(StatusText.of(Views.five(), 120).toString())
+        .contains("term 3  commit 120  the link");
     assertThat(StatusText.of(Views.five(), 20).toString()).isEqualTo("node1● node2★ node3");
     assertThat(StatusText.of(Views.none(), 80).toString()).isEmpty();
   }

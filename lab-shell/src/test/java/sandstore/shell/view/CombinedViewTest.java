@@ -145,7 +145,7 @@ final class CombinedViewTest {
                         SidePanel.NONE)
                     .lines()
                     .get(1))
-            .containsAnyOf("leads", "No leader");
+            .containsAnyOf("leads", "no leader", "both claim to lead");
       }
     }
   }

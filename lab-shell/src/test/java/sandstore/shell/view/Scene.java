@@ -1,5 +1,6 @@
 package sandstore.shell.view;
 
+import com.google.protobuf.TextFormat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,7 @@ public final class Scene {
               .setCommitIndex(4)
               .setAppliedIndex(4)
               .addAllVoters(names.subList(0, 5))
+              .addAllLearners(names.subList(5, size))
               .setElectionTimeoutMillis(1000)
               .setUptoSequence(1);
       scene.node(node, Event.newBuilder().setNodeState(state));
@@ -442,5 +444,15 @@ public final class Scene {
     return node(
         node,
         Event.newBuilder().setFileRemoved(FileRemoved.newBuilder().setPath(path).setIndex(index)));
+  }
+
+  /** Any event, in the text format of protobuf. */
+  Scene reports(String reporter, String text) {
+    try {
+      Event.Builder event = TextFormat.parse(text, Event.class).toBuilder();
+      return new NodeId(reporter).isNode() ? node(reporter, event) : add(event.setNode(reporter));
+    } catch (TextFormat.ParseException e) {
+      throw new IllegalArgumentException(text, e);
+    }
   }
 }

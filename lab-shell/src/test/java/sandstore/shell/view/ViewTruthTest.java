@@ -189,7 +189,7 @@ final class ViewTruthTest {
                                 && line.matches(".*[ ▐]t" + item.getTerm() + "[ ▌].*"));
                 assertThat(row.label())
                     .endsWith(item.getOperation().getCommitFile().getPath())
-                    .isNotEqualTo("not read");
+                    .isNotEqualTo("(no details)");
               });
     }
     String blocks =

@@ -135,6 +135,6 @@ final class FramesTest {
           .values()
           .forEach(row -> files.add(String.valueOf(((Map<?, ?>) row).get("file"))));
     }
-    assertThat(files).containsExactly("(in no file)", "/a/f", "/b/f", "(in no file)");
+    assertThat(files).containsExactly("(unused)", "/a/f", "/b/f", "(unused)");
   }
 }

@@ -14,6 +14,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.RpcHeld;
 import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.TimeSteps;
@@ -221,12 +222,13 @@ record ActionPane(PictureContent content) {
   }
 
   private String details(NodeView node) {
+    String labels = NodeLabels.of(content.view(), node).text();
     long timeout =
         HeartbeatAges.waits(node) ? HeartbeatAges.in(content.moment()).timeoutMillis(node) : 0;
     return "%s: %s in term %s%s. Log up to %s, committed up to %s. %s, %s.%s%s"
         .formatted(
             node.id(),
-            NodeSymbol.word(node),
+            NodeSymbol.word(node) + (labels.isEmpty() ? "" : " (" + labels + ")"),
             node.term(),
             node.votedFor().map(vote -> ", voted for " + vote).orElse(""),
             node.lastIndex(),

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
@@ -15,13 +16,15 @@ import sandstore.proto.ChunkSent;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
 import sandstore.proto.OperationInvoked;
+import sandstore.shell.view.ClientWrites;
+import sandstore.shell.view.LostWrites;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 
 /**
- * Follows the newest operation of the lab's client: its chunks, its log entry, and its outcome. Not
- * thread-safe.
+ * Follows the newest operation of the lab's client, or the newest S3 write: its chunks, its log
+ * entry, and its outcome. Not thread-safe.
  */
 final class ClientStory {
   /**
@@ -38,6 +41,12 @@ final class ClientStory {
   /** After this time, an outcome is no news. */
   private static final long NEWS_NANOS = 5_000_000_000L;
 
+  final LostWrites lostWrites = new LostWrites();
+
+  /** The newest S3 write, until the lab's client begins or ends an operation. */
+  private @Nullable Event request;
+
+  private long endOrder;
   private long endNanos;
   private OperationInvoked operation = OperationInvoked.getDefaultInstance();
   private Event end = Event.getDefaultInstance();
@@ -52,8 +61,13 @@ final class ClientStory {
 
   void add(LabEvent at) {
     Event event = at.event();
-    if (event.getNode().equals(NodeId.CLIENT.name())) {
-      addOwn(event, at.receivedNanos());
+    lostWrites.add(at);
+    if (RequestStory.isWrite(event)) {
+      request = event;
+      endOrder = at.order();
+      endNanos = at.receivedNanos();
+    } else if (event.getNode().equals(NodeId.CLIENT.name())) {
+      addOwn(at);
     } else if (event.hasChunkStored()
         && event.getChunkStored().getId().getUpload().equals(lastChunk.getId().getUpload())) {
       Set<String> nodes = sending.get(event.getChunkStored().getId().getIndex());
@@ -72,11 +86,14 @@ final class ClientStory {
     }
   }
 
-  private void addOwn(Event event, long nanos) {
+  private void addOwn(LabEvent at) {
+    Event event = at.event();
     // Commands make these two calls for their own output.
     if (event.hasOperationInvoked()
         && !event.getOperationInvoked().getKind().matches("stat|manifest")) {
       operation = event.getOperationInvoked();
+      request = null;
+      endOrder = 0;
       end = Event.getDefaultInstance();
       lastChunk = ChunkSent.getDefaultInstance();
       sending.clear();
@@ -85,22 +102,34 @@ final class ClientStory {
     } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
       lastChunk = event.getChunkSent();
       sending.put(lastChunk.getId().getIndex(), new HashSet<>(lastChunk.getNodesList()));
-    } else if (event.getOperationOk().getId()
-            + event.getOperationFailed().getId()
-            + event.getOperationUnknown().getId()
-        == operation.getId()) {
+    } else if (operation.getId() != 0
+        && event.getOperationOk().getId()
+                + event.getOperationFailed().getId()
+                + event.getOperationUnknown().getId()
+            == operation.getId()) {
       end = event;
-      endNanos = nanos;
+      request = null;
+      endOrder = at.order();
+      endNanos = at.receivedNanos();
     }
   }
 
   private boolean writes() {
-    return !operation.getKind().matches("get|list");
+    return ClientWrites.isWrite(operation.getKind());
   }
 
   Scene scene(ClusterView view, long nowNanos) {
-    Scene scene = newest(view);
-    return hasEnded() && nowNanos - endNanos > NEWS_NANOS
+    Scene scene = request == null ? newest(view) : RequestStory.scene(request);
+    if (lostWrites.includes(endOrder)) {
+      return new Scene(
+          scene.operation,
+          "✘ lost after OK",
+          Ink.BAD,
+          -1,
+          Canvas.fitPath(scene.operation, 24) + " → acknowledged → lost: no log has its entry now");
+    }
+    boolean ended = request == null ? hasEnded() : request.hasRequestServed();
+    return ended && nowNanos - endNanos > NEWS_NANOS
         ? new Scene(scene.operation, scene.stage, Ink.DIM, -1, "earlier: " + scene.steps)
         : scene;
   }
@@ -147,7 +176,7 @@ final class ClientStory {
     }
     return new Scene(
         name,
-        "… waits",
+        "… waiting",
         Ink.WARN,
         index == 0 && lastChunk.getChunks() > 0 ? (double) stored / chunks : -1,
         steps.add("…").toString());

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
@@ -44,13 +45,15 @@ public final class CombinedView implements View {
         new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
         new LegendEntry("✖ ‖ …", "a node that is dead, paused, starting"),
         new LegendEntry("╭──┬──╮", "these nodes follow the leader; ~ is a bad link"),
-        new LegendEntry("t3 ━━─┤", "term 3; the leader's silence, up to this node's timeout"),
-        new LegendEntry("║", "a partition"),
+        new LegendEntry("t3 ━━─┤", "term 3; time without a heartbeat, up to the timeout ┤"),
+        new LegendEntry("!", "below a node: it has a fault; select it to see which"),
+        new LegendEntry("║", "a partition: no message passes in either direction"),
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
+        new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
         new LegendEntry("● 1 P ~", "a copy of a chunk, a fragment, a parity; being written"),
-        new LegendEntry("! x - ○", "damaged, on a node that does not run, lost, in the trash"),
+        new LegendEntry("! x - ○", "damaged, on an unavailable node, lost, in the trash"),
         new LegendEntry("★ ▲", "on the timeline: a new leader; a fault or its end"));
   }
 
@@ -77,7 +80,13 @@ public final class CombinedView implements View {
             : ActionPane.ROWS;
     int events = canvas.height() >= TALL ? canvas.height() / 7 : 0;
     Canvas picture = canvas.rows(1, canvas.height() - 1 - dock - events);
-    canvas.fitted(1, 0, StateSentence.of(moment.view()), canvas.width() - 1, Ink.STRONG);
+    HealthHeadlines health = HealthHeadlines.at(moment);
+    canvas.fitted(
+        1,
+        0,
+        StateSentence.of(moment.view(), health),
+        canvas.width() - 1,
+        health.hasHarm() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
     int boxes = new NodeBoxes(content, columns).draw(picture);
     new RowSections(content, columns).draw(picture.rows(boxes, picture.height() - boxes));
@@ -94,7 +103,8 @@ public final class CombinedView implements View {
 
   @Override
   public List<String> describe(Moment moment) {
-    List<String> lines = new ArrayList<>(List.of(StateSentence.of(moment.view()) + "."));
+    List<String> lines =
+        new ArrayList<>(List.of(StateSentence.of(moment.view(), HealthHeadlines.at(moment)) + "."));
     List<EntryRow> entries = EntryRows.at(moment);
     VisibleEntries.choose(entries, ROOMY, null)
         .forEach(row -> lines.add(Style.sanitize(row.describe())));

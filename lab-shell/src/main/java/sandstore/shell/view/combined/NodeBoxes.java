@@ -4,7 +4,9 @@ package sandstore.shell.view.combined;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.SidePanel;
@@ -12,6 +14,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteText;
 import sandstore.proto.Role;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
@@ -29,6 +32,8 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
   /** A narrower column has no frame. */
   private static final int FRAMED = 8;
 
+  private static final int MAX_LABEL_ROWS = 3;
+
   /** Returns the rows that it has used. */
   int draw(Canvas canvas) {
     ClusterView view = content.view();
@@ -45,12 +50,32 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
       client(canvas.part(0, top, columns.label - 1, height));
     }
     HeartbeatAges ages = HeartbeatAges.in(content.moment());
-    view.nodes()
-        .forEach(
-            (id, node) ->
-                node(canvas.part(columns.left(id), top, columns.width - 1, height), node, ages));
+    Map<NodeId, NodeLabels> labels = new TreeMap<>();
+    view.nodes().forEach((id, node) -> labels.put(id, NodeLabels.of(view, node)));
+    int labelRows =
+        labels.values().stream()
+            .mapToInt(
+                one ->
+                    one.lines(
+                            columns.width - 1,
+                            height > 3 && columns.width >= FRAMED ? MAX_LABEL_ROWS : 1)
+                        .size())
+            .max()
+            .orElse(0);
+    // The lower edge has room for one row of labels, unless a low box has its timer there.
+    int grown = height + (height > 3 ? Math.max(0, labelRows - 1) : labelRows);
+    labels.forEach(
+        (id, own) -> {
+          Canvas box = canvas.part(columns.left(id), top, columns.width - 1, grown);
+          node(box, view.node(id).orElseThrow(), ages, height > 4);
+          if (columns.width >= FRAMED) {
+            own.draw(box, labelRows);
+          } else if (!own.words().isEmpty()) {
+            centred(box, 3, "!", own.ink());
+          }
+        });
     view.leaders().forEach(leader -> links(canvas.rows(top - 1, 1), leader));
-    return top + height;
+    return top + grown;
   }
 
   private void groups(Canvas canvas) {
@@ -79,9 +104,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
                     " " + text + " ",
                     votes.isEmpty()
                         ? Ink.TITLE
-                        : PartitionSides.runningVoters(view, side) >= view.majority()
-                            ? Ink.GOOD
-                            : Ink.BAD);
+                        : PartitionSides.hasQuorum(view, side) ? Ink.GOOD : Ink.BAD);
               });
     }
   }
@@ -143,7 +166,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
         scene.ink());
   }
 
-  private void node(Canvas box, NodeView node, HeartbeatAges ages) {
+  private void node(Canvas box, NodeView node, HeartbeatAges ages, boolean tall) {
     NodeSymbol symbol = NodeSymbol.of(node);
     Ink name = nameInk(box, node.id(), symbol.ink);
     if (columns.width < FRAMED) {
@@ -154,12 +177,15 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     }
     box.frame(symbol.frame, symbol.ink);
     boolean wide = box.width() >= 11;
-    boolean tall = box.height() > 4;
+
     centred(box, 0, wide ? " " + symbol.glyph + " " + node.id() + " " : node.id().name(), name);
     int margin = box.width() >= 15 ? 2 : 1;
     Canvas inside = box.part(margin, 1, box.width() - 2 * margin, box.height() - 1);
     centred(
-        inside, 0, wide ? NodeSymbol.word(node) : symbol.glyph + " t" + node.term(), symbol.ink);
+        wide ? box.rows(1, 1) : inside,
+        0,
+        wide ? NodeSymbol.word(node) : symbol.glyph + " t" + node.term(),
+        symbol.ink);
     boolean waits =
         HeartbeatAges.waits(node) && symbol != NodeSymbol.CAMPAIGNS && symbol != NodeSymbol.LEARNS;
     int x = 0;

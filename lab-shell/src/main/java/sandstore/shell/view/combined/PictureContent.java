@@ -92,9 +92,7 @@ record PictureContent(
     for (LinkRule rule : view().faults()) {
       NodeId from = new NodeId(rule.getFrom());
       NodeId to = new NodeId(rule.getTo());
-      if (!from.isNode()
-          || !to.isNode()
-          || sides.stream().anyMatch(side -> side.contains(from) && side.contains(to))) {
+      if (!PartitionSides.separate(sides, from, to)) {
         links.add(Selection.OfLink.between(from, to));
       }
     }

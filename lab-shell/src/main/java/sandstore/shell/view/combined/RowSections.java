@@ -95,7 +95,7 @@ record RowSections(PictureContent content, NodeColumns columns) {
     return shown.stream()
         .filter(row -> row.cells().containsValue(EntryRow.State.WRITTEN))
         .max(Comparator.comparing(EntryRow::diverges))
-        .map(row -> row.diverges() ? "≠ the logs differ" : "dashed: commit not known")
+        .map(row -> row.diverges() ? "≠ the logs differ" : "dashed: not known to be committed")
         .orElse("");
   }
 
@@ -185,12 +185,13 @@ record RowSections(PictureContent content, NodeColumns columns) {
                   word.isEmpty() || columns.width < 6
                       ? ""
                       : " " + Canvas.fit(word, columns.width - 3) + " ";
+              String head = row.failedAt(node) ? "╳" : to > from ? "▶" : "◀";
               if (to > from && to - from <= text.length()) {
-                line.text(to, 0, "▶" + (row.heads().size() == 1 ? text : ""), row.ink());
+                line.text(to, 0, head + (row.heads().size() == 1 ? text : ""), row.ink());
               } else if (to > from) {
-                line.textTo(to + 1, 0, text + "▶", row.ink());
+                line.textTo(to + 1, 0, text + head, row.ink());
               } else {
-                line.text(to, 0, "◀" + text, row.ink());
+                line.text(to, 0, head + text, row.ink());
               }
             });
     line.put(from, 0, '●', row.ink());
@@ -291,7 +292,7 @@ record RowSections(PictureContent content, NodeColumns columns) {
         row.copies().remark().isEmpty() || (row.isDegraded() && !isWritten(row))
             ? row.copies().amount()
             : row.copies().remark();
-    Stream.of(row.summary(), brief, row.copies().amount())
+    Stream.of(row.summary(), brief, row.copies().amount(), row.copies().briefAmount())
         .filter(text -> text.length() < free)
         .findFirst()
         .ifPresent(text -> line.textTo(end, 0, text, row.isDegraded() ? Ink.WARN : Ink.DIM));

@@ -2,127 +2,91 @@
 package sandstore.shell.view.combined;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.ProblemKind;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
-import sandstore.proto.Role;
-import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.NodeNames;
 import sandstore.shell.view.NodeSymbol;
-import sandstore.shell.view.PartitionSides;
 import sandstore.wire.NodeId;
 
-/** Says the state of the cluster in one sentence, the most important fact first. */
+/**
+ * Says the state of the cluster in one sentence: the harm, then the leader, then the lesser
+ * problems.
+ */
 final class StateSentence {
+  private static final Set<ProblemKind> ABOUT_THE_LEADER =
+      EnumSet.of(
+          ProblemKind.SPLIT_BRAIN,
+          ProblemKind.NO_LEADER,
+          ProblemKind.NO_MAJORITY,
+          ProblemKind.STALE_LEADER);
+
   private StateSentence() {}
 
-  static String of(ClusterView view) {
-    List<String> clauses = new ArrayList<>(List.of(leadership(view)));
-    addPartition(view, clauses);
-    for (NodeSymbol symbol :
-        List.of(
-            NodeSymbol.GONE,
-            NodeSymbol.PAUSED,
-            NodeSymbol.QUARANTINED,
-            NodeSymbol.UNREACHABLE,
-            NodeSymbol.STARTS)) {
-      List<NodeId> nodes = view.nodeIds(node -> NodeSymbol.of(node) == symbol);
-      if (!nodes.isEmpty()) {
-        clauses.add(NodeNames.are(nodes) + " " + symbol.word);
-      }
+  static String of(ClusterView view, HealthHeadlines health) {
+    List<String> clauses = new ArrayList<>(health.loss().stream().toList());
+    List<String> lesser = new ArrayList<>();
+    for (Problem problem : health.problems()) {
+      (HealthHeadlines.isHarmful(problem) ? clauses : lesser).add(clause(view, problem));
     }
-    if (!view.heldMessages().held().isEmpty()) {
-      clauses.add(
-          "the lab holds " + EventSentence.count(view.heldMessages().held().size(), "message"));
+    if (health.problems().stream().map(Problem::kind).noneMatch(ABOUT_THE_LEADER::contains)) {
+      view.leader().map(StateSentence::leadership).ifPresent(clauses::add);
     }
-    List<NodeId> damaged = view.nodeIds(node -> node.corruptChunks() > 0);
-    if (!damaged.isEmpty()) {
-      clauses.add(NodeNames.of(damaged) + " found damaged chunks");
-    }
+    clauses.addAll(lesser);
     view.repairState().underWay().stream()
         .limit(1)
         .forEach(
             work ->
                 clauses.add(
-                    "%s has done %s of %s"
+                    "%s: %s of %s done"
                         .formatted(
                             work.what(), work.done(), EventSentence.count(work.total(), "chunk"))));
-    // In a partition, the leader does not count the copies that the picture shows on other sides.
-    if (view.underReplicated().orElse(0) > 0 && PartitionSides.of(view).size() == 1) {
-      clauses.add(
-          "too few copies of " + EventSentence.count(view.underReplicated().orElse(0), "chunk"));
-    }
-    if (clauses.size() == 1 && PartitionSides.of(view).size() == 1 && view.nodes().size() > 1) {
-      String faults = FaultSummary.of(view);
-      clauses.add(
-          faults.isEmpty() ? "all " + view.nodes().size() + " nodes run" : "faults: " + faults);
+    if (clauses.size() == 1 && health.problems().isEmpty() && view.nodes().size() > 1) {
+      clauses.add("all " + view.nodes().size() + " nodes run");
     }
     return String.join("; ", clauses);
   }
 
-  private static String leadership(ClusterView view) {
-    NodeView leader = view.leader().orElse(null);
-    if (leader == null) {
-      return "No leader" + whyNoLeader(view);
-    }
-    if (view.voters().isEmpty()) {
-      return NodeNames.are(view.nodeIds(node -> node.alive() && node.leads()))
-          + (leader.role() == Role.SINGLE ? " the only node" : " primary");
-    }
-    long reached =
-        PartitionSides.runningVoters(
-            view, view.nodeIds(node -> view.connected(leader.id(), node.id())));
-    return leader.id()
-        + (reached >= view.majority()
-            ? " leads"
-            : " leads, but reaches no majority and cannot commit");
+  private static String clause(ClusterView view, Problem problem) {
+    return switch (problem.kind()) {
+      case NO_MAJORITY -> problem.consequence();
+      case SPLIT_BRAIN -> "split brain: " + problem.headline();
+      case NO_LEADER -> problem.headline() + election(view);
+      default -> problem.headline();
+    };
   }
 
-  private static String whyNoLeader(ClusterView view) {
-    if (view.voters().isEmpty()) {
-      return "";
-    }
-    long together = PartitionSides.votersOnLargestSide(view);
-    if (together < view.majority()) {
-      return ": an election needs %s connected voters, not %s".formatted(view.majority(), together);
-    }
+  private static String leadership(NodeView leader) {
+    return leader.id()
+        + switch (leader.role()) {
+          case SINGLE -> " is the only node";
+          case PRIMARY -> " is primary";
+          default -> " leads";
+        };
+  }
+
+  private static String election(ClusterView view) {
     List<NodeId> candidates = view.nodeIds(node -> NodeSymbol.of(node) == NodeSymbol.CAMPAIGNS);
     if (candidates.isEmpty()) {
-      return " yet";
+      return "";
     }
-    return ": "
-        + NodeNames.are(candidates)
-        + " asking for votes"
-        + (candidates.size() > 1
-            ? ""
-            : ", and has %s of the %s needed"
-                .formatted(
-                    view.nodeIds(
-                            node ->
-                                node.term() == view.node(candidates.get(0)).orElseThrow().term()
-                                    && node.votedFor().equals(Optional.of(candidates.get(0))))
-                        .size(),
-                    view.majority()));
-  }
-
-  private static void addPartition(ClusterView view, List<String> clauses) {
-    List<List<NodeId>> sides = PartitionSides.of(view);
-    List<NodeId> cutOff =
-        sides.stream()
-            .filter(
-                side ->
-                    view.leader().filter(leader -> side.contains(leader.id())).isEmpty()
-                        && PartitionSides.runningVoters(view, side) < view.majority())
-            .flatMap(List::stream)
-            .filter(node -> view.hasNode(node, NodeView::alive))
-            .toList();
-    if (sides.size() > 1 && !cutOff.isEmpty()) {
-      clauses.add(
-          NodeNames.are(cutOff)
-              + " cut off"
-              + (view.voters().isEmpty() ? "" : " and cannot commit"));
+    String asking = "; " + NodeNames.are(candidates) + " asking for votes";
+    if (candidates.size() > 1) {
+      return asking;
     }
+    long term = view.node(candidates.get(0)).orElseThrow().term();
+    int votes =
+        view.nodeIds(
+                node ->
+                    node.term() == term && node.votedFor().equals(Optional.of(candidates.get(0))))
+            .size();
+    return asking + ", and has %s of the %s needed".formatted(votes, view.majority());
   }
 }

@@ -3,11 +3,14 @@ package sandstore.shell.view.combined;
 
 import java.util.Map;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.health.Problems;
+import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
-/** The sentence on the state and the story of the client, for the web page. */
+/** The sentence on the state, the alerts and the story of the client, for the web page. */
 public final class StorySection implements PageSection {
   private final ClientStory client = new ClientStory();
 
@@ -18,8 +21,19 @@ public final class StorySection implements PageSection {
 
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
+    var health = new HealthHeadlines(client.lostWrites.headline(nanos), Problems.of(view));
     state.replace(
         "story",
-        Map.of("state", StateSentence.of(view), "client", client.scene(view, nanos).steps()));
+        Map.of(
+            "state", StateSentence.of(view, health), "client", client.scene(view, nanos).steps()));
+    state.replace(
+        "health",
+        Map.of(
+            "harm",
+            health.hasHarm(),
+            "quorum",
+            QuorumState.of(view).hasMajority(),
+            "alerts",
+            health.alerts(view)));
   }
 }

@@ -86,10 +86,10 @@ public final class EventsView implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("3.250", "seconds since the first event"),
-        new LegendEntry("e12", "the event's number: why and events take it"),
+        new LegendEntry("e12", "the event's number, for the commands why and events"),
         new LegendEntry("RegisterNode", "an entry in which the leader records a node's chunks"),
         new LegendEntry("configuration", "an entry in which the leader records which nodes vote"),
-        new LegendEntry("▸", "the chosen event; Enter opens it and takes all views to it"));
+        new LegendEntry("▸", "the selected event; Enter opens it and moves all views there"));
   }
 
   @Override

@@ -50,7 +50,7 @@ public final class MetricsView implements View {
           new Measure("operations done", "/s", Ink.GOOD, s -> s.ok),
           new Measure("operations failed", "/s", Ink.WARN, s -> s.failed),
           new Measure("outcome unknown", "/s", Ink.BAD, s -> s.unknown),
-          new Measure("operations open", "", Ink.ACCENT, s -> s.open),
+          new Measure("operations running", "", Ink.ACCENT, s -> s.open),
           time("operation time", 50, s -> s.operationMicros),
           time("operation time", 99, s -> s.operationMicros),
           new Measure("entries committed", "/s", Ink.GOOD, s -> s.committed),
@@ -83,9 +83,9 @@ public final class MetricsView implements View {
     return List.of(
         new LegendEntry("▁▄█", "one column a second; the newest is at the right"),
         new LegendEntry("·", "nothing in that second"),
-        new LegendEntry("top", "the highest value in the picture, as high as a column gets"),
-        new LegendEntry("p50 p99", "half of all, and 99 of 100, took no longer"),
-        new LegendEntry("not applied", "entries in the log whose change is not made yet"));
+        new LegendEntry("top", "the highest value in the row; it sets the scale"),
+        new LegendEntry("p50 p99", "the median time, and the 99th percentile"),
+        new LegendEntry("not applied", "log entries that the state machine has not applied yet"));
   }
 
   @Override

@@ -65,7 +65,7 @@ final class CallRows {
         new Diagram.Grid(laneX, Diagram.rows(rows.values(), body.height(), up), gap);
     new LaneLines(moment, grid, rows).draw(body);
     if (rows.isEmpty()) {
-      body.text(Diagram.Grid.CLOCK, 1, "only heartbeats lately; b shows them", Ink.DIM);
+      body.text(Diagram.Grid.CLOCK, 1, "only heartbeats were sent recently; b shows them", Ink.DIM);
     }
     for (LabEvent event : rows.values()) {
       Integer y = grid.row(event);

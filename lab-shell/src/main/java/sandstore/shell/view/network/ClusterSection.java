@@ -23,6 +23,7 @@ import sandstore.lab.view.SurvivalText;
 import sandstore.proto.LinkRule;
 import sandstore.proto.Role;
 import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
@@ -94,6 +95,9 @@ public final class ClusterSection implements PageSection {
     fields.put("voters", names(view.voters()));
     fields.put("majority", view.majority());
     fields.put("faults", FaultSummary.of(view));
+    Map<String, List<String>> labels = new TreeMap<>();
+    view.nodes().forEach((id, node) -> labels.put(id.name(), NodeLabels.of(view, node).words()));
+    fields.put("nodeLabels", labels);
     fields.put("holds", !view.heldMessages().rules().isEmpty());
     fields.put(
         "sides",

@@ -74,7 +74,7 @@ final class Diagram {
     }
     Grid grid = lanes(canvas, rows(points.values(), canvas.height() - 1, options.down()));
     if (grid.rowOf().isEmpty()) {
-      canvas.text(Grid.CLOCK, 2, "only heartbeats lately; b shows them", Ink.DIM);
+      canvas.text(Grid.CLOCK, 2, "only heartbeats were sent recently; b shows them", Ink.DIM);
     }
     Canvas body = canvas.rows(1, canvas.height() - 1);
     new LaneLines(moment, grid, points).draw(body);

@@ -4,6 +4,7 @@ package sandstore.shell.view.network;
 import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeLabels;
+import sandstore.shell.view.NodeNames;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.draw.Canvas;
@@ -134,7 +137,7 @@ final class LinkMatrix {
     };
   }
 
-  /** The sides of a partition, and the oldest held message. */
+  /** The sides of a partition, the conditions of nodes, and the oldest held message. */
   private static List<String> remarks(ClusterView view) {
     List<String> lines = new ArrayList<>();
     List<List<NodeId>> sides = PartitionSides.of(view);
@@ -146,6 +149,14 @@ final class LinkMatrix {
                       + ": node "
                       + Joiner.on(',').join(side.stream().map(NodeId::number).toList())));
     }
+    Map<String, List<NodeId>> byLabel = new LinkedHashMap<>();
+    for (NodeView node : view.nodes().values()) {
+      NodeLabels.of(view, node)
+          .words()
+          .forEach(
+              word -> byLabel.computeIfAbsent(word, unused -> new ArrayList<>()).add(node.id()));
+    }
+    byLabel.forEach((word, nodes) -> lines.add(word + ": " + NodeNames.of(nodes)));
     view.heldMessages().held().stream()
         .limit(1)
         .forEach(

@@ -2,6 +2,7 @@
 package sandstore.shell.view.network;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,10 @@ public record MessageRow(
     Map<NodeId, String> heads,
     String sentence,
     boolean chain) {
+  static final String STORED = "stored";
+  static final String FAILED = "failed";
+  static final String LOST = "lost";
+
   MessageRow(
       Selection id,
       String label,
@@ -38,11 +43,16 @@ public record MessageRow(
   public List<MessageRow> hops() {
     List<MessageRow> hops = new ArrayList<>();
     NodeId sender = from;
-    for (NodeId receiver : heads.keySet()) {
+    for (var head : heads.entrySet()) {
       hops.add(
           new MessageRow(
-              id, label, ink, sender, Map.of(receiver, "hop " + (hops.size() + 1)), sentence));
-      sender = receiver;
+              id,
+              label,
+              chunkInk(List.of(head.getValue())),
+              sender,
+              Map.of(head.getKey(), head.getValue()),
+              sentence));
+      sender = head.getKey();
     }
     return chain ? hops : List.of(this);
   }
@@ -52,5 +62,17 @@ public record MessageRow(
     Map<NodeId, String> both = new TreeMap<>(heads);
     both.putAll(other.heads);
     return new MessageRow(id, "links of " + from, ink, from, both, sentence);
+  }
+
+  /** Whether the message to this receiver failed or was lost. */
+  public boolean failedAt(NodeId receiver) {
+    return FAILED.equals(heads.get(receiver)) || LOST.equals(heads.get(receiver));
+  }
+
+  /** The arrow of a chunk is green only if all receivers have stored it. */
+  static Ink chunkInk(Collection<String> heads) {
+    return heads.contains(FAILED)
+        ? Ink.BAD
+        : heads.stream().allMatch(STORED::equals) ? Ink.GOOD : Ink.WARN;
   }
 }

@@ -111,9 +111,10 @@ public final class MessageRows {
       long order = Objects.requireNonNull(calls.get(0).sent).order();
       rows.put(order, ofCalls(order, calls));
     }
+    ChunkOutcomes outcomes = new ChunkOutcomes(events);
     for (LabEvent at : events) {
       if (at.event().hasChunkSent()) {
-        rows.put(at.order(), ofChunk(at, moment.view()));
+        rows.put(at.order(), ofChunk(at, moment.view(), outcomes));
       } else if (!at.event().getRepairDone().getFrom().isEmpty()) {
         rows.put(at.order(), ofRepair(at));
       }
@@ -131,8 +132,8 @@ public final class MessageRows {
                 switch (call.fate) {
                   case OPEN -> "…";
                   case ANSWERED -> call.answer();
-                  case DROPPED, REPLY_DROPPED -> "lost";
-                  case FAILED -> "failed";
+                  case DROPPED, REPLY_DROPPED -> MessageRow.LOST;
+                  case FAILED -> MessageRow.FAILED;
                 }));
     String sentence =
         first.from
@@ -174,11 +175,11 @@ public final class MessageRows {
   }
 
   /** Fragments go to each node directly, and a chain has a branch for each site. */
-  private static MessageRow ofChunk(LabEvent at, ClusterView view) {
+  private static MessageRow ofChunk(LabEvent at, ClusterView view, ChunkOutcomes outcomes) {
     ChunkSent chunk = at.event().getChunkSent();
     boolean chain = !chunk.getCoded() && view.sites().isEmpty();
     Map<NodeId, String> hops = new LinkedHashMap<>();
-    chunk.getNodesList().forEach(node -> hops.put(new NodeId(node), ""));
+    chunk.getNodesList().forEach(node -> hops.put(new NodeId(node), outcomes.word(at, node)));
     String label =
         (chunk.getCoded() ? "fragments of #" : "chunk ")
             + chunk.getId().getIndex()
@@ -186,10 +187,12 @@ public final class MessageRows {
     return new MessageRow(
         new Selection.OfMessage(at.order()),
         label,
-        Ink.GOOD,
+        MessageRow.chunkInk(hops.values()),
         NodeId.CLIENT,
         hops,
-        EventSentence.of(at.event()),
+        EventSentence.of(at.event())
+            + ". "
+            + Joiner.on(", ").withKeyValueSeparator(": ").join(hops),
         chain);
   }
 
@@ -221,7 +224,7 @@ public final class MessageRows {
         from + (there.equals(back) ? " ↔ " : " → ") + to,
         ink,
         from,
-        Map.of(to, there),
+        Map.of(to, there.equals("cut") && !back.equals("cut") ? "cut 1-way" : there),
         "The link from %s to %s: %s. From %s to %s: %s".formatted(from, to, there, to, from, back));
   }
 

@@ -54,7 +54,7 @@ public final class MessagesView implements View {
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
         new LegendEntry("┃ ┆ ┊", "the node leads, is a candidate, is paused"),
         new LegendEntry("for node3", "the node votes for node3"),
-        new LegendEntry("yes no", "a vote that was given, refused"),
+        new LegendEntry("yes no", "a vote that was granted, refused"),
         new LegendEntry("ok refused", "the call succeeded; entries do not fit the follower's log"));
   }
 
@@ -70,6 +70,6 @@ public final class MessagesView implements View {
   @Override
   public List<String> describe(Moment moment) {
     List<String> lines = moment.sentences(20, REACH, e -> RpcCall.notable(e.event()));
-    return lines.isEmpty() ? List.of("Only heartbeats lately.") : lines;
+    return lines.isEmpty() ? List.of("Only heartbeats were sent recently.") : lines;
   }
 }

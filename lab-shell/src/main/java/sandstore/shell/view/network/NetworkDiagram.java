@@ -12,6 +12,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
@@ -261,11 +262,14 @@ final class NetworkDiagram {
     box.fill(' ', Ink.PLAIN);
     box.onClick(new Selection.OfNode(node.id()));
     String name = symbol.glyph + " " + node.id();
+    NodeLabels conditions = NodeLabels.of(view, node);
     if (place.height() == 1) {
-      box.text(0, 0, name + " t" + node.term(), symbol.ink);
+      int end = box.text(0, 0, name + " t" + node.term(), symbol.ink);
+      box.text(end, 0, conditions.words().isEmpty() ? "" : "!", conditions.ink());
       return;
     }
     box.frame(symbol.frame, symbol.ink);
+    conditions.draw(box, 1);
     box.text(2, 0, " " + name + " ", symbol.ink);
     Canvas inside = box.part(2, 1, place.width() - 4, place.height() - 2);
     String term = "t" + node.term();

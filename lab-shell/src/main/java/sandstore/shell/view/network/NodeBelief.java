@@ -28,8 +28,13 @@ public record NodeBelief(String text, boolean wrong) {
     long commit = view.nodes().values().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
     List<NodeBelief> all = new ArrayList<>();
     all.add(of(leader + " leads", leader.equals(actual), "in fact " + actual));
-    all.add(of("it is term " + n.term(), n.term() == view.term(), "others are in " + view.term()));
-    all.add(of("committed up to " + own, own == commit, "another node knows " + commit));
+    all.add(
+        of(
+            "it is term " + n.term(),
+            n.term() == view.term(),
+            "other nodes are in term " + view.term()));
+    all.add(
+        of("committed up to " + own, own == commit, "another node has committed up to " + commit));
     for (Map.Entry<NodeId, Health> peer : n.health().entrySet()) {
       boolean runs = view.node(peer.getKey()).map(NodeView::alive).orElse(false);
       boolean right = runs == (peer.getValue() == Health.ALIVE);

@@ -18,7 +18,7 @@ final class NodeTable {
     canvas.text(0, 0, head, Ink.DIM);
     boolean bars = canvas.width() >= head.length() + 1 + BAR;
     if (bars) {
-      String title = canvas.width() >= head.length() + 15 ? "heard a leader" : "heard";
+      String title = canvas.width() >= head.length() + 15 ? "last heartbeat" : "heartbeat";
       canvas.text(head.length() + 1, 0, title, Ink.DIM);
     }
     int y = 1;
@@ -47,7 +47,7 @@ final class NodeTable {
     if (HeartbeatAges.waits(n)) {
       OptionalLong age = ages.ageMillis(n);
       ages.bar(canvas, barAt, y, BAR, n);
-      String ms = age.isPresent() ? age.getAsLong() + " ms" : "too long";
+      String ms = age.isPresent() ? age.getAsLong() + " ms" : "long ago";
       if (room >= BAR + 1 + ms.length()) {
         canvas.text(barAt + BAR + 1, y, ms, Ink.DIM);
       }

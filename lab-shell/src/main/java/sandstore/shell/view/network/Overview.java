@@ -8,13 +8,16 @@ import java.util.StringJoiner;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.lab.view.SiteText;
 import sandstore.shell.view.FaultSummary;
 import sandstore.shell.view.LegendEntry;
+import sandstore.shell.view.LostWrites;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.View;
@@ -38,26 +41,25 @@ public final class Overview implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
-        new LegendEntry("✖ ‖ … ! ○ ?", "dead, paused, starting, damaged, a learner, unreachable"),
+        new LegendEntry("✖ ‖ … ! ○ ?", "dead, paused, starting, quarantined, learner, unreachable"),
         new LegendEntry("t3", "the node is in term 3"),
         new LegendEntry("log 8", "its log, a numbered list of changes, ends at entry 8"),
-        new LegendEntry("commit 7, (7)", "it knows that a majority has entry 7: it is committed"),
-        new LegendEntry("━━━──┤", "silence of the leader; at the end, this node's timeout"),
+        new LegendEntry("commit 7, (7)", "it knows that the entries up to 7 are committed (final)"),
+        new LegendEntry("━━━──┤", "time without a heartbeat; ┤ is the election timeout"),
         new LegendEntry("▓▓░░░", "if the timeout is not known: its possible range"),
         new LegendEntry("H  V→ yes", "Heartbeat (I am alive); RequestVote, with its answer"),
         new LegendEntry("A", "AppendEntries: the leader sends entries of its log"),
         new LegendEntry("P", "pre-vote: asks whether it could win, before an election"),
         new LegendEntry("S T", "snapshot (the whole state), TimeoutNow (take over)"),
         new LegendEntry("R C M", "ReadIndex (confirm a read), chunk data, file metadata"),
-        new LegendEntry("A→ A… A╳", "a message that came, has no answer yet, was lost"),
-        new LegendEntry("[A node1.3]", "a held message: deliver node1.3 lets it go"),
+        new LegendEntry("A→ A… A╳", "a message that arrived, has no answer yet, was lost"),
+        new LegendEntry("[A node1.3]", "a held message: deliver node1.3 releases it"),
         new LegendEntry("· · ╳", "a link that is cut"),
-        new LegendEntry(
-            "last, applied", "the log's last entry; the last one that the node has run"),
+        new LegendEntry("last, applied", "the log's last entry; the last one that was applied"),
         new LegendEntry("2<", "an older term than that of other nodes"),
-        new LegendEntry("■ ✘ □", "a vote that was given, refused, not heard of"),
-        new LegendEntry("quorum 2", "a majority is 2 nodes; 3 of 3, or 3/3, reach each other"),
-        new LegendEntry("! 1 dead", "in the top line: the present faults"));
+        new LegendEntry("■ ✘ □", "a vote that was granted, refused, not answered"),
+        new LegendEntry("quorum", "a majority of the voters can work together"),
+        new LegendEntry("! 1 dead", "in the top line: the worst problem, then the faults"));
   }
 
   @Override
@@ -77,7 +79,8 @@ public final class Overview implements View {
       int above = canvas.height() - needed >= 4 ? needed : canvas.height();
       ring(canvas.rows(0, above), moment, ages, options);
       if (above < canvas.height()) {
-        RecentEvents.draw(canvas.rows(above, canvas.height() - above).panel("Lately"), moment);
+        RecentEvents.draw(
+            canvas.rows(above, canvas.height() - above).panel("Recent events"), moment);
       }
     } else {
       int below = moment.view().nodes().size() + 3;
@@ -102,7 +105,7 @@ public final class Overview implements View {
     if (left >= table + 5) {
       side(below, moment, ages, options);
     } else if (left >= 4) {
-      RecentEvents.draw(below.panel("Lately"), moment);
+      RecentEvents.draw(below.panel("Recent events"), moment);
     }
   }
 
@@ -138,11 +141,11 @@ public final class Overview implements View {
       int rows = Math.min(tallies.size() + 3, canvas.height() - y);
       Canvas whole = canvas.rows(y, rows);
       VoteTally.draw(whole.panel("Latest election"), view, tallies);
-      whole.footer("■ has  ✘ no  □ not heard");
+      whole.footer("■ yes  ✘ no  □ no answer");
       y += rows;
     }
     if (canvas.height() - y >= 3) {
-      RecentEvents.draw(canvas.rows(y, canvas.height() - y).panel("Lately"), moment);
+      RecentEvents.draw(canvas.rows(y, canvas.height() - y).panel("Recent events"), moment);
     }
   }
 
@@ -154,6 +157,8 @@ public final class Overview implements View {
     view.leaders().forEach(n -> leader.add(n.id() + " leads in term " + n.term()));
     String nodes = EventSentence.count(view.nodes().size(), "node");
     lines.add(view.topology() + " with " + nodes + ": " + leader + ".");
+    LostWrites.at(moment).ifPresent(loss -> lines.add("The store " + loss + "."));
+    Problems.of(view).forEach(problem -> lines.add("Problem: " + problem.sentence() + "."));
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
       for (List<NodeId> side : sides) {
@@ -166,7 +171,7 @@ public final class Overview implements View {
       lines.add(SiteText.lag(view) + ".");
     }
     String faults = FaultSummary.of(view);
-    lines.add(faults.isEmpty() ? "No faults are in force." : "In force: " + faults + ".");
+    lines.add(faults.isEmpty() ? "No faults are active." : "Active faults: " + faults + ".");
     if (!SafetySetting.words(view).isEmpty()) {
       lines.add(SafetySetting.words(view) + ".");
     }
@@ -174,7 +179,13 @@ public final class Overview implements View {
       lines.add(held.id() + " waits: " + HeldMessageSentences.message(held.message()) + ".");
     }
     HeartbeatAges ages = HeartbeatAges.in(moment);
-    view.nodes().values().forEach(n -> lines.add(node(n, ages)));
+    for (NodeView node : view.nodes().values()) {
+      lines.add(node(node, ages));
+      String labels = NodeLabels.of(view, node).text();
+      if (!labels.isEmpty()) {
+        lines.add(node.id() + ": " + labels + ".");
+      }
+    }
     VoteTally.latest(moment).forEach(tally -> lines.add(tally.sentence()));
     return lines;
   }

@@ -132,6 +132,7 @@ final class RpcCall {
     return switch (kind) {
       case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
       case "AppendEntries", "Heartbeat" -> answered.getSuccess() ? "ok" : "refused";
+      case "WriteChunk" -> "replied"; // the event does not say whether the node stored it
       default -> "ok";
     };
   }

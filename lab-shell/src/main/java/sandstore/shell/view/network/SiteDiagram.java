@@ -12,11 +12,13 @@ import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteLink;
 import sandstore.lab.view.SiteText;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * Draws each site as a frame around its nodes. Below them, a row for each pair of sites shows what
@@ -51,7 +53,11 @@ record SiteDiagram(Moment moment) {
         canvas.width(),
         view.siteState().lag().getChunks() > 0 ? Ink.WARN : Ink.GOOD);
     canvas.fitted(
-        0, y++, "link     round trip  chunk bytes so far, and calls now", canvas.width(), Ink.DIM);
+        0,
+        y++,
+        "link     round trip  chunk bytes sent, and current calls",
+        canvas.width(),
+        Ink.DIM);
     List<LabEvent> recent = moment.recent(RECENT_MILLIS, REACH);
     List<RpcCall> calls = List.copyOf(RpcCall.in(recent));
     for (SiteLink link : SiteLink.of(view)) {
@@ -88,13 +94,22 @@ record SiteDiagram(Moment moment) {
     for (NodeView node : nodes) {
       NodeSymbol symbol = NodeSymbol.of(node);
       String name = symbol.glyph + " " + node.id();
+      NodeLabels labels = NodeLabels.of(moment.view(), node);
+      if (labels.text().equals(NodeCondition.WITNESS.label())) {
+        labels = new NodeLabels(List.of(), false); // the title of the site says it
+      }
+      int room = canvas.width() - 2;
       String line = name + " " + NodeSymbol.word(node) + " t" + node.term();
-      canvas.fitted(
-          1,
-          y++,
-          line.length() > canvas.width() - 2 ? name + " t" + node.term() : line,
-          canvas.width() - 2,
-          symbol.ink);
+      String brief = labels.words().isEmpty() ? name + " t" + node.term() : name;
+      int x =
+          1
+              + canvas.text(
+                  1,
+                  y,
+                  Canvas.fit(
+                      (line + " " + labels.text()).strip().length() > room ? brief : line, room),
+                  symbol.ink);
+      canvas.text(x, y++, String.join("", labels.lines(room + 1 - x, 1)), labels.ink());
     }
     canvas.fitted(
         1,

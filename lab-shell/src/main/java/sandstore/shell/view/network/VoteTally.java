@@ -96,7 +96,7 @@ record VoteTally(
 
   String sentence() {
     String refused = no.isEmpty() ? "" : "; " + names(no) + " voted otherwise or refused";
-    String silent = waiting.isEmpty() ? "" : "; not heard: " + names(waiting);
+    String silent = waiting.isEmpty() ? "" : "; no answer from " + names(waiting);
     return "Election for term %s: %s has the votes of %s%s%s."
         .formatted(term, candidate, names(has), refused, silent);
   }

@@ -1,18 +1,9 @@
 package sandstore.shell.view.screen;
 
-import java.util.List;
 import java.util.Locale;
 import sandstore.lab.SidePanel;
-import sandstore.lab.event.EventTimeline;
-import sandstore.lab.eventtext.EventSentence;
-import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.InvariantSummary;
-import sandstore.lab.view.NodeView;
-import sandstore.lab.view.SafetySetting;
-import sandstore.shell.view.FaultSummary;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -25,9 +16,6 @@ import sandstore.shell.view.draw.Ink;
 public final class Frame {
   public static final int LEAST_WIDTH = 60;
   public static final int LEAST_HEIGHT = 16;
-
-  /** From this width on, words are not abbreviated. */
-  private static final int ROOMY = 100;
 
   /** From this width on, the bottom line has the whole names of the views. */
   private static final int ALL_NAMES = 79;
@@ -49,7 +37,7 @@ public final class Frame {
       tooSmall(canvas, width, height);
       return canvas;
     }
-    top(canvas.part(0, 0, width, 1), moment, options);
+    StatusBar.draw(canvas.part(0, 0, width, 1), moment, options);
     View view = ViewCatalog.named(options.view());
     Canvas whole = canvas.part(0, 1, width, height - 1 - Math.max(1, below));
     Canvas body = whole;
@@ -90,88 +78,6 @@ public final class Frame {
     int y = body.height() / 2;
     body.text((body.width() - says.length()) / 2, y - 1, says, Ink.STRONG);
     body.text((body.width() - hint.length()) / 2, y + 1, hint, Ink.DIM);
-  }
-
-  private static void top(Canvas bar, Moment moment, ViewOptions options) {
-    bar.row(0, ' ', Ink.BAR);
-    ClusterView view = moment.view();
-    String state = state(moment, options);
-    int room = bar.width() - state.length() - 1;
-    Canvas left = bar.part(0, 0, room, 1);
-    String topology = view.topology();
-    int x = left.text(1, 0, topology.isEmpty() ? "no cluster" : topology, Ink.BAR_STRONG);
-    if (!topology.isEmpty()) {
-      int size = view.nodes().size();
-      String nodes = bar.width() < ROOMY ? String.valueOf(size) : EventSentence.count(size, "node");
-      x = left.text(x + 1, 0, nodes, Ink.BAR);
-      x = leaders(left, x + 2, view);
-      x = view.leaderTerm() > 0 ? left.text(x + 2, 0, "term " + view.leaderTerm(), Ink.BAR) : x;
-      x = quorum(left, x, view);
-      InvariantSummary invariants = InvariantSummary.of(view);
-      if (!invariants.text().isEmpty()) {
-        boolean hold = !invariants.broken() && !invariants.unknown();
-        x = left.text(x + 2, 0, invariants.text(), hold ? Ink.BAR : Ink.BAR_WARN);
-      }
-      String unsafe = SafetySetting.words(view);
-      if (!unsafe.isEmpty()) {
-        x = left.text(x + 2, 0, unsafe, Ink.BAR_BAD);
-      }
-      String faults = FaultSummary.of(view);
-      if (faults.isEmpty() && unsafe.isEmpty() && !options.has(Flag.IN_MEMORY)) {
-        left.text(x + 2, 0, "no faults", Ink.BAR);
-      } else if (!faults.isEmpty()) {
-        left.fitted(x + 2, 0, "! " + faults, room - x - 3, Ink.BAR_WARN);
-      }
-    }
-    bar.textTo(bar.width() - 1, 0, state, options.frozen() ? Ink.BAR_WARN : Ink.BAR_STRONG);
-  }
-
-  private static int leaders(Canvas bar, int from, ClusterView view) {
-    List<NodeView> leaders = view.leaders();
-    if (leaders.isEmpty()) {
-      return bar.text(from, 0, "no leader", Ink.BAR_WARN);
-    }
-    int x = from;
-    for (NodeView n : leaders) {
-      x = bar.text(x, 0, "★ " + n.id(), leaders.size() > 1 ? Ink.BAR_WARN : Ink.BAR_STRONG);
-      if (leaders.size() > 1) {
-        x = bar.text(x, 0, " t" + n.term() + " ", Ink.BAR_WARN);
-      }
-    }
-    return x;
-  }
-
-  private static int quorum(Canvas bar, int from, ClusterView view) {
-    if (view.voters().isEmpty()) {
-      return from;
-    }
-    int needed = PartitionSides.majority(view.voters());
-    long there = PartitionSides.votersOnLargestSide(view);
-    String of = bar.width() < ROOMY - 20 ? "/" : " of ";
-    String words = "quorum " + needed + ": " + there + of + view.voters().size();
-    return there >= needed
-        ? bar.text(from + 2, 0, words + " ✔", Ink.BAR)
-        : bar.text(from + 2, 0, words + " ✘", Ink.BAR_WARN);
-  }
-
-  private static String state(Moment moment, ViewOptions options) {
-    String as = options.as().isEmpty() ? "" : "as " + options.as() + "  ";
-    if (options.has(Flag.IN_MEMORY)) {
-      return "in memory ";
-    }
-    if (!options.frozen()) {
-      return as + (moment.live() ? "● live " : played(moment));
-    }
-    long behind = moment.timeline().last() - moment.order();
-    String later = behind > 0 ? "/" + (moment.order() + behind) : "";
-    return as + "frozen: event " + moment.order() + later + " ";
-  }
-
-  private static String played(Moment moment) {
-    EventTimeline timeline = moment.timeline();
-    var time = timeline.event(moment.order()).map(moment::seconds);
-    String seconds = time.map(s -> String.format(Locale.ROOT, "%.1f s, ", s)).orElse("");
-    return "▸ " + seconds + "e" + moment.order() + " of " + timeline.last() + " ";
   }
 
   private static void bottom(Canvas bar, View shown, ViewOptions options) {

@@ -88,7 +88,7 @@ final class LessonPane {
           Comparator.comparingInt(row -> row.ink() == Ink.BAD ? 0 : row.ink() == Ink.GOOD ? 2 : 1));
     }
     if (panel.suggestion().equals("next")) {
-      checks = List.of(new Row("✔", Ink.GOOD, "done; type :next to go on", Ink.GOOD));
+      checks = List.of(new Row("✔", Ink.GOOD, "done; type :next to continue", Ink.GOOD));
     }
     if (panel.suggestion().equals("lesson reset")) {
       checks = List.of(new Row("✘", Ink.BAD, "type :lesson reset", Ink.BAD));

@@ -23,12 +23,12 @@ public final class ViewHelp {
           new LegendEntry("z", "the lesson or the other pane, if only one fits"),
           new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
-          new LegendEntry("space", "freezes the picture; the cluster goes on"),
+          new LegendEntry("space", "freezes the picture; the cluster keeps running"),
           new LegendEntry(", .", "one step back, forward; < > to a fault or a new leader"),
           new LegendEntry("S", "slow motion, step by step; , and . set its direction"),
           new LegendEntry("M", "mouse off or on; with Shift, the mouse selects text"),
           new LegendEntry("w", "walks through the last election or fault, step by step"),
-          new LegendEntry("End", "live again"),
+          new LegendEntry("End", "returns to the live picture"),
           new LegendEntry("/ b T", "filter events or files; heartbeats too; another theme"),
           new LegendEntry("q Esc", "leaves; Ctrl-Z suspends the lab"));
 

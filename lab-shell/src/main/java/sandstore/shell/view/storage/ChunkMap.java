@@ -46,6 +46,7 @@ final class ChunkMap {
   /** By upload: the path that the client means to commit. */
   private final Map<String, String> uploads = new LinkedHashMap<>();
 
+  private final DivergedFiles diverged = new DivergedFiles();
   private SurveyStamp stamp = SurveyStamp.getDefaultInstance();
   private TreePMap<String, SurveyedFile> files = TreePMap.empty();
   private TreePMap<String, SurveyedChunk> chunks = TreePMap.empty();
@@ -58,7 +59,7 @@ final class ChunkMap {
   private List<ChunkRow> rows = List.of();
 
   void add(LabEvent at) {
-    if (ChunkEvents.changesPlacement(at.event())) {
+    if (ChunkEvents.changesPlacement(at.event()) || at.event().hasEntriesTruncated()) {
       waiting.add(at);
     }
   }
@@ -78,17 +79,19 @@ final class ChunkMap {
       applied.removeIf(at -> at.order() <= stamp.getAfterOrder());
       applied.forEach(at -> apply(at.event()));
     }
-    List<Object> now = List.of(List.copyOf(view.nodes().keySet()), view.nodeIds(NodeView::alive));
+    List<Object> now = List.of(view.abilities(), view.nodeIds(NodeView::leads));
     if (surveyed || !waiting.isEmpty() || !now.equals(nodes)) {
       for (LabEvent at : Iterables.consumingIterable(waiting)) {
         remember(at.event());
+        diverged.add(at.event());
         if (at.order() > stamp.getAfterOrder()) {
           apply(at.event());
           applied.add(at);
         }
       }
       nodes = now;
-      rows = new ChunkRows(view, repairs, uploads).of(files.values(), chunks);
+      rows =
+          new ChunkRows(view, repairs, uploads, diverged.byUpload(view)).of(files.values(), chunks);
     }
     return rows;
   }

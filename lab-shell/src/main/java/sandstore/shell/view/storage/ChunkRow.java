@@ -20,6 +20,8 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
   /** What the chunks belong to, in the order of the rows. */
   public enum Owner {
     UPLOAD,
+    /** A file of only one side of a split brain. */
+    DIVERGED,
     FILE,
     OLDER_VERSION,
     NONE
@@ -30,7 +32,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
     STORED('●', Ink.GOOD, "has it"),
     WRITING('~', Ink.WARN, "is writing it"),
     CORRUPT('!', Ink.BAD, "has found its copy damaged"),
-    OFFLINE('x', Ink.BAD, "is listed for it, but does not run"),
+    OFFLINE('x', Ink.BAD, "is unavailable, so its copy does not count"),
     MISSING('-', Ink.BAD, "should have it, but has lost it"),
     TRASHED('○', Ink.DIM, "has it in the trash"),
     UNKNOWN('?', Ink.DIM, "has not reported whether it has it"),
@@ -58,10 +60,15 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
    * Where a chunk is.
    *
    * @param margin how many more nodes may fail; negative if too few are left
-   * @param amount on running nodes: {@code 3 copies}, or {@code 4 of 3+2}
-   * @param remark about repair and sharing; may be empty
+   * @param amount the copies that count: {@code 3 copies}, or {@code 4 of 5, 3 needed}
+   * @param remark about copies that do not count, repair and sharing; may be empty
    */
-  public record Copies(Map<NodeId, Cell> cells, int margin, String amount, String remark) {}
+  public record Copies(Map<NodeId, Cell> cells, int margin, String amount, String remark) {
+    /** {@code 2 of 3} for an amount that begins so; otherwise the whole amount. */
+    public String briefAmount() {
+      return amount.replaceFirst("( of \\d+).*", "$1");
+    }
+  }
 
   public Cell cell(NodeId node) {
     return copies.cells.getOrDefault(node, Cell.of(State.NONE));
@@ -80,7 +87,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
   }
 
   public Ink ink() {
-    return isDegraded() || owner == Owner.UPLOAD
+    return isDegraded() || owner == Owner.UPLOAD || owner == Owner.DIVERGED
         ? Ink.WARN
         : owner == Owner.FILE ? Ink.PLAIN : Ink.DIM;
   }

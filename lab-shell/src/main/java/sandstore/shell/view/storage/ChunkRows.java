@@ -3,15 +3,23 @@ package sandstore.shell.view.storage;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.NodeView;
 import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkState;
 import sandstore.proto.SurveyedChunk;
@@ -21,6 +29,9 @@ import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewMemory;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeAbility;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * Groups chunks by file: uploads first, then the least safe files, and among equally safe files the
@@ -32,17 +43,25 @@ public final class ChunkRows {
   private record Group(ChunkRow.Owner owner, int margin, long index, List<ChunkRow> rows) {}
 
   private final ClusterView view;
+  private final Map<NodeId, NodeAbilities> abilities;
   private final Map<String, String> repairs;
   private final Map<String, String> uploads;
+  private final Map<String, DivergedFiles.DivergedFile> diverged;
   private final Map<String, Integer> sharers = new HashMap<>();
 
   /** Thousands of chunks have the same few placements. */
   private final Map<List<Object>, ChunkRow.Copies> placements = new HashMap<>();
 
-  ChunkRows(ClusterView view, Map<String, String> repairs, Map<String, String> uploads) {
+  ChunkRows(
+      ClusterView view,
+      Map<String, String> repairs,
+      Map<String, String> uploads,
+      Map<String, DivergedFiles.DivergedFile> diverged) {
     this.view = view;
+    this.abilities = view.abilities();
     this.repairs = repairs;
     this.uploads = uploads;
+    this.diverged = diverged;
   }
 
   /** The rows of all chunks at a moment. */
@@ -57,7 +76,7 @@ public final class ChunkRows {
     }
     return view.nodes().values().stream().allMatch(node -> node.chunks() == 0)
         ? "nothing is stored yet"
-        : "the lab has not read the list of files at this moment";
+        : "the lab has not read the list of files yet";
   }
 
   List<ChunkRow> of(Collection<SurveyedFile> files, Map<String, SurveyedChunk> chunks) {
@@ -115,12 +134,12 @@ public final class ChunkRows {
         .allMatch(copy -> copy.getCondition() == ChunkState.Condition.TRASHED)) {
       return group("(trash)", ChunkRow.Owner.NONE, 0, upload);
     }
+    var file = diverged.get(first.getId().getUpload());
+    if (file != null) {
+      return group(file.path(), ChunkRow.Owner.DIVERGED, 0, upload);
+    }
     return path == null
-        ? group(
-            first.getPartial() ? "(file not known)" : "(in no file)",
-            ChunkRow.Owner.NONE,
-            0,
-            upload)
+        ? group(first.getPartial() ? "(unknown file)" : "(unused)", ChunkRow.Owner.NONE, 0, upload)
         : group(path, ChunkRow.Owner.UPLOAD, 0, upload);
   }
 
@@ -131,9 +150,13 @@ public final class ChunkRows {
         (position, chunk) -> {
           String key = StoreContents.key(chunk.getId());
           String remark =
-              owner == ChunkRow.Owner.UPLOAD
-                  ? "not committed"
-                  : owner == ChunkRow.Owner.NONE ? "" : remark(key);
+              switch (owner) {
+                case UPLOAD -> "not committed";
+                case DIVERGED ->
+                    Objects.requireNonNull(diverged.get(chunk.getId().getUpload())).remark();
+                case FILE, OLDER_VERSION -> remark(key);
+                case NONE -> "";
+              };
           var copies =
               placements.computeIfAbsent(
                   List.of(
@@ -143,7 +166,7 @@ public final class ChunkRows {
                       chunk.getParity(),
                       chunk.getPartial(),
                       remark),
-                  unused -> copies(chunk, remark));
+                  unused -> copies(chunk, owner, remark));
           ChunkRow run = rows.isEmpty() ? null : rows.get(rows.size() - 1);
           if (run != null
               && run.first() + run.chunks().size() == position
@@ -165,31 +188,40 @@ public final class ChunkRows {
         : (repair.isEmpty() ? "" : repair + ", ") + "shared by " + files + " files";
   }
 
-  private ChunkRow.Copies copies(SurveyedChunk chunk, String remark) {
+  private ChunkRow.Copies copies(SurveyedChunk chunk, ChunkRow.Owner owner, String remark) {
     Redundancy code = Redundancy.of(chunk.getData(), chunk.getParity());
     Map<NodeId, ChunkRow.Cell> cells = new TreeMap<>();
-    view.nodes().forEach((id, node) -> cells.put(id, cell(chunk, code, node)));
+    // The other primary of a split brain is cut off, but it still serves its own files.
+    Predicate<NodeAbilities> counts =
+        owner == ChunkRow.Owner.DIVERGED
+            ? NodeAbilities::servesChunks
+            : NodeAbilities::countsAsCopy;
+    abilities.forEach((id, node) -> cells.put(id, cell(chunk, code, id.name(), counts.test(node))));
     boolean coded =
         code.isCoded() || chunk.getCopiesList().stream().anyMatch(copy -> copy.getFragment() > 0);
     var stored = cells.values().stream().filter(cell -> cell.state() == ChunkRow.State.STORED);
     int live = (int) (coded ? stored.distinct() : stored).count();
+    int unavailable =
+        Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.OFFLINE));
     String amount =
         code.isCoded()
-            ? live + " of " + code.describe(0)
-            : EventSentence.count(live, coded ? "fragment" : "copy");
+            ? "%s of %s, %s needed".formatted(live, code.nodes(0), code.needed())
+            : (unavailable > 0 ? live + " of " : "")
+                + EventSentence.count(live + unavailable, coded ? "fragment" : "copy");
     return new ChunkRow.Copies(
         cells,
         live - code.needed(),
         (cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN)) ? "at least " : "") + amount,
-        remark);
+        Stream.concat(shortfall(cells), Stream.of(remark))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(", ")));
   }
 
   /**
    * What the node reports counts. Without a report, the metadata says whether the node should have
    * the chunk.
    */
-  private ChunkRow.Cell cell(SurveyedChunk chunk, Redundancy code, NodeView node) {
-    String name = node.id().name();
+  private ChunkRow.Cell cell(SurveyedChunk chunk, Redundancy code, String name, boolean counts) {
     SurveyedCopy copy =
         chunk.getCopiesList().stream()
             .filter(one -> one.getNode().equals(name))
@@ -197,11 +229,11 @@ public final class ChunkRows {
             .orElse(SurveyedCopy.getDefaultInstance());
     ChunkRow.State state =
         switch (copy.getCondition()) {
-          case STORED -> node.alive() ? ChunkRow.State.STORED : ChunkRow.State.OFFLINE;
+          case STORED -> counts ? ChunkRow.State.STORED : ChunkRow.State.OFFLINE;
           case WRITING -> ChunkRow.State.WRITING;
           case CORRUPT -> ChunkRow.State.CORRUPT;
           case TRASHED -> ChunkRow.State.TRASHED;
-          default -> unreported(chunk, node);
+          default -> unreported(chunk, name, counts);
         };
     return state != ChunkRow.State.STORED || copy.getFragment() == 0
         ? ChunkRow.Cell.of(state)
@@ -210,18 +242,48 @@ public final class ChunkRows {
             code.isCoded() ? code.label(copy.getFragment()) : Integer.toString(copy.getFragment()));
   }
 
-  private ChunkRow.State unreported(SurveyedChunk chunk, NodeView node) {
+  private ChunkRow.State unreported(SurveyedChunk chunk, String name, boolean counts) {
     if (chunk.getPartial()) {
       return ChunkRow.State.UNKNOWN;
     }
-    if (!chunk.getListedList().contains(node.id().name())) {
+    if (!chunk.getListedList().contains(name)) {
       return ChunkRow.State.NONE;
     }
-    if (!node.alive()) {
+    if (!counts) {
       return ChunkRow.State.OFFLINE;
     }
-    return view.contents().stamp().getAnsweredList().contains(node.id().name())
+    return view.contents().stamp().getAnsweredList().contains(name)
         ? ChunkRow.State.MISSING
         : ChunkRow.State.UNKNOWN;
+  }
+
+  private Optional<NodeCondition> whyNotCounted(NodeId node) {
+    return abilities
+        .getOrDefault(node, NodeAbilities.HEALTHY)
+        .whyNot(NodeAbility.COUNT_AS_COPY)
+        .stream()
+        .findFirst();
+  }
+
+  /**
+   * Says why a chunk is less safe than its cells suggest: {@code 1 cut off}, {@code in one site}.
+   */
+  private Stream<String> shortfall(Map<NodeId, ChunkRow.Cell> cells) {
+    Map<NodeCondition, Integer> uncounted = new EnumMap<>(NodeCondition.class);
+    Set<String> sites = new HashSet<>();
+    cells.forEach(
+        (node, cell) -> {
+          if (cell.state() == ChunkRow.State.OFFLINE) {
+            whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
+          } else if (cell.state() == ChunkRow.State.STORED && !view.sites().isEmpty()) {
+            sites.add(view.sites().siteOf(node));
+          }
+        });
+    boolean oneSite =
+        sites.size() == 1 && !cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN));
+    return uncounted.isEmpty() && oneSite
+        ? Stream.of("in one site")
+        : uncounted.entrySet().stream()
+            .map(count -> count.getValue() + " " + count.getKey().label());
   }
 }

@@ -78,17 +78,17 @@ public final class ChunksView implements View {
     return List.of(
         new LegendEntry("0..3", "chunks 0 to 3 of the file, which are on the same nodes"),
         new LegendEntry("●", "a complete copy"),
-        new LegendEntry(
-            "1 2 P Q", "fragments of a coded chunk: data have numbers, parities letters"),
+        new LegendEntry("1 2 P Q", "erasure-coded fragments: 1 and 2 are data, P and Q are parity"),
         new LegendEntry("~", "a copy that is being written"),
         new LegendEntry("!", "a damaged copy: its checksum is wrong"),
-        new LegendEntry("x", "a copy on a node that does not run"),
+        new LegendEntry("x", "a copy that does not count: its node is unavailable"),
         new LegendEntry("○", "deleted: in the node's trash for a while"),
         new LegendEntry("-", "the metadata lists this node, but the node has no copy"),
         new LegendEntry("·", "no copy"),
         new LegendEntry("?", "not known: the node has not reported its chunks"),
-        new LegendEntry("3 copies", "complete copies on nodes that run"),
-        new LegendEntry("4 of 3+2", "fragments on nodes that run; any 3 of the 5 give the chunk"),
+        new LegendEntry("3 copies", "intact copies on available nodes"),
+        new LegendEntry(
+            "4 of 5", "available fragments; with the code 3+2, any 3 rebuild the chunk"),
         new LegendEntry("██░░", "the node's bytes, compared with the fullest node"));
   }
 
@@ -147,23 +147,26 @@ public final class ChunksView implements View {
             ? rows.get(chosen).describe(chunk) + " Actions: key 0."
             : source(view);
     inside.fitted(0, inside.height() - 1, below, inside.width(), Ink.DIM);
-    canvas.footer("● copy  1 data  P parity  ~ writing  ! corrupt  x dead node  ○ trash");
+    canvas.footer("● copy  1 data  P parity  ~ writing  ! damaged  x unavailable  ○ trash");
   }
 
   private static String source(ClusterView view) {
     SurveyStamp stamp = view.contents().stamp();
     return stamp.getAfterOrder() == 0 || stamp.getTooLarge()
-        ? "only the chunks that the saved events mention"
-        : "the metadata of %s at entry %s, and the reports of the nodes"
+        ? "this list has only the chunks that the saved events mention"
+        : "source: the metadata of %s at entry %s, and each node's list of chunks"
             .formatted(stamp.getNode(), stamp.getAppliedIndex());
   }
 
   private static String counts(ClusterView view) {
     StringJoiner counts = new StringJoiner(", ");
     long files = view.files().orElse(-1);
-    counts.add(files < 0 ? "files: not known now" : EventSentence.count(files, "file"));
+    counts.add(
+        files < 0
+            ? "the leader has not counted the files yet"
+            : EventSentence.count(files, "file"));
     view.chunks().ifPresent(n -> counts.add(EventSentence.count(n, "chunk")));
-    view.underReplicated().ifPresent(n -> counts.add(n + " with too few copies"));
+    view.underReplicated().ifPresent(n -> counts.add(n + " under-replicated"));
     if (!view.sites().isEmpty()) {
       counts.add(ByteSizes.of(view.siteState().bytes()) + " sent between sites");
     }
@@ -202,7 +205,7 @@ public final class ChunksView implements View {
     for (ChunkRow row : Iterables.limit(ChunkRows.at(moment), PAGE)) {
       String remark = row.copies().remark();
       lines.add(
-          "%s, %s %s: %s on running nodes%s."
+          "%s, %s %s: %s%s."
               .formatted(
                   Style.sanitize(row.file()),
                   row.chunks().size() == 1 ? "chunk" : "chunks",

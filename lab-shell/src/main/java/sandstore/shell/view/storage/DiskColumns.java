@@ -29,7 +29,7 @@ final class DiskColumns {
     canvas.text(0, 0, wide ? "" : "node", Ink.DIM);
     canvas.text(0, 1, "chunks on disk", Ink.DIM);
     canvas.text(0, 2, UNITS.get(wide ? 0 : unit), Ink.DIM);
-    canvas.text(0, 3, "share of fullest", Ink.DIM);
+    canvas.text(0, 3, "relative usage", Ink.DIM);
     for (int i = 0; i < nodes.size(); i++) {
       NodeView node = nodes.get(i);
       NodeSymbol symbol = NodeSymbol.of(node);

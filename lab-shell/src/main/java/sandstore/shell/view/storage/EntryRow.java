@@ -54,7 +54,7 @@ public record EntryRow(
   /** The command that made the entry, such as {@code put /a}. */
   public String label() {
     return operation.isEmpty()
-        ? "not read"
+        ? "(no details)"
         : first < last ? "bookkeeping" : EntryText.label(operation);
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
+import sandstore.shell.view.ClientWrites;
 import sandstore.shell.view.Moment;
 
 /**
@@ -114,7 +115,7 @@ final class EntryText {
 
   /** A read has an index, too: that of the last entry that it saw. */
   private static boolean wrote(OperationOk operation, long index) {
-    return operation.getIndex() == index && !operation.getKind().matches("get|stat|list|manifest");
+    return operation.getIndex() == index && ClientWrites.isWrite(operation.getKind());
   }
 
   private static long index(Event e) {

@@ -112,7 +112,7 @@ public final class LogView implements View {
 
   private static void legend(Canvas canvas) {
     String full =
-        "▐n▌ committed  ┆n┆ not known to be  ╳n╳ struck out  c commit  a applied  m match  n next";
+        "▐n▌ committed  ┆n┆ not yet  ╳n╳ struck out  c commit  a applied  m match  n next";
     String brief = "▐ committed  ┆ not yet  ╳ struck  c a m n: commit applied match next";
     canvas.footer(full.length() + 6 > canvas.width() ? brief : full);
   }
@@ -251,7 +251,7 @@ public final class LogView implements View {
     boolean all = committed.size() == view.nodes().size() && view.voters().size() > 1;
     String known = "known to be committed by " + (all ? "all" : String.join(", ", committed));
     lines.add(committed.isEmpty() ? "no node knows it to be committed" : known);
-    EntryText.client(moment, index).ifPresent(c -> lines.add("it answers " + c));
+    EntryText.client(moment, index).ifPresent(c -> lines.add("written by the " + c));
 
     return lines;
   }

@@ -254,7 +254,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
         if (!closing) {
           LOG.error("the command line of a view", e);
           addReplyLine(
-              "the command line failed; the line was not run (lab.log in the home says why)");
+              "the command line failed; the line was not run (details: lab.log in the home folder)");
         }
       }
     }

@@ -132,7 +132,10 @@ final class ViewSession {
       failed(e);
       frame = new Canvas(size.columns(), size.rows());
       frame.text(
-          1, 1, options.view() + " cannot be drawn (lab.log in the home says why).", Ink.BAD);
+          1,
+          1,
+          options.view() + " cannot be drawn (details: lab.log in the home folder).",
+          Ink.BAD);
       frame.text(1, 3, "0 to 6 show other views, q leaves.", Ink.PLAIN);
     }
     frame.rows(below, bottom.height()).copy(bottom);

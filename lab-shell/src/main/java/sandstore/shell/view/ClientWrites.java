@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view;
+
+import java.util.Set;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.Style;
+import sandstore.proto.Event;
+import sandstore.proto.RequestServed;
+
+/** Recognizes and names the writes of the lab's clients and of S3 clients. */
+public final class ClientWrites {
+  private static final Set<String> READS =
+      Set.of("get", "getRange", "getVersion", "settle", "stat", "list", "manifest");
+
+  private ClientWrites() {}
+
+  /** Whether an operation of this kind changes the store. */
+  public static boolean isWrite(String kind) {
+    return !READS.contains(kind);
+  }
+
+  /** The log index of the write that the event acknowledges; 0 for other events. */
+  static long acknowledgedIndex(Event event) {
+    RequestServed request = event.getRequestServed();
+    if (request.getWrites()) {
+      return request.getStatus() < 300 && !request.getAnswerLost() ? request.getIndex() : 0;
+    }
+    return isWrite(event.getOperationOk().getKind()) ? event.getOperationOk().getIndex() : 0;
+  }
+
+  /** The write that the event acknowledges, such as {@code put /a}. */
+  static String name(Event event) {
+    return Style.sanitize(
+        event.hasRequestServed()
+            ? s3Name(event.getRequestServed().getOperation(), event.getRequestServed().getKey())
+            : EventSentence.command(event.getOperationOk().getKind())
+                + " "
+                + event.getOperationOk().getPath());
+  }
+
+  /** {@code S3 Put bucket/key} for the operation {@code PutObject}. */
+  public static String s3Name(String operation, String key) {
+    return "S3 " + operation.replaceFirst("Objects?$", "") + " " + key;
+  }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.screen;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.QuorumState;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.InvariantSummary;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
+import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.HealthHeadlines;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+
+/**
+ * Draws the top line. If something is wrong, the other fields become shorter to make room for it.
+ */
+final class StatusBar {
+  private static final int GAP = 2;
+
+  private enum Verbosity {
+    FULL,
+    USUAL,
+    BRIEF,
+    LEAST
+  }
+
+  private record BarField(String text, Ink ink) {}
+
+  private StatusBar() {}
+
+  static void draw(Canvas bar, Moment moment, ViewOptions options) {
+    bar.row(0, ' ', Ink.BAR);
+    String state = state(moment, options);
+    int end = bar.width() - state.length() - GAP;
+    int x = 1;
+    for (BarField field : fields(moment, options, end - x)) {
+      if (x < end) {
+        x = bar.text(x, 0, Canvas.fit(field.text, end - x), field.ink) + GAP;
+      }
+    }
+    bar.textTo(bar.width() - 1, 0, state, options.frozen() ? Ink.BAR_WARN : Ink.BAR_STRONG);
+  }
+
+  private static List<BarField> fields(Moment moment, ViewOptions options, int room) {
+    ClusterView view = moment.view();
+    if (view.topology().isEmpty()) {
+      return List.of(new BarField("no cluster", Ink.BAR_STRONG));
+    }
+    InvariantSummary invariants = InvariantSummary.of(view);
+    QuorumState quorum = QuorumState.of(view);
+    BarField alerts = alerts(moment, options);
+    int nodes = view.nodes().size();
+    List<BarField> fields = List.of();
+    for (Verbosity verbosity : Verbosity.values()) {
+      boolean withTerm =
+          view.leaderTerm() > 0 && view.leaders().size() < 2 && verbosity != Verbosity.LEAST;
+      fields =
+          Stream.of(
+                  new BarField(
+                      view.topology()
+                          + " "
+                          + (verbosity == Verbosity.FULL
+                              ? EventSentence.count(nodes, "node")
+                              : Integer.toString(nodes)),
+                      Ink.BAR_STRONG),
+                  leaders(view.leaders()),
+                  new BarField(withTerm ? "term " + view.leaderTerm() : "", Ink.BAR),
+                  quorum(quorum, verbosity),
+                  new BarField(
+                      invariants.text(),
+                      invariants.broken() || invariants.unknown() ? Ink.BAR_WARN : Ink.BAR),
+                  new BarField(SafetySetting.words(view), Ink.BAR_BAD),
+                  alerts)
+              .filter(field -> !field.text.isEmpty())
+              .toList();
+      if (fields.stream().mapToInt(field -> field.text.length() + GAP).sum() - GAP <= room) {
+        break;
+      }
+    }
+    return fields;
+  }
+
+  private static BarField leaders(List<NodeView> leaders) {
+    if (leaders.size() == 1) {
+      return new BarField("★ " + leaders.get(0).id(), Ink.BAR_STRONG);
+    }
+    StringJoiner names = new StringJoiner(" ").setEmptyValue("no leader");
+    leaders.forEach(node -> names.add("★ " + node.id() + " t" + node.term()));
+    return new BarField(names.toString(), Ink.BAR_WARN);
+  }
+
+  private static BarField quorum(QuorumState quorum, Verbosity verbosity) {
+    if (quorum.voters() == 0) {
+      return new BarField("", Ink.BAR);
+    }
+    String numbers =
+        verbosity.compareTo(Verbosity.BRIEF) >= 0
+            ? ""
+            : " %s of %s, %s needed"
+                .formatted(
+                    quorum.working(),
+                    EventSentence.count(quorum.voters(), "voter"),
+                    quorum.needed());
+    return quorum.hasMajority()
+        ? new BarField("quorum ✔" + numbers, Ink.BAR)
+        : new BarField("no quorum ✘" + numbers, Ink.BAR_BAD);
+  }
+
+  private static BarField alerts(Moment moment, ViewOptions options) {
+    String faults = FaultSummary.of(moment.view());
+    // The first view lists the problems in its next line.
+    if (options.view().equals(ViewCatalog.FIRST) && !faults.isEmpty()) {
+      return new BarField("! " + faults, Ink.BAR_WARN);
+    }
+    HealthHeadlines health = HealthHeadlines.at(moment);
+    List<String> alerts = health.alerts(moment.view());
+    if (!alerts.isEmpty()) {
+      return new BarField(
+          "! " + String.join("; ", alerts), health.hasHarm() ? Ink.BAR_BAD : Ink.BAR_WARN);
+    }
+    boolean calm = SafetySetting.off(moment.view()).isEmpty() && !options.has(Flag.IN_MEMORY);
+    return new BarField(calm ? "no faults" : "", Ink.BAR);
+  }
+
+  private static String state(Moment moment, ViewOptions options) {
+    String as = options.as().isEmpty() ? "" : "as " + options.as() + "  ";
+    if (options.has(Flag.IN_MEMORY)) {
+      return "in memory ";
+    }
+    if (!options.frozen()) {
+      return as + (moment.live() ? "● live " : played(moment));
+    }
+    long behind = moment.timeline().last() - moment.order();
+    String later = behind > 0 ? "/" + (moment.order() + behind) : "";
+    return as + "frozen: event " + moment.order() + later + " ";
+  }
+
+  private static String played(Moment moment) {
+    EventTimeline timeline = moment.timeline();
+    var time = timeline.event(moment.order()).map(moment::seconds);
+    String seconds = time.map(s -> String.format(Locale.ROOT, "%.1f s, ", s)).orElse("");
+    return "▸ " + seconds + "e" + moment.order() + " of " + timeline.last() + " ";
+  }
+}
