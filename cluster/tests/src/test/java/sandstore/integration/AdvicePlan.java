@@ -53,7 +53,8 @@ record AdvicePlan(String setUp, List<Step> steps) {
           "drain A",
           "drain A --force; drain B --force",
           "corrupt A log; corrupt B log; restart A,B",
-          "rebalance now");
+          "rebalance now",
+          "kill A; wipe A; start A");
 
   private static final List<String> IN_RAFT =
       List.of(
@@ -63,7 +64,6 @@ record AdvicePlan(String setUp, List<Step> steps) {
           "member remove A --force",
           "transfer A",
           "stop A; corrupt A meta --how delete; start A",
-          "kill A; wipe A; start A",
           "kill A,B; wipe A,B");
 
   private static final List<String> WITH_SIGNALS = List.of("pause A", "pause A,B", "powerloss A");

@@ -225,7 +225,7 @@ final class AdviceTrial {
 
   /** Every node had the first files in its log, so only the loss of all logs can take them. */
   private void acceptNamedLoss() {
-    if (answer.says("all files are lost")) {
+    if (answer.says("all files (are|can be) lost")) {
       owed.clear();
     } else if (answer.hasAny(Set.of("lost_metadata", "split_brain"))) {
       owed.retainAll(firstFiles);

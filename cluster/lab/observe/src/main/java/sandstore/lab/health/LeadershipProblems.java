@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
+import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
@@ -14,8 +15,11 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
   private static final String FAILS = "reads and writes fail: ";
 
   Stream<Problem> find() {
-    return Stream.concat(
+    return Streams.concat(
         severalLeaders(),
+        view.leaders().stream()
+            .filter(leader -> hasBackup(leader, NodeView.Replicator.LOG_DAMAGED))
+            .map(this::damagedLog),
         QuorumState.workingLeader(view).isPresent()
             ? Stream.empty()
             : Stream.of(view.runs(TopologyKind.RAFT) ? withoutRaftLeader() : withoutPrimary()));
@@ -56,6 +60,34 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                     + all
                     + " primary, and the writes of only one will remain");
     return Stream.of(problem.causedBy(faults.disabling(leaders), Problem.TO_FIX).on(leaders));
+  }
+
+  private boolean hasBackup(NodeView primary, String state) {
+    return primary.replicators().entrySet().stream()
+        .anyMatch(
+            backup ->
+                backup.getValue().state().equals(state)
+                    && view.hasNode(backup.getKey(), NodeView::alive));
+  }
+
+  /** A restart quarantines the primary, so that a backup takes over if one is in sync. */
+  private Problem damagedLog(NodeView primary) {
+    String headline = "the log of " + primary.id() + " is damaged";
+    String restart = "restart " + primary.id();
+    Problem problem =
+        hasBackup(primary, NodeView.Replicator.IN_SYNC)
+            ? Problem.fault(ProblemKind.DAMAGED_LOG, headline, "a backup cannot catch up")
+                .advise("to let another node take over", List.of(restart))
+            : new Problem(
+                    ProblemKind.DAMAGED_LOG,
+                    headline,
+                    "all files can be lost when "
+                        + primary.id()
+                        + " stops: its log is damaged, and no backup is in sync")
+                .advise(
+                    "to copy the files to a local folder, and then give up this log",
+                    List.of("get -r / saved", restart));
+    return problem.on(List.of(primary.id()));
   }
 
   private Problem withoutRaftLeader() {

@@ -11,6 +11,8 @@ public enum ProblemKind {
   /** Too few nodes have an intact log, so the cluster can continue only with a possible loss. */
   LOST_METADATA(Severity.DATA_LOSS),
   LOST_CHUNKS(Severity.DATA_LOSS),
+  /** A primary serves from its memory, but cannot read a part of its log. */
+  DAMAGED_LOG(Severity.DATA_LOSS),
   NO_MAJORITY(Severity.UNAVAILABLE),
   NO_LEADER(Severity.UNAVAILABLE),
   /** Chunks that can be read again when a node returns. */

@@ -96,6 +96,9 @@ public record NodeView(
   public record Replicator(long next, long match, String state) {
     /** State of a backup for which its primary waits. */
     public static final String IN_SYNC = "InSync";
+
+    /** State of a backup that lacks an entry which is damaged in its primary's log. */
+    public static final String LOG_DAMAGED = "LogDamaged";
   }
 
   /** Whether the node believes that it is leader, primary or single. */

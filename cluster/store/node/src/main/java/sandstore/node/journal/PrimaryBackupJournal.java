@@ -180,10 +180,18 @@ public final class PrimaryBackupJournal implements Journal {
 
   /** Blocks until there is something to send to this backup. */
   synchronized ReplicateRequest awaitWork(NodeId backup) throws InterruptedException, IOException {
-    while (closed || leading == null || !leading.hasWork(backup)) {
-      wait();
+    while (true) {
+      while (closed || leading == null || !leading.hasWork(backup)) {
+        wait();
+      }
+      PrimaryRole role = leading;
+      try {
+        return role.requestFor(backup);
+      } catch (QuarantinedException e) {
+        LOG.error("cannot update {}, because the log is damaged", backup, e);
+        role.block(backup);
+      }
     }
-    return leading.requestFor(backup);
   }
 
   synchronized void pause(long millis) throws InterruptedException {

@@ -38,6 +38,9 @@ final class PrimaryRole {
   /** The backups that get a request even if they have all entries. */
   private final Set<NodeId> needUpdate = new HashSet<>();
 
+  /** The backups that lack an entry which is damaged in this node's log. */
+  private final Set<NodeId> blocked = new HashSet<>();
+
   /** The end of the log when this view began. */
   private final long inherited;
 
@@ -86,6 +89,7 @@ final class PrimaryRole {
 
   boolean hasWork(NodeId backup) {
     return replica.alive(backup)
+        && !blocked.contains(backup)
         && (progress.match(backup) < replica.log().lastIndex() || needUpdate.contains(backup));
   }
 
@@ -110,6 +114,18 @@ final class PrimaryRole {
       request.addEntriesBuilder().setIndex(i).setView(entry.term()).setOperation(operation);
     }
     return request.build();
+  }
+
+  /**
+   * Gives up on a backup whose next entry is damaged here. The primary keeps serving, because its
+   * memory may hold the only intact namespace.
+   */
+  void block(NodeId backup) throws IOException {
+    blocked.add(backup);
+    if (replica.inSyncReplicas().has(backup)) {
+      replica.enter(replica.inSyncReplicas().without(backup));
+    }
+    events.replicatorMoved(replicator(backup));
   }
 
   void accepted(NodeId backup, ReplicateRequest request) throws IOException {
@@ -171,7 +187,10 @@ final class PrimaryRole {
   }
 
   private ReplicatorMoved replicator(NodeId peer) {
-    String state = replica.inSyncReplicas().has(peer) ? "InSync" : "CatchingUp";
+    String state =
+        replica.inSyncReplicas().has(peer)
+            ? "InSync"
+            : blocked.contains(peer) ? "LogDamaged" : "CatchingUp";
     return JournalEvents.replicator(peer.name(), progress.next(peer), progress.match(peer), state);
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.node.journal;
 
+import com.google.common.base.Stopwatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class ReplicaState implements Closeable {
   private final JournalEvents events;
   private final ViewNumberFile viewFile;
   private final AppliedLog log;
+  private final Stopwatch ownerBehind = Stopwatch.createUnstarted();
   private @Nullable NodeId primary;
   private boolean inSync;
   private long highestSeen;
@@ -83,8 +85,11 @@ final class ReplicaState implements Closeable {
     return primary;
   }
 
+  /** A quarantined peer sends heartbeats, but it can neither store entries nor lead. */
   boolean alive(NodeId peer) {
-    return membership.health(peer) == Health.ALIVE;
+    HeartbeatRequest heartbeat = membership.lastOf(peer);
+    return membership.health(peer) == Health.ALIVE
+        && (heartbeat == null || !heartbeat.getRefusal().getQuarantined());
   }
 
   /**
@@ -199,10 +204,28 @@ final class ReplicaState implements Closeable {
       }
     }
     var alive = new HashSet<>(membership.alive());
+    alive.removeIf(peer -> !alive(peer));
+    if (hasOwnerLostItsView()) {
+      alive.remove(ownerOf(view()));
+    }
     var decision =
         FailoverPolicy.decide(self(), heartbeatState(false), ownerOf(view()), alive, answers);
     waitReason = decision.reason();
     return decision;
+  }
+
+  /**
+   * A primary that was wiped and started at once never seems down, but it has forgotten its view.
+   * One heartbeat with an older view may only be late, so this waits as the failure detector does.
+   */
+  private boolean hasOwnerLostItsView() {
+    HeartbeatState owner = stateOf(ownerOf(view()));
+    if (!inSync || owner == null || owner.inSyncReplicas().view() >= view()) {
+      ownerBehind.reset();
+    } else if (!ownerBehind.isRunning()) {
+      ownerBehind.start();
+    }
+    return ownerBehind.elapsed().compareTo(settings.suspicionTimeout().multipliedBy(2)) > 0;
   }
 
   /** Starts a new view with this node as its primary. */
@@ -210,6 +233,7 @@ final class ReplicaState implements Closeable {
     long newView = viewFile.nextFor(self(), highestSeen);
     enter(new InSyncReplicas(newView, 1, decision.inSync()));
     highestSeen = newView;
+    ownerBehind.reset();
     primary = self();
     inSync = true;
     events.termAdvanced(newView);
