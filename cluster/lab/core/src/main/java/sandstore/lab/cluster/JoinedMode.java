@@ -3,10 +3,12 @@ package sandstore.lab.cluster;
 
 import java.util.Optional;
 import sandstore.lab.cluster.control.ClusterParts;
+import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.cluster.joined.JoinedNodes;
+import sandstore.lab.event.EventFeed;
 import sandstore.proto.Orders;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
@@ -15,9 +17,11 @@ import sandstore.wire.standalone.ClusterFile;
 final class JoinedMode implements ClusterMode {
   private final JoinedNodes nodes;
   private final JoinedCluster joined;
+  private final EventFeed feed;
 
   JoinedMode(ClusterFile file, ClusterParts lab) {
     nodes = new JoinedNodes(file, lab);
+    feed = lab.feed();
     joined = new JoinedCluster(nodes, lab.channels(), lab.feed());
   }
 
@@ -34,8 +38,13 @@ final class JoinedMode implements ClusterMode {
   /** An empty node asks for its next generation itself. */
   @Override
   public void start(Controls cluster, NodeId node) throws InterruptedException {
+    boolean bringsChunks =
+        feed.view().hasNode(node, n -> n.wiped() && DiskCommands.hasBadMetadata(n));
     cluster.processes().launch(node);
     joined.awaitReady(node);
+    if (bringsChunks) {
+      cluster.membershipChanges().awaitListedChunks();
+    }
   }
 
   @Override

@@ -77,6 +77,11 @@ public final class MembershipChanges {
     nodeJoin.rejoin(node, step -> {});
   }
 
+  /** Waits while repair makes files readable again with the chunks that a wiped node has kept. */
+  public void awaitListedChunks() throws InterruptedException {
+    steps.awaitListedChunks();
+  }
+
   /** Starts a node whose join was interrupted, and completes the join if a majority runs. */
   public void completeJoin(NodeId node) throws InterruptedException {
     nodeJoin.complete(node);

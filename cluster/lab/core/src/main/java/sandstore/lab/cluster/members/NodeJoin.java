@@ -220,12 +220,9 @@ record NodeJoin(
       faults.extendLinksTo(node);
     }
     report.accept(node + " is admitted, generation " + generation + ", in " + zone);
-    boolean bringsChunks = steps.home().keptChunks(node).exist();
+
     launch(node);
     addPeer(node, vote, report);
-    if (bringsChunks) {
-      steps.awaitListedChunks();
-    }
   }
 
   /** Gives an admitted node the settings of the cluster, and starts it unless it runs. */
@@ -264,6 +261,7 @@ record NodeJoin(
   private void addPeer(NodeId node, boolean vote, Consumer<String> report)
       throws InterruptedException {
     long generation = stateFile.nodeList().member(node).generation();
+    boolean bringsChunks = generation > 1 && feed.view().hasNode(node, n -> n.chunks() > 0);
     steps.protocol(node).addLearner(generation);
     steps.awaitView(node + " has not become a learner", view -> MembershipSteps.isPeer(view, node));
     long target = feed.view().leader().map(NodeView::commitIndex).orElse(0L);
@@ -286,6 +284,9 @@ record NodeJoin(
       report.accept(node + " now votes: " + steps.quorumText());
     } else if (vote) {
       report.accept(node + " stays a learner: at most " + Voters.MAX_VOTERS + " nodes vote");
+    }
+    if (bringsChunks) {
+      steps.awaitListedChunks();
     }
   }
 
