@@ -126,7 +126,7 @@ class MistakesTest {
               start one: up raft --nodes 3
             refused: there is no job 9
               jobs lists them
-            refused: a chunk is 64KiB to 64MiB
+            refused: the chunk size must be 64KiB to 64MiB
               the usual size is 8MiB
             refused: --chunk-size: "big" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
@@ -240,7 +240,7 @@ class MistakesTest {
             "  write 0% to 100% after the link: node1 -> node2 20%",
             "refused: a node has no link to itself",
             "  like this: node1 -> node2, or both ways: node1 <-> node2",
-            "refused: a partition has two sides at least",
+            "refused: a partition needs at least two sides",
             "  like this: partition node1,node2 | node3,node4,node5",
             "refused: node1 is not paused",
             "refused: node1 is running already",
@@ -258,7 +258,7 @@ class MistakesTest {
             "refused: "
                 + home
                 + " holds the data of another cluster: basic of 1 node in 1 zone, 1 replica",
-            "  up basic --nodes 1 --zones 1 --replicas 1 goes on with it; reset removes it");
+            "  up basic --nodes 1 --zones 1 --replicas 1 starts it again; reset removes it");
     assertThat(other.status()).isEqualTo(2);
 
     List<String> lines =

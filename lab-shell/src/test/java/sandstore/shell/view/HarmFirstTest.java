@@ -159,4 +159,16 @@ final class HarmFirstTest {
                     + " }");
     assertThat(picture(scene)).contains("│ S3 Put b/k", "│ " + shown);
   }
+
+  @Test
+  void aCopyThatWasNeverStoredIsMissingFromTheCount() {
+    Scene scene =
+        Scene.five()
+            .surveyed(1, 1)
+            .reports("node1", "replication_counted { copies { wanted: 3 minimum: 2 } }");
+    assertThat(ChunkRows.at(scene.now()))
+        .filteredOn(ChunkRow::isDegraded)
+        .extracting(ChunkRow::summary)
+        .containsExactly("1 of 3 copies");
+  }
 }

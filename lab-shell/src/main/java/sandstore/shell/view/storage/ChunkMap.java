@@ -27,6 +27,7 @@ import sandstore.proto.SurveyStamp;
 import sandstore.proto.SurveyedChunk;
 import sandstore.proto.SurveyedCopy;
 import sandstore.proto.SurveyedFile;
+import sandstore.wire.member.WriteRule;
 
 /**
  * The files and chunks of the last survey, with the events since then. So a write appears at once,
@@ -79,7 +80,11 @@ final class ChunkMap {
       applied.removeIf(at -> at.order() <= stamp.getAfterOrder());
       applied.forEach(at -> apply(at.event()));
     }
-    List<Object> now = List.of(view.abilities(), view.nodeIds(NodeView::leads));
+    List<Object> now =
+        List.of(
+            view.abilities(),
+            view.writeRule().map(WriteRule::wanted),
+            view.nodeIds(NodeView::leads));
     if (surveyed || !waiting.isEmpty() || !now.equals(nodes)) {
       for (LabEvent at : Iterables.consumingIterable(waiting)) {
         remember(at.event());

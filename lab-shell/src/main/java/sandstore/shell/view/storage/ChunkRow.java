@@ -60,10 +60,12 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
    * Where a chunk is.
    *
    * @param margin how many more nodes may fail; negative if too few are left
+   * @param tooFew whether fewer copies count than the chunk should have
    * @param amount the copies that count: {@code 3 copies}, or {@code 4 of 5, 3 needed}
    * @param remark about copies that do not count, repair and sharing; may be empty
    */
-  public record Copies(Map<NodeId, Cell> cells, int margin, String amount, String remark) {
+  public record Copies(
+      Map<NodeId, Cell> cells, int margin, boolean tooFew, String amount, String remark) {
     /** {@code 2 of 3} for an amount that begins so; otherwise the whole amount. */
     public String briefAmount() {
       return amount.replaceFirst("( of \\d+).*", "$1");
@@ -77,13 +79,14 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
   /** Whether a file lacks a copy that it should have. */
   public boolean isDegraded() {
     return owner == Owner.FILE
-        && copies.cells.values().stream()
-            .anyMatch(
-                cell ->
-                    cell.state == State.CORRUPT
-                        || cell.state == State.WRITING
-                        || cell.state == State.OFFLINE
-                        || cell.state == State.MISSING);
+        && (copies.tooFew
+            || copies.cells.values().stream()
+                .anyMatch(
+                    cell ->
+                        cell.state == State.CORRUPT
+                            || cell.state == State.WRITING
+                            || cell.state == State.OFFLINE
+                            || cell.state == State.MISSING));
   }
 
   public Ink ink() {

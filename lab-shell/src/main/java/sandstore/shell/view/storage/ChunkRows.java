@@ -32,6 +32,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeAbility;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.member.WriteRule;
 
 /**
  * Groups chunks by file: uploads first, then the least safe files, and among equally safe files the
@@ -165,6 +166,7 @@ public final class ChunkRows {
                       chunk.getData(),
                       chunk.getParity(),
                       chunk.getPartial(),
+                      owner,
                       remark),
                   unused -> copies(chunk, owner, remark));
           ChunkRow run = rows.isEmpty() ? null : rows.get(rows.size() - 1);
@@ -203,16 +205,25 @@ public final class ChunkRows {
     int live = (int) (coded ? stored.distinct() : stored).count();
     int unavailable =
         Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.OFFLINE));
+    int wanted =
+        chunk.getListedCount() == 0 || owner == ChunkRow.Owner.NONE
+            ? 0
+            : code.nodes(view.writeRule().map(WriteRule::wanted).orElse(0));
+    int total = Math.max(wanted, live + unavailable);
+    boolean unknown = cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN));
     String amount =
         code.isCoded()
             ? "%s of %s, %s needed".formatted(live, code.nodes(0), code.needed())
-            : (unavailable > 0 ? live + " of " : "")
-                + EventSentence.count(live + unavailable, coded ? "fragment" : "copy");
+            : (live < total ? live + " of " : "")
+                + EventSentence.count(total, coded ? "fragment" : "copy");
     return new ChunkRow.Copies(
         cells,
         live - code.needed(),
-        (cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN)) ? "at least " : "") + amount,
-        Stream.concat(shortfall(cells), Stream.of(remark))
+        live < total && !unknown,
+        (unknown ? "at least " : "") + amount,
+        Stream.concat(
+                shortfall(cells),
+                Stream.of(live < total ? remark.replaceFirst("^repaired(, )?", "") : remark))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", ")));
   }
