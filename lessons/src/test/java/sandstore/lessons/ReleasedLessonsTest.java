@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -86,10 +88,11 @@ class ReleasedLessonsTest {
         .doesNotContain("Remarks");
   }
 
-  @Test
-  void eachEditionWithoutRecapsIsStillGraded() throws IOException {
-    assertThat(Files.readAllLines(RELEASED.resolve("editions-a138d7e6.txt")))
-        .hasSize(43)
+  @ParameterizedTest
+  @CsvSource({"a138d7e6, 43", "1037146e, 46"})
+  void eachEditionOfALaterReleaseIsStillGraded(String release, int count) throws IOException {
+    assertThat(Files.readAllLines(RELEASED.resolve("editions-" + release + ".txt")))
+        .hasSize(count)
         .allMatch(
             line ->
                 LessonCatalog.graded().stream()
