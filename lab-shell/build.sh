@@ -82,7 +82,7 @@ stop_building() {
 
 interrupted() {
   stop_building
-  say "lab: stopped; the next start goes on from here."
+  say "lab: stopped; the next start continues the build."
   trap - EXIT
   exit 130
 }
@@ -176,11 +176,11 @@ explain_failure() {
     tail -n 12 "$log" >&2
   fi
   if grep -q -e 'Could not transfer' -e 'Could not resolve' -e 'Unknown host' -e 'Cannot access' "$log"; then
-    say "Check the connection to the network, then run lab again: it goes on where it stopped."
+    say "Check the connection to the network, then run lab again: the build continues where it stopped."
   elif grep -q 'No compiler is provided' "$log"; then
     say "This Java cannot compile: install a JDK, or set JAVA_HOME to one."
   else
-    say "Repair what it names and run lab again. The whole log: $log"
+    say "Fix these errors and run lab again. The whole log: $log"
   fi
   exit 2
 }
@@ -275,7 +275,7 @@ make_archive() {
     mv "$archive.new" "$archive"
     [ ! -f "$nodes.new" ] || mv "$nodes.new" "$nodes"
   else
-    say "No archive of loaded classes: the training run did not end well." 2>>"$log"
+    say "No archive of loaded classes: the training run failed." 2>>"$log"
     rm -f "$archive.new"
   fi
   : >"$archive.tried" # not again for this build, however it went

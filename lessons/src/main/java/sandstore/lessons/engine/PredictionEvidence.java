@@ -141,7 +141,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
   /**
    * A refused pre-vote does not explain the result if the refusing node later entered that term.
    */
-  private boolean isOutdated(Event event) {
+  boolean isOutdated(Event event) {
     NodeId node = new NodeId(event.getNode());
     return Decisions.applies(event, RaftRule.LEADER_LEASE)
         && after.hasNode(node, now -> now.term() >= event.getRuleApplied().getTerm());

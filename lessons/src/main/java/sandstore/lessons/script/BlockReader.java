@@ -191,7 +191,7 @@ final class BlockReader {
         body.clauses.stream().filter(c -> GUIDING.contains(c.kind())).toList();
     if (checks.size() + guiding.size() + deadEnds.size() != body.clauses.size()
         || !body.choices.isEmpty()) {
-      wrong(line, kind + " has checks (check, hold, never), and no choices");
+      wrong(line, kind + " takes checks (check, hold, never), but no choices");
     }
     for (NamedCondition offer : guiding) {
       if (checks.stream().noneMatch(c -> c.name().equals(offer.name()))) {
@@ -202,10 +202,10 @@ final class BlockReader {
       wrong(line, "two of its checks have the same name");
     }
     if (checks.stream().allMatch(c -> c.kind() == Kind.NEVER)) {
-      wrong(line, kind + " checks nothing: check NAME: CONDITION");
+      wrong(line, kind + " needs at least one line like check NAME: CONDITION");
     }
     if (kind.equals("try") && body.text().isEmpty()) {
-      wrong(line, "try does not say what to do");
+      wrong(line, "try needs text that tells the learner what to do");
     }
     Duration within = timeout(keys.getOrDefault("within", ""), line);
     return new ScreenPart.Task(
@@ -241,7 +241,7 @@ final class BlockReader {
     }
     Matcher matcher = DURATION.matcher(text);
     if (!matcher.matches()) {
-      wrong(line, "within is a duration as 5s or 500ms, not " + text);
+      wrong(line, "within must be a duration such as 5s or 500ms, not " + text);
       return USUAL_TIMEOUT;
     }
     long n = Long.parseLong(matcher.group(1));
@@ -252,7 +252,7 @@ final class BlockReader {
           default -> Duration.ofMinutes(n);
         };
     if (within.compareTo(LONGEST_TIMEOUT) > 0) {
-      wrong(line, "within is at most 2m");
+      wrong(line, "within must be at most 2m");
     }
     return within;
   }
@@ -269,18 +269,20 @@ final class BlockReader {
       wrong(
           line,
           kind.equals("predict")
-              ? "predict needs one `when: CONDITION`: from then on it can be graded"
-              : "ask is graded at once, without when");
+              ? "predict needs one `when: CONDITION`, which says when to grade the answer"
+              : "ask is graded at once, so it takes no `when:`");
     }
     if (body.choices.size() < 2 || !body.choices.keySet().equals(right.keySet())) {
-      wrong(line, kind + " needs choices a) b) .. and for each `right a: CONDITION`");
+      wrong(
+          line,
+          kind + " needs choices a) b) .., and for each choice a line like `right a: CONDITION`");
     }
     if (body.because.isEmpty()) {
       wrong(line, kind + " needs `because: TEXT`");
     }
     if (body.clauses.stream()
         .anyMatch(c -> CHECKS.contains(c.kind()) || GUIDING.contains(c.kind()))) {
-      wrong(line, kind + " has no checks; those are for try and expect");
+      wrong(line, kind + " takes no checks; those are for try and expect");
     }
     return new ScreenPart.Question(
         id,
@@ -305,7 +307,7 @@ final class BlockReader {
     for (Lesson.Hints hint : hints) {
       known(hint.of(), tasks, hint.line());
       if (hint.steps().isEmpty()) {
-        wrong(hint.line(), "a hint has steps: 1. ..");
+        wrong(hint.line(), "a hint needs numbered steps: 1. ..");
       }
       if (!hinted.add(hint.of())) {
         wrong(hint.line(), "there are two hints for " + hint.of());

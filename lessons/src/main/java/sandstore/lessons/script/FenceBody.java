@@ -62,7 +62,7 @@ final class FenceBody {
                 + " `when: CONDITION` or `because: TEXT`; names are small letters, digits, -");
       } else if (!body.clauses.isEmpty() || !body.because.isEmpty()) {
         if (!line.isBlank()) {
-          wrong.accept(firstLine + i, "text stands before the first clause");
+          wrong.accept(firstLine + i, "text must come before the first clause");
         }
       } else if (chosen.matches()) {
         choice = chosen.group(1);

@@ -128,7 +128,7 @@ public final class LessonReader {
   private static String option(FrontMatter matter, String key, String pattern, String example) {
     String value = matter.text(key, "");
     if (!value.isEmpty() && !value.matches(pattern)) {
-      matter.wrong(key, key + " has a value like " + example);
+      matter.wrong(key, key + " needs a value like " + example);
     }
     return value.matches(pattern) ? " --" + key + " " + value : "";
   }
@@ -165,7 +165,7 @@ public final class LessonReader {
         wrong(
             screens.get(i).line(),
             1,
-            "a task with aid=none stands on the last screen, after the guided ones");
+            "a task with aid=none must be on the last screen, after the guided ones");
       }
     }
   }
@@ -319,7 +319,7 @@ public final class LessonReader {
       Iterables.filter(parts, ScreenPart.Typing.class)
           .forEach(typing -> puzzleSetup.addAll(typing.lines()));
     } else if (parts.stream().anyMatch(p -> !(p instanceof ScreenPart.Prose))) {
-      wrong(parts.get(0).line(), 1, "a block stands before the first screen (## Title)");
+      wrong(parts.get(0).line(), 1, "a block must come after the heading of a screen (## Title)");
     }
     parts = new ArrayList<>();
   }
@@ -339,8 +339,7 @@ public final class LessonReader {
     @Override
     public void visit(FencedCodeBlock fence) {
       if (BlockReader.plays(fence)) {
-        wrong(
-            firstLine(fence), 1, "the lab plays no block in a list or quotation: do not indent it");
+        wrong(firstLine(fence), 1, "a block in a list or quotation is not run: do not indent it");
       }
     }
   }

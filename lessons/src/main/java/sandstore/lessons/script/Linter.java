@@ -89,10 +89,10 @@ public final class Linter {
     }
     lesson.prerequisites().stream()
         .filter(p -> !others.contains(p))
-        .forEach(p -> wrong(1, "there is no lesson " + p + " that could come first"));
+        .forEach(p -> wrong(1, "there is no lesson " + p + " to use as a prerequisite"));
     lesson.screens().stream()
         .filter(s -> proseLines(s) > MOST_LINES_OF_PROSE)
-        .forEach(s -> wrong(s.line(), "this screen is too long to be one idea"));
+        .forEach(s -> wrong(s.line(), "this screen is too long; split it with another ## heading"));
   }
 
   private static long proseLines(Lesson.Screen screen) {
@@ -156,7 +156,7 @@ public final class Linter {
     String quoted = "`" + line.text() + "`: ";
     boolean list = words.length > 1 && words[0].equals("lesson") && words[1].equals("list");
     if (PLAYING.contains(words[0]) && !list) {
-      wrong(line.line(), quoted + "a lesson does not play itself");
+      wrong(line.line(), quoted + "a lesson must not run lesson commands");
     }
     if (line.text()
         .replaceAll("['\"\\\\]", "")

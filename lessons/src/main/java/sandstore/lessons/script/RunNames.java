@@ -101,7 +101,7 @@ final class RunNames {
 
   private void brace(Placeholder brace, Passage passage) {
     if (!brace.closed()) {
-      wrong(passage, brace.position(), "a { without its }; plain text has it as \\{");
+      wrong(passage, brace.position(), "a { without its }; for a literal brace, write \\{");
       return;
     }
     try {

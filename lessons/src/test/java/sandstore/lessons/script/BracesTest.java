@@ -24,6 +24,8 @@ class BracesTest {
         "{leader} leads. | node3 leads. | The leader leads.",
         "Now {leader} leads. | Now node3 leads. | Now the leader leads.",
         "It is over. {leader} leads. | It is over. node3 leads. | It is over. The leader leads.",
+        "dead now: {leader; no node} | dead now: node3 | dead now: no node",
+        "Recap: {leader; no node} leads. | Recap: node3 leads. | Recap: No node leads.",
         "In term {term} it won. | In term 7 it won. | In the term it won.",
         "The prompt says t{term}. | The prompt says t7. | The prompt says the term.",
         "The leader {leader} fell. | The leader node3 fell. | The leader fell.",

@@ -138,7 +138,7 @@ public record Deployment(
     if (options.replicas() < replicas) {
       throw new UsageException(
           "this cluster has " + replicas + " replicas, and that number can only rise",
-          "policy / --copies N gives new files fewer");
+          "to store new files with fewer copies: policy / --copies N");
     }
     if (options.replicas() > replicas) {
       requireNodesFor(options);

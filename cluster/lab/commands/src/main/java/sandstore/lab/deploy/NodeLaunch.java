@@ -69,9 +69,9 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
     if (staysRemoved()) {
       throw new IOException(
           node.id()
-              + " was removed from the cluster; without "
+              + " was removed from the cluster; if you move "
               + folder.resolve("data")
-              + " it joins as a new member");
+              + " away, it joins as a new member");
     }
     int port = node.address().getPort();
     InetSocketAddress at = file.listenAddress(node).at(port);
@@ -120,7 +120,7 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
     String cluster = identity.text("cluster", file.cluster());
     if (!owner.equals(node.id().name()) || !cluster.equals(file.cluster())) {
       throw new IOException(
-          "%s belongs to %s of cluster %s; without it, %s joins as a new member"
+          "%s belongs to %s of cluster %s; if you move it away, %s joins as a new member"
               .formatted(data, owner, cluster, node.id()));
     }
   }

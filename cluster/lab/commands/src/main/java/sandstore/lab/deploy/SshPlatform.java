@@ -76,7 +76,7 @@ public class SshPlatform implements Platform {
     String jar = System.getProperty("lab.jar", "");
     Path scripts = Path.of(System.getProperty("lab.root", "")).resolve("lab-shell");
     if (jar.isEmpty()) {
-      throw new UsageException("only a lab that the script lab has started can copy itself");
+      throw new UsageException("to copy the lab to hosts, start it with the script lab-shell/lab");
     }
     Path lab = file.file().resolveSibling("lab");
     DeployFiles.write(lab.resolve("lab.jar"), Files.readAllBytes(Path.of(jar)), "rw-------");

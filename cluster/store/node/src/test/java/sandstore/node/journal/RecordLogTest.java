@@ -324,8 +324,8 @@ class RecordLogTest {
     disk.failing = "force ";
     assertThatThrownBy(() -> append(3, 1, 3)).isInstanceOf(IOException.class);
     disk.failing = "";
-    assertThatThrownBy(() -> append(3, 1, 3)).hasMessageContaining("refuses changes");
-    assertThatThrownBy(() -> log.truncateSuffix(0)).hasMessageContaining("refuses changes");
+    assertThatThrownBy(() -> append(3, 1, 3)).hasMessageContaining("refuses writes");
+    assertThatThrownBy(() -> log.truncateSuffix(0)).hasMessageContaining("refuses writes");
     assertThat(picture()).isEqualTo("1..2 [1:t1]");
   }
 

@@ -217,7 +217,7 @@ final class StateComparison {
           manifest.getChunks(i).getId());
     }
     if (!store.holds(manifest, version.bytes())) {
-      throw new ModelDifferenceException(name + " has other bytes than were written");
+      throw new ModelDifferenceException(name + " differs from the bytes that were written");
     }
   }
 }

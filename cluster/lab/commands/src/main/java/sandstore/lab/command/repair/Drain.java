@@ -29,7 +29,7 @@ import sandstore.wire.member.WriteRule;
     description = "Copies a node's chunks to other nodes, and places no new chunks on it.",
     footer = {
       "The command status shows the progress, and when it is safe to remove the node. The node",
-      "keeps its own copies until it is removed. Repair drains a quarantined node unasked; for",
+      "keeps its own copies until it is removed. Repair drains a quarantined node by itself; for",
       "such a node, this command only waits until its chunks are safe.",
       "",
       "  drain node2",
