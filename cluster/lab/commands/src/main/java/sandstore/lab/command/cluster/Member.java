@@ -72,7 +72,9 @@ public final class Member implements LabCommand {
   @Option(names = "--learner", description = "add: the node receives the log, but does not vote")
   private boolean learner;
 
-  @Option(names = "--force", description = "remove: even if chunks become less safe or are lost, or writes stop")
+  @Option(
+      names = "--force",
+      description = "remove: even if chunks become less safe or are lost, or writes stop")
   private boolean force;
 
   @Override
