@@ -127,7 +127,9 @@ final class AdviceTrial {
         return;
       }
       assertThat(round).as("rounds of advice").isLessThan(MAX_ROUNDS);
-      type(answer.remedy(), 0, REMEDY_TIMEOUT);
+      assertThat(type(answer.remedy(), 0, REMEDY_TIMEOUT).status())
+          .as("the exit status of the remedy")
+          .isZero();
     }
   }
 

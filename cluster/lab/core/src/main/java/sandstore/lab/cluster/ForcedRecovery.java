@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.lab.cluster.hosts.FirstElection;
 import sandstore.lab.cluster.hosts.ProgressWait;
 import sandstore.lab.cluster.members.RecoveryPlan;
@@ -76,7 +75,7 @@ public record ForcedRecovery(
         lost.stream()
             .filter(
                 node ->
-                    (view.hasNode(node, DiskCommands::hasBadMetadata)
+                    (view.hasNode(node, NodeView::hasBadMetadata)
                             && Files.isDirectory(home.folder(node)))
                         || home.keptChunks(node).exist())
             .toList();
@@ -119,7 +118,7 @@ public record ForcedRecovery(
             "resume " + node.id() + ", or kill it");
       }
     }
-    if (view.nodes().values().stream().allMatch(n -> n.wiped() || DiskCommands.hasBadMetadata(n))) {
+    if (view.nodes().values().stream().allMatch(n -> n.wiped() || n.hasBadMetadata())) {
       throw new UsageException(
           "nothing can be recovered: no node has an intact log",
           "restore the home folder from a backup, or begin with an empty store: down; reset; up");

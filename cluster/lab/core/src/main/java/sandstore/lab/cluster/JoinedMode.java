@@ -3,7 +3,6 @@ package sandstore.lab.cluster;
 
 import java.util.Optional;
 import sandstore.lab.cluster.control.ClusterParts;
-import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.cluster.joined.JoinedCluster;
@@ -38,8 +37,7 @@ final class JoinedMode implements ClusterMode {
   /** An empty node asks for its next generation itself. */
   @Override
   public void start(Controls cluster, NodeId node) throws InterruptedException {
-    boolean bringsChunks =
-        feed.view().hasNode(node, n -> n.wiped() && DiskCommands.hasBadMetadata(n));
+    boolean bringsChunks = feed.view().hasNode(node, n -> n.wiped() && n.hasBadMetadata());
     cluster.processes().launch(node);
     joined.awaitReady(node);
     if (bringsChunks) {

@@ -2,6 +2,7 @@
 package sandstore.lab.process;
 
 import java.util.Optional;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.DiskFailed;
 import sandstore.wire.error.FileErrors;
 
@@ -16,7 +17,7 @@ public final class ExitCause {
   private static final String REFUSED = describe(2) + ": ";
 
   /** The cause for a node that the lab does not start, because its Raft log is gone. */
-  public static final String LOST_LOG = "it has lost its folder or its Raft log";
+  public static final String LOST_LOG = "it " + NodeView.LOST_FOLDER + " or its Raft log";
 
   /** The kinds of refusal for which the lab has advice. */
   public enum Kind {
@@ -48,7 +49,7 @@ public final class ExitCause {
     Kind kind =
         FileErrors.mentionsNoSpace(cause)
             ? Kind.NO_SPACE
-            : cause.contains("has lost its folder") ? Kind.LOST_FOLDER : Kind.OTHER;
+            : cause.contains(NodeView.LOST_FOLDER) ? Kind.LOST_FOLDER : Kind.OTHER;
     return Optional.of(new StartRefusal(kind, cause.substring(REFUSED.length())));
   }
 }

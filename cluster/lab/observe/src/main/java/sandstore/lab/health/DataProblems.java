@@ -120,10 +120,13 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
                 Problem.TO_FIX));
   }
 
-  /** The wipe of a quarantined node keeps its chunks. An older leader does not name the holders. */
+  /**
+   * A quarantined node keeps its chunks through a wipe or a recovery. An older leader does not name
+   * the holders.
+   */
   private boolean mayReturnChunks(NodeView node, ReplicationCounted count) {
-    if (node.wiped()) {
-      return !node.quarantined().isEmpty();
+    if (node.process() == NodeView.Process.EXITED && (node.wiped() || node.hasBadMetadata())) {
+      return node.hasBadMetadata();
     }
     return abilities.getOrDefault(node.id(), NodeAbilities.HEALTHY).has(NodeCondition.DISK_FAILING)
         || (count.hasCopies()

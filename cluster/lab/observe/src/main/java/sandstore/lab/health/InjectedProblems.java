@@ -79,8 +79,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             ? "some requests may be slow or fail"
             : others.isEmpty()
                 ? "no node reaches a majority"
-                : "new writes are not confirmed by "
-                    + NodeCondition.enumerate(NodeId.names(cutOff));
+                : "the cluster tolerates fewer failures, and some requests may be slow or fail";
     return Stream.of(
         Problem.fault(ProblemKind.CUT_LINKS, headline, effect)
             .on(isPartition ? cutOff : cuts.stream().flatMap(InjectedProblems::ends).toList())

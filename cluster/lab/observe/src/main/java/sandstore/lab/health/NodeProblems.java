@@ -29,8 +29,7 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
 
   /** Whether the node cannot serve again until its metadata is replaced. */
   static boolean needsWipe(NodeView node) {
-    return !node.wiped()
-        && (!node.quarantined().isEmpty() || node.exitCause().contains("has lost its folder"));
+    return !node.wiped() && node.hasBadMetadata();
   }
 
   /** Whether the node can start only as a new member, which a majority must admit. */

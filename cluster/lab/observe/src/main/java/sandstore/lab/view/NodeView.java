@@ -79,6 +79,9 @@ public record NodeView(
     boolean diskFull,
     boolean fsyncFailed) {
 
+  /** The words with which a node of any release refuses an incomplete folder. */
+  public static final String LOST_FOLDER = "has lost its folder";
+
   /**
    * What the operating system says. Only a node of a joined cluster can be unreachable: it may run
    * or not.
@@ -104,6 +107,11 @@ public record NodeView(
   /** Whether the node believes that it is leader, primary or single. */
   public boolean leads() {
     return ClusterView.leads(role);
+  }
+
+  /** Whether its last process was quarantined, or refused to start with an incomplete folder. */
+  public boolean hasBadMetadata() {
+    return !quarantined.isEmpty() || exitCause.contains(LOST_FOLDER);
   }
 
   public boolean alive() {

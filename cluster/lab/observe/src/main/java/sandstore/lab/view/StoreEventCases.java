@@ -56,6 +56,13 @@ final class StoreEventCases {
     if (count.hasCopies()) {
       view.repair = view.repair.withHealth(view.repair.health().with(count.getCopies()));
     }
+    if (count.hasCopies() && isLeader(view, node)) {
+      // Without consensus, a new primary can have a shorter log than the one that set a drain.
+      RepairState known =
+          view.repair.drainingIndex() > node.lastIndex ? view.repair.rewoundTo(0) : view.repair;
+      view.repair =
+          known.withDraining(NodeDraft.names(count.getDrainingList()), count.getAppliedIndex());
+    }
     if (count.hasLag() && isLeader(view, node)) {
       view.sites = view.sites.with(count.getLag());
     }

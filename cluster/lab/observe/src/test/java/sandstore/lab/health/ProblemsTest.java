@@ -80,6 +80,9 @@ final class ProblemsTest {
     stories.put(
         "chunks on a wiped node", counted(healthy().exited(3).lab(wipe("node3")), withoutSource()));
     stories.put(
+        "chunks that a quarantined node keeps",
+        counted(healthy().node(2, quarantine()).exited(2), withoutSource().clearRisks()));
+    stories.put(
         "two primaries",
         new Trace()
             .up("replicated", 2)
@@ -108,6 +111,17 @@ final class ProblemsTest {
             .spawned(2)
             .state(2, NodeState.newBuilder().setTopology("raft"), 3);
     assertThat(Problems.of(restarted.view())).isEmpty();
+  }
+
+  @Test
+  void aDrainEndsWithTheLogThatHadIt() {
+    Event.Builder drain = drain("node2");
+    drain.getDrainingSetBuilder().setIndex(9);
+    Trace trace = new Trace().up("replicated", 2).node(2, drain).primary(1, 1, "");
+    assertThat(Problems.of(trace.view()))
+        .extracting(Problem::kind)
+        .containsExactly(ProblemKind.DRAINING);
+    assertThat(Problems.of(counted(trace, ReplicationCounted.newBuilder()).view())).isEmpty();
   }
 
   @Test

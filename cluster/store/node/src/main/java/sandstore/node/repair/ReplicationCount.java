@@ -60,6 +60,7 @@ final class ReplicationCount {
             .setUnderReplicated(health.underReplicated())
             .setBlocked(failed.describe(health.blocked()))
             .setRisks(health.risks())
+            .addAllDraining(NodeId.names(now.namespace().draining()))
             .setCopies(
                 CopyCounts.newBuilder().setWanted(copies.wanted()).setMinimum(copies.minimum()))
             .addAllBelievedAlive(alive.map(NodeId::name).toList());

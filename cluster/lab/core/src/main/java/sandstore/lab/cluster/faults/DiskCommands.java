@@ -12,7 +12,6 @@ import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
-import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
@@ -108,7 +107,7 @@ public record DiskCommands(
       // On basic, no other node has the metadata that names the chunks.
       kept =
           stateFile.spec().topology() != TopologyKind.BASIC
-              && feed.view().hasNode(node, DiskCommands::hasBadMetadata)
+              && feed.view().hasNode(node, NodeView::hasBadMetadata)
               && processes.keepChunks(node);
     } catch (IOException e) {
       throw failed(node + " was not wiped, because its chunks could not be saved", e);
@@ -125,15 +124,6 @@ public record DiskCommands(
       throw failed("the data of " + node + " may be only partly deleted", e);
     }
     return kept;
-  }
-
-  /** Whether the node's last process was quarantined, or refused its incomplete folder. */
-  public static boolean hasBadMetadata(NodeView node) {
-    return !node.quarantined().isEmpty()
-        || node.exitCause().equals(ExitCause.LOST_LOG)
-        || ExitCause.refusal(node.exitCause())
-            .filter(refusal -> refusal.kind() == ExitCause.Kind.LOST_FOLDER)
-            .isPresent();
   }
 
   /** Throws a usage error if the node runs. */
