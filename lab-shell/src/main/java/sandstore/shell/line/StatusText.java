@@ -99,6 +99,10 @@ final class StatusText {
     }
     String separator = "  ";
     for (Problem problem : problems) {
+      if (separator.equals("; ") && line.length() + 2 + problem.headline().length() >= columns) {
+        line.append("; …");
+        break;
+      }
       line.styled(
           DEFAULT.foreground(HealthHeadlines.isHarmful(problem) ? RED : YELLOW),
           separator + problem.headline());

@@ -155,7 +155,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
             ? ""
             : "in " + content.view().sites().siteOf(NodeId.CLIENT) + " ";
     box.text(1, 0, " client " + site, nameInk(box, NodeId.CLIENT, Ink.STRONG));
-    box.text(2, 1, Canvas.fitPath(scene.operation(), room), Ink.PLAIN);
+    box.text(2, 1, RowSections.shortened(scene.operation(), room), Ink.PLAIN);
     int done = (int) (scene.progress() * room);
     box.text(
         2,

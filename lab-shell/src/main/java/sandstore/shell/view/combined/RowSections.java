@@ -229,8 +229,8 @@ record RowSections(PictureContent content, NodeColumns columns) {
   }
 
   /** Keeps the command whole, and shortens its path. */
-  private static String shortened(String label, int room) {
-    int path = label.indexOf(' ') + 1;
+  static String shortened(String label, int room) {
+    int path = label.indexOf(' ', label.startsWith("S3 ") ? 3 : 0) + 1;
     return path == 0 || path >= room
         ? Canvas.fit(label, room)
         : label.substring(0, path) + Canvas.fitPath(label.substring(path), room - path);

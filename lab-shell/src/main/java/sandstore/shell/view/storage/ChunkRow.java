@@ -85,7 +85,6 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
                     cell ->
                         cell.state == State.CORRUPT
                             || cell.state == State.WRITING
-                            || cell.state == State.OFFLINE
                             || cell.state == State.MISSING));
   }
 

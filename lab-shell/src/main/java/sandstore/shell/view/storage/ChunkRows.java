@@ -209,7 +209,7 @@ public final class ChunkRows {
         chunk.getListedCount() == 0 || owner == ChunkRow.Owner.NONE
             ? 0
             : code.nodes(view.writeRule().map(WriteRule::wanted).orElse(0));
-    int total = Math.max(wanted, live + unavailable);
+    int total = wanted > 0 ? Math.max(wanted, live) : live + unavailable;
     boolean unknown = cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN));
     String amount =
         code.isCoded()
@@ -219,10 +219,10 @@ public final class ChunkRows {
     return new ChunkRow.Copies(
         cells,
         live - code.needed(),
-        live < total && !unknown,
+        live < total && (unavailable > 0 || !unknown),
         (unknown ? "at least " : "") + amount,
         Stream.concat(
-                shortfall(cells),
+                shortfall(cells, live < total),
                 Stream.of(live < total ? remark.replaceFirst("^repaired(, )?", "") : remark))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", ")));
@@ -279,12 +279,12 @@ public final class ChunkRows {
   /**
    * Says why a chunk is less safe than its cells suggest: {@code 1 cut off}, {@code in one site}.
    */
-  private Stream<String> shortfall(Map<NodeId, ChunkRow.Cell> cells) {
+  private Stream<String> shortfall(Map<NodeId, ChunkRow.Cell> cells, boolean tooFew) {
     Map<NodeCondition, Integer> uncounted = new EnumMap<>(NodeCondition.class);
     Set<String> sites = new HashSet<>();
     cells.forEach(
         (node, cell) -> {
-          if (cell.state() == ChunkRow.State.OFFLINE) {
+          if (tooFew && cell.state() == ChunkRow.State.OFFLINE) {
             whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
           } else if (cell.state() == ChunkRow.State.STORED && !view.sites().isEmpty()) {
             sites.add(view.sites().siteOf(node));
