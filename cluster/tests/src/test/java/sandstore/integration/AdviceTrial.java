@@ -73,9 +73,11 @@ final class AdviceTrial {
     }
 
     boolean isFinal() {
-      return says("nothing wrong")
-          || (kinds.contains("lost_chunks")
-              && Set.of("lost_chunks", "damaged_copies", "site_lag").containsAll(kinds));
+      Set<String> lasting =
+          kinds.contains("lost_chunks")
+              ? Set.of("lost_writes", "lost_chunks", "damaged_copies", "site_lag")
+              : Set.of("lost_writes");
+      return kinds.isEmpty() ? says("nothing wrong") : lasting.containsAll(kinds);
     }
   }
 
@@ -156,7 +158,7 @@ final class AdviceTrial {
       assertThat(written).as("the put succeeded").isEqualTo(!noWrites);
     }
     boolean noReads = noMetadata || after.says("chunks? (is|are) (lost|unreadable)");
-    if (noReads || !uncertain) {
+    if (noReads || !(uncertain || after.says("may be unreadable"))) {
       assertThat(read).as("the get succeeded").isEqualTo(!noReads);
     }
     if (after.isFinal()) {

@@ -38,6 +38,19 @@ final class DamagedReplicaTest {
   }
 
   @Test
+  void whyAndStatusNameAWriteThatOnlyTheWipedNodeHad() {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up replicated --nodes 2");
+      lab.awaitQuiet();
+      lab.ok("kill node2; mkdir /gone --timeout 60s; kill node1; wipe node1; why; status");
+      for (String command : List.of("why", "status")) {
+        assertThat(lab.result(command).text())
+            .anyMatch(line -> line.contains("the store lost an acknowledged write: mkdir /gone"));
+      }
+    }
+  }
+
+  @Test
   void aPrimaryWithTheOnlyNamespaceReportsItsDamagedLogAndKeepsServing() {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up replicated --nodes 2; put --text kept /a");

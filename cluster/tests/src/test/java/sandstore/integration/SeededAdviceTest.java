@@ -22,7 +22,7 @@ final class SeededAdviceTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
+  @ValueSource(ints = {1, 2, 4, 129})
   void theAdviceWorksOnEachTopology(int seed) {
     run(seed);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sandstore.lab.health.LostWrites;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
@@ -16,10 +17,12 @@ import sandstore.lab.view.NodeView;
 /**
  * Chooses the headlines of {@link Problems} for the top of a picture.
  *
- * @param loss see {@link LostWrites#headline}
  * @param problems worst first
  */
-public record HealthHeadlines(Optional<String> loss, List<Problem> problems) {
+public record HealthHeadlines(List<Problem> problems) {
+  private static final ViewMemory<LostWrites> LOST_WRITES =
+      new ViewMemory<>(LostWrites::new, LostWrites::add);
+
   /**
    * A status bar has its own fields for the leaders, the quorum, the invariants and the injected
    * faults.
@@ -37,8 +40,14 @@ public record HealthHeadlines(Optional<String> loss, List<Problem> problems) {
           ProblemKind.BAD_LINKS,
           ProblemKind.INJECTED_FAULT);
 
+  /** The problems at a moment. */
   public static HealthHeadlines at(Moment moment) {
-    return new HealthHeadlines(LostWrites.at(moment), Problems.of(moment.view()));
+    return new HealthHeadlines(Problems.of(moment.view(), lossAt(moment)));
+  }
+
+  /** The {@link LostWrites#headline} at a moment. */
+  static Optional<String> lossAt(Moment moment) {
+    return LOST_WRITES.read(moment, writes -> writes.headline(moment.nowNanos()));
   }
 
   /** Whether the problem loses data, or makes reads or writes fail. */
@@ -46,9 +55,9 @@ public record HealthHeadlines(Optional<String> loss, List<Problem> problems) {
     return problem.severity().compareTo(ProblemKind.Severity.UNAVAILABLE) <= 0;
   }
 
-  /** Whether a write was lost, or some problem is harmful. */
+  /** Whether some problem is harmful. */
   public boolean hasHarm() {
-    return loss.isPresent() || problems.stream().anyMatch(HealthHeadlines::isHarmful);
+    return problems.stream().anyMatch(HealthHeadlines::isHarmful);
   }
 
   /**
@@ -56,7 +65,7 @@ public record HealthHeadlines(Optional<String> loss, List<Problem> problems) {
    * cluster.
    */
   public List<String> alerts(ClusterView view) {
-    List<String> harm = new ArrayList<>(loss.stream().toList());
+    List<String> harm = new ArrayList<>();
     List<String> lesser = new ArrayList<>();
     for (Problem problem : problems) {
       boolean shown =

@@ -56,8 +56,9 @@ final class HarmFirstTest {
             .committed("node2", 5)
             .succeeded("put", "/kept", 5)
             .truncated("node1", 5, 5, 1, "CommitFile /essay");
-    assertThat(LostWrites.at(scene.now())).contains("lost an acknowledged write: put /essay");
-    assertThat(LostWrites.at(scene.after(61_000).now())).isEmpty();
+    assertThat(HealthHeadlines.lossAt(scene.now()))
+        .contains("lost an acknowledged write: put /essay");
+    assertThat(HealthHeadlines.lossAt(scene.after(61_000).now())).isEmpty();
   }
 
   @Test
@@ -67,8 +68,10 @@ final class HarmFirstTest {
             .succeeded("put", "/a", 5)
             .truncated("node1", 5, 6, 1, "CommitFile /a")
             .truncated("node2", 5, 6, 1, "CommitFile /a");
-    assertThat(LostWrites.at(retried.now())).isEmpty();
-    assertThat(LostWrites.at(Stories.calm().reports("lab", "node_wiped { node: 'node1' }").now()))
+    assertThat(HealthHeadlines.lossAt(retried.now())).isEmpty();
+    assertThat(
+            HealthHeadlines.lossAt(
+                Stories.calm().reports("lab", "node_wiped { node: 'node1' }").now()))
         .isEmpty();
   }
 

@@ -2,10 +2,10 @@
 package sandstore.shell.view.combined;
 
 import java.util.StringJoiner;
+import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
-import sandstore.shell.view.ClientWrites;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 

@@ -31,7 +31,7 @@ final class StateSentence {
   private StateSentence() {}
 
   static String of(ClusterView view, HealthHeadlines health) {
-    List<String> clauses = new ArrayList<>(health.loss().stream().toList());
+    List<String> clauses = new ArrayList<>();
     List<String> lesser = new ArrayList<>();
     for (Problem problem : health.problems()) {
       (HealthHeadlines.isHarmful(problem) ? clauses : lesser).add(clause(view, problem));

@@ -21,7 +21,7 @@ public final class StorySection implements PageSection {
 
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
-    var health = new HealthHeadlines(client.lostWrites.headline(nanos), Problems.of(view));
+    var health = new HealthHeadlines(Problems.of(view, client.lostWrites.headline(nanos)));
     state.replace(
         "story",
         Map.of(

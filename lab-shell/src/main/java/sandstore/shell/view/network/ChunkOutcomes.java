@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkSent;
 import sandstore.proto.Event;
-import sandstore.shell.view.ClientWrites;
 
 /** What became of the chunks that the client sent, according to the events of the last seconds. */
 final class ChunkOutcomes {

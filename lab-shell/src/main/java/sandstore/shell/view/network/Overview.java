@@ -8,14 +8,13 @@ import java.util.StringJoiner;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
-import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.lab.view.SiteText;
 import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.LegendEntry;
-import sandstore.shell.view.LostWrites;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
@@ -157,8 +156,10 @@ public final class Overview implements View {
     view.leaders().forEach(n -> leader.add(n.id() + " leads in term " + n.term()));
     String nodes = EventSentence.count(view.nodes().size(), "node");
     lines.add(view.topology() + " with " + nodes + ": " + leader + ".");
-    LostWrites.at(moment).ifPresent(loss -> lines.add("The store " + loss + "."));
-    Problems.of(view).forEach(problem -> lines.add("Problem: " + problem.sentence() + "."));
+
+    HealthHeadlines.at(moment)
+        .problems()
+        .forEach(problem -> lines.add("Problem: " + problem.sentence() + "."));
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
       for (List<NodeId> side : sides) {

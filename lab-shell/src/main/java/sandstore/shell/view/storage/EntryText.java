@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
-import sandstore.shell.view.ClientWrites;
 import sandstore.shell.view.Moment;
 
 /**

@@ -4,7 +4,6 @@ package sandstore.lab.explain;
 import java.util.List;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
-import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
@@ -51,6 +50,6 @@ final class CitedProblems {
     view.nodeFaults().stream()
         .filter(NodeFault::isFault)
         .forEach(rule -> story.citeNewest(e -> e.getFaultSet().getNodeRule().equals(rule)));
-    return Problems.of(view);
+    return story.problems();
   }
 }

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.health.Problem;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
@@ -40,6 +42,11 @@ final class EventStory {
   /** The view after the last event. */
   ClusterView view() {
     return view;
+  }
+
+  /** The problems after the last event, worst first. */
+  List<Problem> problems() {
+    return Problems.of(timeline);
   }
 
   /** The messages of one kind that are held after the last event, oldest first. */

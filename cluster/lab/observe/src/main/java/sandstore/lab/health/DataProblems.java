@@ -97,7 +97,7 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
     if (chunks == 0) {
       return count.getTolerance().getNodes() < 0
           ? Stream.of(lost("some chunks are"))
-          : Stream.empty();
+          : onFailingDisks(count);
     }
     List<NodeId> holders = view.nodeIds(node -> mayReturnChunks(node, count));
     if (holders.isEmpty()) {
@@ -118,6 +118,25 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
             .causedBy(
                 faults.disabling(holders, ProblemKind.DISK_FAULT, ProblemKind.NODE_BEHIND),
                 Problem.TO_FIX));
+  }
+
+  /** The leader counts a copy on a failing disk until a scrub has tried to read it. */
+  private Stream<Problem> onFailingDisks(ReplicationCounted count) {
+    List<NodeId> failing =
+        lacking(
+            node ->
+                !node.has(NodeCondition.DISK_FAILING)
+                    || !node.without(NodeCondition.DISK_FAILING).servesChunks());
+    if (!count.hasTolerance() || failing.size() <= count.getTolerance().getNodes()) {
+      return Stream.empty();
+    }
+    String headline =
+        abilities.values().stream().anyMatch(NodeAbilities::servesChunks)
+            ? "some chunks may be unreadable"
+            : "all chunks are unreadable";
+    return Stream.of(
+        new Problem(ProblemKind.UNREADABLE_CHUNKS, headline, headline)
+            .causedBy(faults.disabling(failing, ProblemKind.DISK_FAULT), Problem.TO_FIX));
   }
 
   /**

@@ -5,6 +5,8 @@ import java.util.Locale;
 
 /** The kinds of problems, worst first. */
 public enum ProblemKind {
+  /** In the last minute, an acknowledged write has disappeared from all logs. */
+  LOST_WRITES(Severity.DATA_LOSS),
   BROKEN_INVARIANT(Severity.DATA_LOSS),
   /** Several primaries accept writes. */
   SPLIT_BRAIN(Severity.DATA_LOSS),

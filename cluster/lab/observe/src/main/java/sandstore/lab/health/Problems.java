@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sandstore.lab.event.EventTimeline;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Failure;
 import sandstore.wire.NodeId;
@@ -20,7 +21,22 @@ public final class Problems {
 
   private Problems() {}
 
-  /** All problems, worst first; none if the cluster is healthy, or no cluster is up. */
+  /** All problems after the last event, worst first. It reads each event of the timeline once. */
+  public static List<Problem> of(EventTimeline timeline) {
+    return of(timeline.viewAt(timeline.last()), LostWrites.after(timeline));
+  }
+
+  /** The same for a caller that follows the events, and has the {@link LostWrites#headline}. */
+  public static List<Problem> of(ClusterView view, Optional<String> lostWrites) {
+    Optional<Problem> loss =
+        lostWrites.map(
+            headline ->
+                new Problem(ProblemKind.LOST_WRITES, headline, "the store " + headline)
+                    .otherwise("no command restores a lost write, so repeat it"));
+    return Stream.concat(loss.stream(), of(view).stream()).toList();
+  }
+
+  /** The problems of the present state, worst first; none if it is healthy, or no cluster is up. */
   public static List<Problem> of(ClusterView view) {
     if (view.topology().isEmpty()) {
       return List.of();

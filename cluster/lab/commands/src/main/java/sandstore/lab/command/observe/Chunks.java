@@ -92,7 +92,7 @@ public final class Chunks implements LabCommand {
     }
     FaultToleranceText.Summary summary = new FaultToleranceText(view).summary(cluster);
     text.addAll(summary.text());
-    List<Problem> problems = Problems.of(view);
+    List<Problem> problems = Problems.of(cluster.events().snapshot());
     text.addAll(ProblemText.lines(problems));
     context.result(
         "chunks",

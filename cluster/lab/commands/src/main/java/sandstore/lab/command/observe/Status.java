@@ -93,7 +93,12 @@ public final class Status implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     ClusterView view = CountedView.of(context);
-    List<Problem> problems = Problems.of(view);
+    List<Problem> problems =
+        context
+            .lab()
+            .cluster()
+            .map(cluster -> Problems.of(cluster.events().snapshot()))
+            .orElse(List.of());
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
     fields.put("problems", ProblemText.fields(problems));
     List<String> text = new ArrayList<>();

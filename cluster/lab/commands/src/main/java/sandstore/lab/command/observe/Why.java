@@ -98,7 +98,7 @@ public final class Why implements LabCommand {
             "details",
             explanation.details(),
             "problems",
-            ProblemText.fields(Problems.of(events.viewAt(events.last())))),
+            ProblemText.fields(Problems.of(events))),
         text);
   }
 

@@ -90,7 +90,7 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     if (leader != null && leader.hasReplication()) {
       addDataHealth(leader.getReplication(), page);
     }
-    addProblems(Problems.of(view), page);
+    addProblems(Problems.of(cluster.events().snapshot()), page);
     if (!view.sites().isEmpty()) {
       addSites(view.siteState(), led, page);
     }

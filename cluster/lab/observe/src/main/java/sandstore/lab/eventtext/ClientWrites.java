@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.shell.view;
+package sandstore.lab.eventtext;
 
 import java.util.Set;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
@@ -20,7 +19,7 @@ public final class ClientWrites {
   }
 
   /** The log index of the write that the event acknowledges; 0 for other events. */
-  static long acknowledgedIndex(Event event) {
+  public static long acknowledgedIndex(Event event) {
     RequestServed request = event.getRequestServed();
     if (request.getWrites()) {
       return request.getStatus() < 300 && !request.getAnswerLost() ? request.getIndex() : 0;
@@ -29,7 +28,7 @@ public final class ClientWrites {
   }
 
   /** The write that the event acknowledges, such as {@code put /a}. */
-  static String name(Event event) {
+  public static String name(Event event) {
     return Style.sanitize(
         event.hasRequestServed()
             ? s3Name(event.getRequestServed().getOperation(), event.getRequestServed().getKey())

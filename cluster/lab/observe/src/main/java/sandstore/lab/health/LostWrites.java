@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.shell.view;
+package sandstore.lab.health;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.view.LogTerms;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
@@ -25,8 +27,6 @@ import sandstore.proto.Role;
 public final class LostWrites {
   private static final int MAX_INDEXES = 2_000;
   private static final long NEWS_NANOS = 60_000_000_000L;
-  private static final ViewMemory<LostWrites> MEMORY =
-      new ViewMemory<>(LostWrites::new, LostWrites::add);
 
   /**
    * One log entry. Its holders are the nodes that have it, each with the incarnation that wrote it.
@@ -52,9 +52,14 @@ public final class LostWrites {
 
   private long lossNanos;
 
-  /** The {@link #headline} at a moment. */
-  public static Optional<String> at(Moment moment) {
-    return MEMORY.read(moment, writes -> writes.headline(moment.nowNanos()));
+  /** The {@link #headline} after the last event of a timeline. */
+  static Optional<String> after(EventTimeline timeline) {
+    LostWrites writes = new LostWrites();
+    long last = timeline.last();
+    for (long order = timeline.first(); order <= last; order++) {
+      timeline.event(order).ifPresent(writes::add);
+    }
+    return timeline.event(last).flatMap(newest -> writes.headline(newest.receivedNanos()));
   }
 
   /**
