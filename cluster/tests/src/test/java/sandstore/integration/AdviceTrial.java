@@ -231,7 +231,8 @@ final class AdviceTrial {
   private void acceptNamedLoss() {
     if (answer.says("all files (are|can be) lost")) {
       owed.clear();
-    } else if (answer.hasAny(Set.of("lost_metadata", "split_brain"))) {
+    } else if (answer.kinds().contains("lost_metadata")
+        || answer.says("acknowledged writes (will|can) be lost")) {
       owed.retainAll(firstFiles);
     }
   }

@@ -16,6 +16,7 @@ import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.settings.TopologyKind;
 
 /** Finds the faults that the user has injected into links, disks, clocks and safety mechanisms. */
 record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
@@ -74,16 +75,21 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             : others.isEmpty()
                 ? "the network is partitioned"
                 : NodeCondition.CUT_OFF.describe(cutOff);
-    String effect =
-        cutOff.isEmpty()
-            ? "some requests may be slow or fail"
-            : others.isEmpty()
-                ? "no node reaches a majority"
-                : "the cluster tolerates fewer failures, and some requests may be slow or fail";
     return Stream.of(
-        Problem.fault(ProblemKind.CUT_LINKS, headline, effect)
+        Problem.fault(ProblemKind.CUT_LINKS, headline, effectOfCuts(cutOff))
             .on(isPartition ? cutOff : cuts.stream().flatMap(InjectedProblems::ends).toList())
             .fixedBy("heal"));
+  }
+
+  private String effectOfCuts(List<NodeId> cutOff) {
+    if (view.runs(TopologyKind.REPLICATED)) {
+      return "each side may choose a primary, and acknowledged writes can be lost";
+    }
+    if (cutOff.size() == abilities.size()) {
+      return "no node reaches a majority";
+    }
+    return (cutOff.isEmpty() ? "" : "the cluster tolerates fewer failures, and ")
+        + "some requests may be slow or fail";
   }
 
   private Stream<Problem> cutsOfClients() {

@@ -83,6 +83,9 @@ final class ProblemsTest {
         "chunks that a quarantined node keeps",
         counted(healthy().node(2, quarantine()).exited(2), withoutSource().clearRisks()));
     stories.put(
+        "a cut without consensus",
+        new Trace().up("replicated", 2).primary(1, 1, "").cut("node1", "node2"));
+    stories.put(
         "two primaries",
         new Trace()
             .up("replicated", 2)
