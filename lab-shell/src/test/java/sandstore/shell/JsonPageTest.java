@@ -39,7 +39,7 @@ class JsonPageTest {
   private static final Pattern KIND =
       Pattern.compile(
           "(?:context\\.result\\(|Reply\\.Result\\(|uploaded\\(|delivery\\.reply\\(|line\\(err,"
-              + "|(?:FaultReply|NodeTargets\\.(?:each|reply)|targets\\.run|Names\\.reply|report)"
+              + "|(?:FaultReply|NodeTargets\\.(?:each|revive|reply)|targets\\.run|Names\\.reply|report)"
               + "\\(\\s*context,)\\s*\"([\\w-]+)\"");
 
   private static final Pattern BUILDS_FIELDS =

@@ -121,7 +121,8 @@ final class VersionListing {
     for (ChunkRef chunk : chunks) {
       ReplicaList list = ReplicaList.of(chunk);
       int needed = list.redundancy().needed();
-      List<NodeId> members = list.nodes().stream().filter(view.nodes()::containsKey).toList();
+      List<NodeId> members =
+          list.nodes().stream().filter(node -> view.node(node).isPresent()).toList();
       if (members.stream().filter(node -> view.abilities(node).servesChunks()).count() < needed) {
         return Style.BAD.of("kept for restore --safe, but unreadable now");
       }

@@ -82,7 +82,7 @@ public final class Repair implements LabCommand {
     List<RepairState.Work> works = view.repairState().underWay();
     List<String> text = new ArrayList<>();
     text.add(
-        "repair copies up to %s/s, and starts when a node has been missing for %s s"
+        "the leader repairs at up to %s/s, and starts when a node has been missing for %s s"
             .formatted(ByteSizes.of(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = System.nanoTime();

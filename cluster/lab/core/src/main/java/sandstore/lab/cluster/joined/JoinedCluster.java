@@ -290,7 +290,7 @@ public final class JoinedCluster {
             Failure.Code.UNREACHABLE,
             "init may have reached "
                 + node
-                + "; repeat init to complete it: "
+                + "; to complete it, run \"init\" again:  "
                 + failure.failure().getMessage());
       }
       return false;
