@@ -129,9 +129,12 @@ final class AdviceTrial {
         return;
       }
       assertThat(round).as("rounds of advice").isLessThan(MAX_ROUNDS);
-      assertThat(type(answer.remedy(), 0, REMEDY_TIMEOUT).status())
-          .as("the exit status of the remedy")
-          .isZero();
+      long term = lab.view().term();
+      if (type(answer.remedy(), 0, REMEDY_TIMEOUT).status() != 0) {
+        assertThat(lab.view().term() != term || lab.view().leader().isEmpty())
+            .as("only an election may spoil a remedy")
+            .isTrue();
+      }
     }
   }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
 
 /** Advice works in the state that produced it, and {@code undo} takes faults back. */
 @Tag("slow")
@@ -93,6 +94,26 @@ final class FollowedAdviceTest {
   }
 
   @Test
+  void aFailureWithoutAVisibleFaultIsNotCalledHealthy() throws InterruptedException {
+    try (TestLab lab = new TestLab(home)) {
+      lab.ok("up basic; put --text a /a");
+      lab.cluster()
+          .hiddenFaults()
+          .addNodeRule(
+              NodeRule.newBuilder()
+                  .setNode("node1")
+                  .setDiskFull(true)
+                  .setDiskLeft(1 << 20)
+                  .build());
+      assertThat(lab.run("put --text b /b").status()).isNotZero();
+      assertThat(text(lab, "why")).startsWith("a recent operation failed");
+      lab.cluster().hiddenFaults().reveal();
+      lab.ok("heal");
+      await().until(() -> text(lab, "why").contains("nothing wrong"));
+    }
+  }
+
+  @Test
   void failedFsyncsOutlastHealInEveryReport() {
     try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up raft");
@@ -105,7 +126,9 @@ final class FollowedAdviceTest {
                       && lab.view().nodeIds(NodeView::fsyncFailed).size() == 2);
       lab.ok("heal");
       for (String command : List.of("why", "status", "chunks")) {
-        assertThat(text(lab, command)).contains("writes fail", "to fix it: restart node2,node3");
+        assertThat(text(lab, command))
+            .contains("writes fail", "to fix it: restart node2,node3")
+            .doesNotContain("stays available");
       }
     }
   }

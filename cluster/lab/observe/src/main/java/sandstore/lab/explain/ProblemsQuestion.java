@@ -2,6 +2,7 @@
 package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +36,11 @@ public final class ProblemsQuestion implements Question {
   public Explanation answer(List<String> words, EventTimeline timeline) {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
-    List<String> lines = CitedProblems.now(story);
+    List<String> lines = new ArrayList<>(CitedProblems.now(story));
     if (!lines.isEmpty()) {
+      if (Problems.awaitsCount(story.view())) {
+        lines.add("the effect on stored files is not known yet: the leader must count the chunks");
+      }
       return story.answer(lines.get(0)).withDetails(lines.subList(1, lines.size()));
     }
     Optional<LabEvent> failure = unexplainedFailure(story, timeline);

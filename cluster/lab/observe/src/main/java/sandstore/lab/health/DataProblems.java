@@ -192,6 +192,9 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
         && count.getBelievedAliveList().containsAll(NodeId.names(abilities.keySet()))) {
       return Stream.of(needingMember(problem));
     }
+    if (blocked.getNoTarget() > 0) {
+      return Stream.of(problem.because(List.of("repair has no other node to copy to")));
+    }
     return Stream.of(isBlocked ? problem : problem.otherwise("repair will add the missing copies"));
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.lab.eventtext.BlockedRepairText;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
@@ -240,6 +241,14 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
         "member add " + node);
   }
 
+  private List<String> obstaclesOfRepair() {
+    return view.repairState()
+        .health()
+        .recent()
+        .map(count -> BlockedRepairText.lines(count.getBlocked()))
+        .orElse(List.of());
+  }
+
   private Problem draining(NodeId node) {
     boolean drained = view.repairState().drained().contains(node);
     Problem problem =
@@ -247,7 +256,8 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
                 ProblemKind.DRAINING,
                 node + (drained ? " is drained" : " is draining"),
                 "it accepts no new chunks")
-            .on(List.of(node));
+            .on(List.of(node))
+            .because(drained ? List.of() : obstaclesOfRepair());
     String removal =
         drained && view.runs(TopologyKind.RAFT)
             ? "\"member remove " + node + "\" removes it; "

@@ -4,7 +4,9 @@ package sandstore.lab.view;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.Redundancy;
 
 /** Puts a {@link Survival} into words. It names zones only if a zone has several nodes. */
 public final class SurvivalText {
@@ -52,8 +54,21 @@ public final class SurvivalText {
     String limit =
         available.nodes() == 0
             ? "the next node failure can make the cluster unavailable"
-            : "the cluster stays available if " + failures;
+            : (writesSurvive(available, view)
+                    ? "the cluster stays available"
+                    : "reads keep working")
+                + " if "
+                + failures;
     return Optional.of(limit + needs(view));
+  }
+
+  /** Whether enough nodes and sites still accept chunks after these failures. */
+  private static boolean writesSurvive(FaultTolerance failures, ClusterView view) {
+    List<NodeId> accepting = view.nodeIds(node -> view.abilities(node.id()).acceptsChunks());
+    int needed = view.writeRule().map(rule -> rule.needed(Redundancy.DEFAULT)).orElse(1);
+    long sites = accepting.stream().map(view.sites()::siteOf).distinct().count();
+    return accepting.size() - failures.nodes() >= needed
+        && (view.sites().isEmpty() || sites - Math.max(0, failures.zones()) >= 2);
   }
 
   /** Such as {@code tolerates 2 node failures or 1 zone failure}. The caller adds the subject. */

@@ -66,6 +66,13 @@ final class ProblemsTest {
     stories.put("a dead and a paused node", healthy().exited(2).paused(3));
     stories.put("two failed fsyncs", healthy().node(2, failedFsync()).node(3, failedFsync()));
     stories.put("a drain and a dead node", healthy().node(1, drain("node2")).exited(3));
+    var blocked = ReplicationCounted.newBuilder();
+    blocked.getBlockedBuilder().setNoTarget(4);
+    stories.put(
+        "a drain that cannot end", counted(healthy(), blocked.clone().addDraining("node2")));
+    stories.put(
+        "no node for the missing copies",
+        counted(healthy().exited(3), blocked.setUnderReplicated(4)));
     stories.put("a quarantine", healthy().node(3, quarantine()));
     stories.put("a stopped node in quarantine", healthy().node(3, quarantine()).exited(3));
     stories.put("a quarantine without a majority", healthy().node(3, quarantine()).exited(2));

@@ -68,7 +68,10 @@ final class PrometheusTest {
                 assertThat(page())
                     .contains(names)
                     .contains(
-                        "sandstore_node_up{node=\"" + node + "\"} 0", "sandstore_has_leader 1"));
+                        "sandstore_node_up{node=\"" + node + "\"} 0",
+                        "sandstore_has_leader 1",
+                        "sandstore_problems{problem=\"node_down\",severity=\"degraded\"} 1",
+                        "sandstore_problems{problem=\"no_majority\",severity=\"unavailable\"} 0"));
     assertThat(page("accept", "application/openmetrics-text")).endsWith("# EOF\n");
     lab.ok("resume " + node);
   }

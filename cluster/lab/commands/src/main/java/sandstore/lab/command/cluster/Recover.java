@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ForcedRecovery;
 import sandstore.lab.cluster.members.RecoveryPlan;
 import sandstore.lab.cluster.members.RecoveryState;
@@ -56,7 +57,11 @@ public final class Recover implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    context.cluster().requireLocal("recover");
+    if (context.lab().cluster().flatMap(Cluster::joined).isPresent()) {
+      throw new UsageException(
+          "recover needs the lab's own cluster, and this one is joined",
+          "\"why no leader\" shows how to save the files from a surviving node");
+    }
     if (context.lab().cluster().isEmpty() && !confirm) {
       throw new UsageException(
           "no cluster is up", "up --survivors starts the nodes that still have data");
