@@ -130,7 +130,7 @@ final class RestApiTest {
                 assertThat(lab.ok("why request " + stored + "; why request " + missing))
                     .contains(
                         "PutFile /event, got 201",
-                        "1 chunk, with node1",
+                        "1 chunk, using node1",
                         "GetFile /missing, got 404")
                     .doesNotContain("secret"));
   }

@@ -78,7 +78,7 @@ final class ServerLifecycleTest {
                   .getVersion())
           .isOne();
       assertThat(lab.ok("mv /abc/lock /moved; cat /moved; check"))
-          .contains("left out: HTTP", "verdict: linearizable");
+          .contains("skipped HTTP", "verdict: linearizable");
     }
   }
 
