@@ -131,7 +131,7 @@ class HeldMessagesTest {
     assertThat(lab.view().nodes().values())
         .allMatch(n -> n.commitIndex() < leader.lastIndex(), "no node has committed it");
     lab.ok("why not committed " + leader.lastIndex());
-    assertThat(lab.result("why").text().get(0)).contains("node", "wait");
+    assertThat(lab.result("why").text().get(0)).contains("node", "which is held");
 
     assertThat(lab.run("deliver RequestVote node1 -> node2").hint()).contains("held shows");
     assertThat(lab.run("deliver node1 -> node2 now").hint()).contains("like this");

@@ -73,7 +73,7 @@ public final class Join implements LabCommand {
     JoinedCluster joined = context.cluster().joined().orElseThrow();
     String leader =
         joined.needsInit()
-            ? Style.WARN.of("its nodes are empty") + "; init founds the cluster"
+            ? Style.WARN.of("its nodes are empty") + "; init creates the cluster"
             : view.leader()
                 .map(l -> Style.NODE.of(l.id()) + " is leader in term " + view.leaderTerm())
                 .orElse(Style.WARN.of("no leader"));
