@@ -114,6 +114,20 @@ final class FollowedAdviceTest {
   }
 
   @Test
+  void aReadErrorEndsWithTheProcessThatReportedIt() {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.ok("up raft; put --text a /a; wait nodes.all(n, n.chunks == 1) within 60s");
+      lab.awaitQuiet();
+      lab.ok("corrupt node1 /a; corrupt node2 /a; disk node3 fail");
+      lab.run("scrub now"); // node3 halts if it must write its log meanwhile
+      await().until(() -> lab.view().repairState().health().blocked().getNoSource() == 1);
+      lab.run("kill node3");
+      lab.ok("heal; start node3");
+      await().until(() -> text(lab, "why").contains("nothing wrong"));
+    }
+  }
+
+  @Test
   void failedFsyncsOutlastHealInEveryReport() {
     try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up raft");

@@ -197,7 +197,9 @@ final class RepairLeader {
     }
     report.getReadErrorsList().forEach(id -> reported.addReadError(ChunkKey.of(id).whole(), node));
     report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
-    if (!report.getOnlyAsks()) {
+    if (report.getOnlyAsks()) {
+      reported.forgetReadErrors(node);
+    } else {
       reporters.add(node);
     }
     return ReportResponse.newBuilder().setAppliedIndex(journal.readLocal().appliedIndex()).build();

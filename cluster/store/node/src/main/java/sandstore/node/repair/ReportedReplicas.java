@@ -66,6 +66,17 @@ final class ReportedReplicas {
     readErrors.remove(chunk, node);
   }
 
+  /**
+   * A new process does not know the read errors of the last one, so it would never withdraw them.
+   */
+  void forgetReadErrors(NodeId node) {
+    for (ChunkKey chunk : List.copyOf(readErrors.keySet())) {
+      if (readErrors.containsEntry(chunk, node)) {
+        removeFaulty(chunk, node);
+      }
+    }
+  }
+
   void addUnlisted(ChunkKey chunk, NodeId node) {
     unlisted.put(chunk, node);
   }
