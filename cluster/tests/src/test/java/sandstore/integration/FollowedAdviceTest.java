@@ -108,6 +108,7 @@ final class FollowedAdviceTest {
       assertThat(lab.run("put --text b /b").status()).isNotZero();
       assertThat(text(lab, "why")).startsWith("a recent operation failed");
       lab.cluster().hiddenFaults().reveal();
+      await().until(() -> !lab.view().nodeFaults().isEmpty());
       lab.ok("heal");
       await().until(() -> text(lab, "why").contains("nothing wrong"));
     }
