@@ -1,37 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package com.alipay.sofa.jraft.core;
 
-import static com.alipay.sofa.jraft.core.PrivateMembers.field;
+import static com.alipay.sofa.jraft.core.PrivateMembers.BALLOT_PEERS;
+import static com.alipay.sofa.jraft.core.PrivateMembers.COMMITS;
+import static com.alipay.sofa.jraft.core.PrivateMembers.CONFIGURATION;
+import static com.alipay.sofa.jraft.core.PrivateMembers.GRANTED;
+import static com.alipay.sofa.jraft.core.PrivateMembers.HEARS_LEADER;
+import static com.alipay.sofa.jraft.core.PrivateMembers.LOG;
+import static com.alipay.sofa.jraft.core.PrivateMembers.PEER;
+import static com.alipay.sofa.jraft.core.PrivateMembers.PRE_VOTES;
+import static com.alipay.sofa.jraft.core.PrivateMembers.SNAPSHOT;
+import static com.alipay.sofa.jraft.core.PrivateMembers.TERM;
+import static com.alipay.sofa.jraft.core.PrivateMembers.VOTES;
 import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
-import static com.alipay.sofa.jraft.core.PrivateMembers.method;
 import static com.alipay.sofa.jraft.core.PrivateMembers.read;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
-import com.alipay.sofa.jraft.entity.Ballot;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.storage.LogManager;
-import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 
 /** Reads the private values of a JRaft node that its decisions depend on. It changes nothing. */
 public final class DecisionInputs {
-  private static final Field TERM = field(NodeImpl.class, "currTerm");
-  private static final Field LOG = field(NodeImpl.class, "logManager");
-  private static final Field CONFIGURATION = field(NodeImpl.class, "conf");
-  private static final Field COMMITS = field(NodeImpl.class, "ballotBox");
-  private static final Field VOTES = field(NodeImpl.class, "voteCtx");
-  private static final Field PRE_VOTES = field(NodeImpl.class, "prevVoteCtx");
-  private static final Field SNAPSHOT = field(LogManagerImpl.class, "lastSnapshotId");
-  private static final Field BALLOT_PEERS = field(Ballot.class, "peers");
-  private static final Field PEER = field(Ballot.UnfoundPeerId.class, "peerId");
-  private static final Field GRANTED = field(Ballot.UnfoundPeerId.class, "found");
-  private static final Method HEARS_LEADER = method(NodeImpl.class, "isCurrentLeaderValid");
 
   private final NodeImpl node;
 

@@ -1,8 +1,21 @@
 package com.alipay.sofa.jraft.core;
 
-import static com.alipay.sofa.jraft.core.PrivateMembers.field;
+import static com.alipay.sofa.jraft.core.PrivateMembers.CHANGE;
+import static com.alipay.sofa.jraft.core.PrivateMembers.CHANGE_START;
+import static com.alipay.sofa.jraft.core.PrivateMembers.CONFIGURATION;
+import static com.alipay.sofa.jraft.core.PrivateMembers.ELECTION_TIMEOUT;
+import static com.alipay.sofa.jraft.core.PrivateMembers.ELECTION_TIMER;
+import static com.alipay.sofa.jraft.core.PrivateMembers.ELECT_SELF;
+import static com.alipay.sofa.jraft.core.PrivateMembers.IN_MEMORY;
+import static com.alipay.sofa.jraft.core.PrivateMembers.LAST_CONTACT;
+import static com.alipay.sofa.jraft.core.PrivateMembers.LEADER;
+import static com.alipay.sofa.jraft.core.PrivateMembers.LOG;
+import static com.alipay.sofa.jraft.core.PrivateMembers.LOG_LOCK;
+import static com.alipay.sofa.jraft.core.PrivateMembers.REPLICATORS;
+import static com.alipay.sofa.jraft.core.PrivateMembers.STEP_DOWN_TIMER;
+import static com.alipay.sofa.jraft.core.PrivateMembers.TERM;
+import static com.alipay.sofa.jraft.core.PrivateMembers.VOTED;
 import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
-import static com.alipay.sofa.jraft.core.PrivateMembers.method;
 import static com.alipay.sofa.jraft.core.PrivateMembers.read;
 
 import com.alipay.sofa.jraft.Closure;
@@ -15,11 +28,9 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.LogManager;
-import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.ThreadId;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,23 +43,6 @@ import org.jspecify.annotations.Nullable;
  * a learner.
  */
 public final class NodeInternals {
-  private static final Field REPLICATORS = field(NodeImpl.class, "replicatorGroup");
-  private static final Field LOG = field(NodeImpl.class, "logManager");
-  private static final Field TERM = field(NodeImpl.class, "currTerm");
-  private static final Field VOTED = field(NodeImpl.class, "votedId");
-  private static final Field LEADER = field(NodeImpl.class, "leaderId");
-  private static final Field CONFIGURATION = field(NodeImpl.class, "conf");
-  private static final Field ELECTION_TIMER = field(NodeImpl.class, "electionTimer");
-  private static final Field STEP_DOWN_TIMER = field(NodeImpl.class, "stepDownTimer");
-  private static final Field LAST_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp");
-  private static final Field CHANGE = field(NodeImpl.class, "confCtx");
-  private static final Method CHANGE_START =
-      method(CHANGE.getType(), "start", Configuration.class, Configuration.class, Closure.class);
-  private static final Field LOG_LOCK = field(LogManagerImpl.class, "readLock");
-  private static final Method IN_MEMORY =
-      method(LogManagerImpl.class, "getEntryFromMemory", long.class);
-  private static final Method ELECT_SELF = method(NodeImpl.class, "electSelf");
-  private static final Method ELECTION_TIMEOUT = method(NodeImpl.class, "handleElectionTimeout");
 
   /** About twelve days. */
   private static final int NEVER_MILLIS = 1 << 30;

@@ -1,15 +1,44 @@
 package com.alipay.sofa.jraft.core;
 
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.Ballot;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses private fields and methods of JRaft. Each method throws {@link LinkageError} if this version
- * of JRaft lacks the member.
+ * All private fields and methods of JRaft that we use. The initialization of this class looks them
+ * up, and throws {@link LinkageError} if this version of JRaft lacks one.
  */
 final class PrivateMembers {
+  static final Field REPLICATORS = field(NodeImpl.class, "replicatorGroup");
+  static final Field LOG = field(NodeImpl.class, "logManager");
+  static final Field TERM = field(NodeImpl.class, "currTerm");
+  static final Field VOTED = field(NodeImpl.class, "votedId");
+  static final Field LEADER = field(NodeImpl.class, "leaderId");
+  static final Field CONFIGURATION = field(NodeImpl.class, "conf");
+  static final Field ELECTION_TIMER = field(NodeImpl.class, "electionTimer");
+  static final Field STEP_DOWN_TIMER = field(NodeImpl.class, "stepDownTimer");
+  static final Field LAST_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp");
+  static final Field CHANGE = field(NodeImpl.class, "confCtx");
+  static final Method CHANGE_START =
+      method(CHANGE.getType(), "start", Configuration.class, Configuration.class, Closure.class);
+  static final Field LOG_LOCK = field(LogManagerImpl.class, "readLock");
+  static final Method IN_MEMORY = method(LogManagerImpl.class, "getEntryFromMemory", long.class);
+  static final Method ELECT_SELF = method(NodeImpl.class, "electSelf");
+  static final Method ELECTION_TIMEOUT = method(NodeImpl.class, "handleElectionTimeout");
+  static final Field COMMITS = field(NodeImpl.class, "ballotBox");
+  static final Field VOTES = field(NodeImpl.class, "voteCtx");
+  static final Field PRE_VOTES = field(NodeImpl.class, "prevVoteCtx");
+  static final Field SNAPSHOT = field(LogManagerImpl.class, "lastSnapshotId");
+  static final Field BALLOT_PEERS = field(Ballot.class, "peers");
+  static final Field PEER = field(Ballot.UnfoundPeerId.class, "peerId");
+  static final Field GRANTED = field(Ballot.UnfoundPeerId.class, "found");
+  static final Method HEARS_LEADER = method(NodeImpl.class, "isCurrentLeaderValid");
+
   private PrivateMembers() {}
 
   static Field field(Class<?> of, String name) {
@@ -22,7 +51,7 @@ final class PrivateMembers {
     }
   }
 
-  static Method method(Class<?> of, String name, Class<?>... parameters) {
+  private static Method method(Class<?> of, String name, Class<?>... parameters) {
     try {
       Method method = of.getDeclaredMethod(name, parameters);
       method.setAccessible(true);
@@ -55,7 +84,6 @@ final class PrivateMembers {
 
   private static LinkageError unexpected(ReflectiveOperationException cause) {
     return new LinkageError(
-        "this version of JRaft lacks a member that NodeInternals uses: " + cause.getMessage(),
-        cause);
+        "this version of JRaft lacks a member that Sandstore uses: " + cause.getMessage(), cause);
   }
 }
