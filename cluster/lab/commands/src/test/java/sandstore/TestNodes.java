@@ -3,7 +3,6 @@ package sandstore;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.google.common.collect.Lists;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,7 +28,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.node.EmbeddedNodeLauncher;
 import sandstore.node.NodeMain;
 import sandstore.wire.NodeId;
-import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.ElectionMode;
 
 /**
  * Starts the nodes of tests: inside this JVM, or as the launcher does, from the boot class path and
@@ -69,7 +68,9 @@ public final class TestNodes {
    * property {@code test.nodes} is {@code processes}.
    */
   public static LabSettings settings(Path folder) {
-    return settings(folder, List.of());
+    return usesProcesses()
+        ? settings(archive().jars(), archive().file().toString(), List.of(), folder)
+        : settings("", "", List.of(EmbeddedNodeLauncher.FLAG), folder);
   }
 
   /**
@@ -77,14 +78,7 @@ public final class TestNodes {
    * command changes the leader.
    */
   public static LabSettings withoutElections(Path folder) {
-    return settings(folder, List.of("-D" + NodeSettings.NO_ELECTION_TIMERS + "=true"));
-  }
-
-  private static LabSettings settings(Path folder, List<String> flags) {
-    return usesProcesses()
-        ? settings(archive().jars(), archive().file().toString(), flags, folder)
-        : settings(
-            "", "", Lists.asList(EmbeddedNodeLauncher.FLAG, flags.toArray(String[]::new)), folder);
+    return settings(folder).withElections(ElectionMode.ON_COMMAND);
   }
 
   private static boolean usesProcesses() {

@@ -211,9 +211,7 @@ public final class LessonTrial {
   private String play(Steps steps, Runnable onIdle) throws InterruptedException, IOException {
     Path trials = Files.createDirectories(LabHome.trials(like.home()));
     Path home = Files.createTempDirectory(trials, "lesson");
-    var settings =
-        new LabSettings(
-            home.resolve("home"), like.java(), like.classPath(), like.nodeFlags(), home);
+    var settings = like.withFolders(home.resolve("home"), home);
     try (Lab lab = new LocalLab(settings)) {
       steps.play(home, lab, onIdle);
       return "";

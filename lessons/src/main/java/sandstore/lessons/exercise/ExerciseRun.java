@@ -58,12 +58,8 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
         Path home = Files.createTempDirectory(folder, "home");
         try (Lab lab =
             new LocalLab(
-                new LabSettings(
-                    home,
-                    like.java(),
-                    like.classPath(),
-                    withRule(like.nodeFlags(), classes),
-                    folder))) {
+                like.withFolders(home, folder)
+                    .withNodeFlags(withRule(like.nodeFlags(), classes)))) {
           Optional<String> problem = play(lab, scenario);
           if (problem.isPresent()) {
             return problem;

@@ -57,9 +57,7 @@ final class ProcessReplay implements RaftProgram {
     Path home =
         Files.createTempDirectory(Files.createDirectories(LabHome.trials(like.home())), "raft")
             .toAbsolutePath();
-    try (Lab lab =
-        new LocalLab(
-            new LabSettings(home, like.java(), like.classPath(), like.nodeFlags(), home))) {
+    try (Lab lab = new LocalLab(like.withFolders(home, home))) {
       context.progress("replay", 0, 0, "steps", "starting " + script.nodes() + " nodes");
       Cluster cluster =
           lab.lifecycle()

@@ -31,7 +31,7 @@ final class ExerciseLab implements AutoCloseable {
     copyProgram("mistakes.py", folder);
     List<String> flags = new ArrayList<>(like.nodeFlags());
     flags.add("-Xbootclasspath/a:" + System.getProperty("java.class.path"));
-    lab = new LocalLab(new LabSettings(like.home(), like.java(), like.classPath(), flags, folder));
+    lab = new LocalLab(like.withFolders(like.home(), folder).withNodeFlags(flags));
   }
 
   /** Skips the test if the program's interpreter is missing. */

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.process.NodeLauncher;
-import sandstore.wire.settings.NodeSettings;
 
 /** Runs a node inside this JVM if its command, or this JVM, has the {@link #FLAG}. */
 public final class EmbeddedNodeLauncher implements NodeLauncher {
@@ -18,11 +17,6 @@ public final class EmbeddedNodeLauncher implements NodeLauncher {
   public Optional<Process> start(List<String> command, Path settings) {
     if (!command.contains(FLAG) && !Boolean.getBoolean(PROPERTY)) {
       return Optional.empty();
-    }
-    // Clusters that run in one JVM at the same time must agree on these.
-    for (String property :
-        List.of(NodeSettings.LAB_ELECTS_FIRST, NodeSettings.NO_ELECTION_TIMERS)) {
-      System.setProperty(property, Boolean.toString(command.contains("-D" + property + "=true")));
     }
     return Optional.of(EmbeddedNode.start(settings));
   }

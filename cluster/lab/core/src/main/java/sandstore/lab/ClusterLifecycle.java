@@ -21,7 +21,6 @@ import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.FileErrors;
-import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -152,7 +151,6 @@ public final class ClusterLifecycle {
     StoredCluster stored =
         before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec).upgraded();
     List<String> flags = new ArrayList<>(compiler.addTo(settings.nodeFlags(), spec.nodes()));
-    flags.add("-D" + NodeSettings.LAB_ELECTS_FIRST + "=true");
     if (ownRaft.isPresent()) {
       stored = stored.forOwnRaft();
       flags.add(ownRaft.get().flag());
@@ -163,7 +161,9 @@ public final class ClusterLifecycle {
     List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
     try {
       return start(
-          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command, mode), progress);
+          new Cluster.Config(
+              home, stored, before.isEmpty(), endpoints, command, mode, settings.elections()),
+          progress);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 
@@ -33,6 +34,7 @@ public final class LoneNode {
         fresh,
         1,
         true,
-        ListenAddress.LOOPBACK);
+        ListenAddress.LOOPBACK,
+        ElectionMode.AUTOMATIC);
   }
 }

@@ -93,11 +93,6 @@ public final class Figures implements LabCommand {
   /** Settings of a second lab, whose home is a folder in the home of this one. */
   static LabSettings settings(CommandContext context, String folder) {
     LabSettings own = context.lab().settings();
-    return new LabSettings(
-        own.home().resolve(folder),
-        own.java(),
-        own.classPath(),
-        own.nodeFlags(),
-        own.workingFolder());
+    return own.withFolders(own.home().resolve(folder), own.workingFolder());
   }
 }

@@ -69,6 +69,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
 import sandstore.wire.transport.DaemonThreads;
@@ -99,7 +100,8 @@ public final class Cluster implements AutoCloseable {
       boolean fresh,
       NodeEndpoints endpoints,
       List<String> nodeCommand,
-      StartMode start) {}
+      StartMode start,
+      ElectionMode elections) {}
 
   private final ClusterStateFile stateFile;
   private final ScheduledExecutorService timer;
@@ -197,7 +199,8 @@ public final class Cluster implements AutoCloseable {
     Function<ClusterParts, ClusterMode> local =
         parts -> {
           var spawner = new NodeSpawner(home, config.nodeCommand(), parts.watchdog(), reaper);
-          return new LocalMode(home, config.endpoints(), spawner, config.start(), parts);
+          return new LocalMode(
+              home, config.endpoints(), spawner, config.start(), config.elections(), parts);
         };
     return new Cluster(config, token, stateFile, local, listeners, unknownOutcomes).open(progress);
   }
@@ -217,7 +220,14 @@ public final class Cluster implements AutoCloseable {
     var endpoints = new NodeEndpoints(NodeEndpoints.LOOPBACK.host(), Optional.of(file.keys()));
     var unused = endpoints.tls(); // refuses a bad certificate before a thread starts
     Config config =
-        new Config(home, StoredCluster.of(file), false, endpoints, List.of(), StartMode.SERVING);
+        new Config(
+            home,
+            StoredCluster.of(file),
+            false,
+            endpoints,
+            List.of(),
+            StartMode.SERVING,
+            ElectionMode.AUTOMATIC);
     new OrphanReaper(home).reap();
     var stateFile = new ClusterStateFile(null, config.stored());
     return new Cluster(

@@ -39,6 +39,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.settings.ElectionMode;
 
 /** The lab's own cluster: its nodes are children of the lab, and its data is in the home. */
 final class LocalMode implements ClusterMode {
@@ -61,6 +62,7 @@ final class LocalMode implements ClusterMode {
       NodeEndpoints endpoints,
       NodeSpawner spawner,
       StartMode start,
+      ElectionMode elections,
       ClusterParts lab) {
     stateFile = lab.stateFile();
     feed = lab.feed();
@@ -75,6 +77,7 @@ final class LocalMode implements ClusterMode {
         new NodeProcesses(
             stateFile,
             endpoints,
+            elections,
             spawner,
             lab.channels(),
             feed,

@@ -224,7 +224,16 @@ public final class RaftJournal implements Journal {
     var electionTimeout = settings.electionTimeout();
     RaftMember started =
         new RaftMember(
-            node, files, machine, roles, replication, progress, policy, history, electionTimeout);
+            node,
+            files,
+            machine,
+            roles,
+            replication,
+            progress,
+            policy,
+            history,
+            electionTimeout,
+            settings.elections());
     readIndex =
         new ReadIndex(
             answer -> node.readIndex(NO_CONTEXT, answer),

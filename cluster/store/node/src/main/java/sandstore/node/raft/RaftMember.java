@@ -34,7 +34,7 @@ import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.ErrorText;
-import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.ElectionMode;
 
 /**
  * A running Raft peer: JRaft's node and its files. {@link #tick} polls the state for which JRaft
@@ -68,7 +68,7 @@ final class RaftMember {
 
   private final ElectionTimer electionTimer;
   private final long pollMillis;
-  private final boolean hasTimers = !Boolean.getBoolean(NodeSettings.NO_ELECTION_TIMERS);
+  private final ElectionMode elections;
   private volatile List<String> learners = List.of();
   private volatile long grantedAt; // of the newest pre-vote
 
@@ -81,7 +81,9 @@ final class RaftMember {
       LogProgressReporter progress,
       SnapshotPolicy policy,
       HistoryCheck check,
-      Duration electionTimeout) {
+      Duration electionTimeout,
+      ElectionMode elections) {
+    this.elections = elections;
     this.check = check;
     this.self = node.getNodeId().getPeerId();
     this.id = Peers.node(self.getEndpoint());
@@ -101,7 +103,7 @@ final class RaftMember {
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
-    if (!hasTimers) {
+    if (elections == ElectionMode.ON_COMMAND) {
       internals.disableStepDownTimer();
     }
   }
@@ -197,8 +199,7 @@ final class RaftMember {
     electionTimer.onPreVoteGranted(grantedAt);
     if (electionTimer.hasExpired(
             Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
-        && hasTimers
-        && (internals.view().term() > 0 || !Boolean.getBoolean(NodeSettings.LAB_ELECTS_FIRST))
+        && elections.timesOutIn(internals.view().term())
         && internals.view().configuration().getPeers().contains(self)) {
       if (skipsPreVote) {
         var unused = internals.elect();

@@ -15,6 +15,7 @@ import sandstore.node.disk.SystemDisk;
 import sandstore.node.raft.RaftJournal;
 import sandstore.proto.KnownMember;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.standalone.ClusterFile;
@@ -144,6 +145,7 @@ record Seat(
         !started && !Files.exists(data.resolve("identity")),
         generation,
         founder,
-        file.listenAddress(self));
+        file.listenAddress(self),
+        ElectionMode.AUTOMATIC);
   }
 }

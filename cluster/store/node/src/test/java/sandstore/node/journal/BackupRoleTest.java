@@ -30,6 +30,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 
@@ -67,7 +68,8 @@ final class BackupRoleTest {
             true,
             1,
             true,
-            ListenAddress.LOOPBACK);
+            ListenAddress.LOOPBACK,
+            ElectionMode.AUTOMATIC);
     PeerActivity signs = new PeerActivity();
     Membership membership =
         new Membership(

@@ -19,6 +19,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 
@@ -124,6 +125,7 @@ class MembershipTest {
         true,
         1,
         true,
-        ListenAddress.LOOPBACK);
+        ListenAddress.LOOPBACK,
+        ElectionMode.AUTOMATIC);
   }
 }

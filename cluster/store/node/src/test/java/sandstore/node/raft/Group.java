@@ -39,6 +39,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
 import sandstore.wire.server.GrpcServers;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 
@@ -148,7 +149,8 @@ final class Group implements AutoCloseable {
         true,
         1,
         true,
-        ListenAddress.LOOPBACK);
+        ListenAddress.LOOPBACK,
+        ElectionMode.AUTOMATIC);
   }
 
   void startAll() throws IOException {

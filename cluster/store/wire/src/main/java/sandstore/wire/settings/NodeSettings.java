@@ -39,6 +39,7 @@ import sandstore.wire.chunk.StoragePolicy;
  * @param founder whether the node is in the initial configuration. A node that joins later learns
  *     the voters from the log
  * @param listenAddress the host and the TLS credentials
+ * @param elections when Raft's timers may change the leader
  */
 public record NodeSettings(
     String cluster,
@@ -58,7 +59,8 @@ public record NodeSettings(
     boolean fresh,
     long generation,
     boolean founder,
-    ListenAddress listenAddress) {
+    ListenAddress listenAddress,
+    ElectionMode elections) {
   /** An election timeout that does not expire while the user delivers messages by hand. */
   public static final Duration NEVER = Duration.ofHours(4);
 
@@ -66,18 +68,6 @@ public record NodeSettings(
 
   /** The newest format of the log and of a home that this version knows. */
   public static final int NEWEST_FORMAT = StoragePolicy.EXACT_VERSIONS_FORMAT;
-
-  /**
-   * A system property. If it is true, the lab starts the first election, and no timer does in term
-   * 0.
-   */
-  public static final String LAB_ELECTS_FIRST = "sandstore.labElectsFirst";
-
-  /**
-   * A system property for tests. If it is true, a follower starts no election by itself and a
-   * leader does not step down, so a busy machine cannot change the leader.
-   */
-  public static final String NO_ELECTION_TIMERS = "sandstore.noElectionTimers";
 
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String FAULT_CONFIG_FILE = "orders";
@@ -147,6 +137,7 @@ public record NodeSettings(
     p.setProperty("fresh", Boolean.toString(fresh));
     p.setProperty("generation", Long.toString(generation));
     p.setProperty("founder", Boolean.toString(founder));
+    p.setProperty("elections", elections.name());
     p.setProperty("host", listenAddress.host());
     if (listenAddress.credentials().isPresent()) {
       TlsCredentials credentials = listenAddress.credentials().get();
@@ -189,7 +180,8 @@ public record NodeSettings(
         Boolean.parseBoolean(p.getProperty("fresh", "false")),
         number(p, "generation"),
         Boolean.parseBoolean(text(p, "founder")),
-        new ListenAddress(p.getProperty("host", ListenAddress.LOOPBACK.host()), credentials(p)));
+        new ListenAddress(p.getProperty("host", ListenAddress.LOOPBACK.host()), credentials(p)),
+        ElectionMode.valueOf(p.getProperty("elections", ElectionMode.AUTOMATIC.name())));
   }
 
   /** Requires all three files or none. */

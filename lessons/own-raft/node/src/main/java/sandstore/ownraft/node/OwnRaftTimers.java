@@ -10,7 +10,6 @@ import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.Transition;
 import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
-import sandstore.wire.settings.NodeSettings;
 
 /**
  * The election timer and the heartbeat timer of a node. One thread uses it, but any thread may call
@@ -43,7 +42,7 @@ final class OwnRaftTimers {
       return Optional.empty();
     }
     restartFor(node);
-    boolean waitsForLab = Boolean.getBoolean(NodeSettings.NO_ELECTION_TIMERS) || node.term() == 0;
+    boolean waitsForLab = !context.settings().elections().timesOutIn(node.term());
     return node.leads()
         ? Optional.of(ProgramInput.HEARTBEAT)
         : waitsForLab ? Optional.empty() : Optional.of(ProgramInput.TIMEOUT);

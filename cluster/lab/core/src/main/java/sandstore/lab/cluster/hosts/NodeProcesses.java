@@ -45,6 +45,7 @@ import sandstore.proto.Orders;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
+import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.unsynced.PowerFailure;
@@ -65,6 +66,7 @@ public final class NodeProcesses implements NodeHosts {
   private final LabHome home;
   private final ClusterStateFile stateFile;
   private final NodeEndpoints endpoints;
+  private final ElectionMode elections;
   private final CertificateExpiries expiries;
   private final NodeSpawner spawner;
   private final Channels channels;
@@ -90,6 +92,7 @@ public final class NodeProcesses implements NodeHosts {
   public NodeProcesses(
       ClusterStateFile stateFile,
       NodeEndpoints endpoints,
+      ElectionMode elections,
       NodeSpawner spawner,
       Channels channels,
       EventFeed feed,
@@ -99,6 +102,7 @@ public final class NodeProcesses implements NodeHosts {
     this.home = spawner.home();
     this.stateFile = stateFile;
     this.endpoints = endpoints;
+    this.elections = elections;
     this.expiries = new CertificateExpiries(endpoints.certificates());
     this.spawner = spawner;
     this.channels = channels;
@@ -205,7 +209,8 @@ public final class NodeProcesses implements NodeHosts {
             !home.hasStarted(node),
             member.generation(),
             member.founder(),
-            endpoints.listening(node));
+            endpoints.listening(node),
+            elections);
     LabHome.replaceTransient(home.settingsFile(node), settings.toBytes());
   }
 
