@@ -18,6 +18,16 @@ final class RefusingNodesTest {
   @TempDir Path folder;
 
   @Test
+  void aPutWaitsUntilThePrimaryHasMissedItsDeadBackups() throws InterruptedException {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up replicated --pace slow; wait leader == 'node1' within 30s");
+      lab.awaitHeartbeats();
+      lab.ok("kill node2 node3; put --text alone /a --timeout 60s; get /a copy");
+      assertThat(lab.path("copy")).hasContent("alone");
+    }
+  }
+
+  @Test
   void theOnlyCopiesOnAQuarantinedNodeAreSavedAndItGetsNoNewOnes() throws Exception {
     try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --replicas 1; drain node1; drain node2; wait drained.size() == 2 within 60s");

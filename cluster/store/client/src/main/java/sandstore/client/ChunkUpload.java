@@ -83,6 +83,9 @@ record ChunkUpload(
         long millis = (long) ((FIRST_PAUSE.toMillis() << (attempt - 1)) * jitter);
         call.deadline().pause(Duration.ofMillis(millis));
       }
+      if (attempt == MAX_ATTEMPTS - 1 && mostStored > 0 && noneRefused(failed)) {
+        awaitFailureDetection(index);
+      }
       ChunkKey key = new ChunkKey(upload, index, attempt);
       List<NodeId> planned = plan.chain(index);
       List<NodeId> chain =
@@ -123,6 +126,23 @@ record ChunkUpload(
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
     throw failure(shortfall(index, redundancy, mostStored, minReplicas, !sites.isEmpty()), failed);
+  }
+
+  /**
+   * A dead node fails all attempts faster than the planner misses its heartbeats. If the cluster
+   * then accepts a single copy, the last attempt waits for that, for at most half of the time left.
+   */
+  private void awaitFailureDetection(int index) throws InterruptedException {
+    Deadline wait = new Deadline(call.deadline().remaining(LIMIT).dividedBy(2));
+    while (plan.minMayFall(index) && !wait.passed()) {
+      wait.pause(FIRST_PAUSE);
+      plan.invalidate();
+    }
+  }
+
+  /** Only a node that runs can report a code. */
+  private static boolean noneRefused(List<ReplicaOutcome> failed) {
+    return failed.stream().allMatch(outcome -> outcome.getCodeValue() == 0);
   }
 
   /** Keeps later attempts and chunks away from the nodes that have failed in this attempt. */

@@ -76,6 +76,11 @@ final class UploadPlan {
     return windowOf(chunk).getMinReplicas();
   }
 
+  /** Whether {@link #minReplicas} falls to 1 when the planner finds all other nodes dead. */
+  synchronized boolean minMayFall(int chunk) throws InterruptedException {
+    return windowOf(chunk).getMinMayFall();
+  }
+
   /** Returns the sites whose loss a chunk must survive; none for an asynchronous write. */
   synchronized SiteGroups sites(int chunk) throws InterruptedException {
     return new SiteGroups(windowOf(chunk).getSitesList());

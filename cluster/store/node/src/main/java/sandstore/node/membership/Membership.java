@@ -402,6 +402,7 @@ public final class Membership implements AutoCloseable {
         .setHealth(health(node))
         .setHeardMillisAgo(silent)
         .setFreeBytes(reported.map(Member::getFreeBytes).orElse(free))
+        .setSpaceUnknown(reported.map(Member::getSpaceUnknown).orElse(state == null))
         .setRefusal(
             reported.map(Member::getRefusal).orElse(me ? own.getRefusal() : refusalOf(node)))
         .build();

@@ -1,5 +1,6 @@
 package sandstore.node.placement;
 
+import sandstore.proto.Member;
 import sandstore.wire.NodeId;
 
 /**
@@ -12,6 +13,14 @@ import sandstore.wire.NodeId;
 public record PlacementCandidate(NodeId node, String zone, boolean alive, long freeBytes) {
   /** A node with less room than this is taken only when there is no other. */
   static final long LOW_SPACE_BYTES = 256L << 20;
+
+  /**
+   * The free bytes that placement assumes. Raft's messages show that a peer is alive seconds before
+   * its first heartbeat reports its space, and it must not count as full meanwhile.
+   */
+  public static long assumedFreeBytes(Member member) {
+    return member.getSpaceUnknown() ? LOW_SPACE_BYTES : member.getFreeBytes();
+  }
 
   /** Marks the node as not alive if {@code unfit} is true, so that it is not chosen. */
   public PlacementCandidate excludedIf(boolean unfit) {

@@ -18,6 +18,7 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.ClusterCopies;
+import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.repair.NodeAvailability.NodeStatus;
 import sandstore.proto.BeginResponse;
@@ -175,7 +176,10 @@ final class RepairLeader {
       if (absences.isAwaited(node, nowNanos, graceNanos())) {
         abilities = abilities.without(NodeCondition.UNREACHABLE).with(NodeCondition.AWAY);
       }
-      nodes.put(node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), abilities));
+      nodes.put(
+          node,
+          new NodeStatus(
+              node, member.getZone(), PlacementCandidate.assumedFreeBytes(member), abilities));
     }
     return new NodeAvailability(
         inputs.copies().wanted(), nodes, repair.avoid(nowNanos), placement, sites.groups());

@@ -78,7 +78,8 @@ public record UploadPlanner(
         PlanUploadResponse.newBuilder()
             .setChunkSize(policy.chunkSize() == 0 ? chunkSize : policy.chunkSize())
             .setReplicas(wanted)
-            .setMinReplicas(minReplicas);
+            .setMinReplicas(minReplicas)
+            .setMinMayFall(minReplicas > rule.needed(redundancy));
     for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
       int index = request.getFirstChunk() + i;
       if (!sites.isEmpty()) {
@@ -172,7 +173,8 @@ public record UploadPlanner(
       NodeId node = new NodeId(member.getNode());
       boolean accepts = Objects.requireNonNull(abilities.get(node)).acceptsChunks();
       candidates.add(
-          new PlacementCandidate(node, member.getZone(), accepts, member.getFreeBytes()));
+          new PlacementCandidate(
+              node, member.getZone(), accepts, PlacementCandidate.assumedFreeBytes(member)));
     }
     return candidates;
   }
