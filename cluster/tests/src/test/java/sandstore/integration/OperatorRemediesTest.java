@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ConfigureRequest;
@@ -68,6 +69,10 @@ final class OperatorRemediesTest {
       lab.ok("start all; expect voters.size() == 3");
       assertIntact(lab, "/f");
       assertIntact(lab, "/coded");
+      assertThat(Problems.of(lab.view()))
+          .anyMatch(problem -> problem.remedy().contains("recover --confirm"));
+      lab.ok("recover --confirm");
+      assertThat(lab.view().admin().getRecoveryUnconfirmed()).isFalse();
     }
   }
 
@@ -80,6 +85,9 @@ final class OperatorRemediesTest {
         assertThatThrownBy(() -> changes.add(null, null, false, stopAt(step)))
             .isInstanceOf(CancellationException.class);
       }
+      lab.cluster().settle();
+      assertThat(Problems.of(lab.view()))
+          .anyMatch(problem -> problem.remedy().contains("member add node4"));
       lab.ok("member add; expect voters.size() == 4 && nodes.size() == 4");
 
       lab.ok("kill node4; wipe node4");

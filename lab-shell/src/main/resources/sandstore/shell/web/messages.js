@@ -49,7 +49,8 @@ function drawCall(call, at, actions) {
   // The arrow of a held request is too short for a word at its tip, and to show its receiver.
   const held = call.fate === 'held';
   const label = `${seconds(call.t, 3)}: ${call.from} to ${call.to}, ${call.text}: ${call.fate}${call.reason ? `. ${call.reason}` : ''}`;
-  return h('g', {class: /lost|failed/.test(call.fate) ? 'bad' : MESSAGE_TONES[call.letter], role: 'img', 'aria-label': label, onclick: () => showCall(call, actions)},
+  const failed = /lost|failed/.test(call.fate) || (call.letter === 'C' && call.fate === 'refused');
+  return h('g', {class: failed ? 'bad' : MESSAGE_TONES[call.letter], role: 'img', 'aria-label': label, onclick: () => showCall(call, actions)},
     h('text', {class: 'dim', x: CLOCK_WIDTH / 2, y: start.y + 4}, seconds(call.t, 2)),
     arrow(start, along(start, middle, Math.min(1, way))),
     way > 1 && arrow(answer, along(answer, end, way - 1), 'dashed'),

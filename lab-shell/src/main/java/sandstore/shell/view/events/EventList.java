@@ -26,6 +26,7 @@ public final class EventList {
           REPAIR_PROGRESS,
           NODE_STATE,
           CONTENTS_SURVEYED,
+          ADMIN_STATE,
           ORDERS_OBEYED,
           CHUNK_VERIFIED,
           RPC_DROPPED,

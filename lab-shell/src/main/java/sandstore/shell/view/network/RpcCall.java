@@ -100,6 +100,9 @@ final class RpcCall {
   }
 
   Ink ink() {
+    if (answered.hasStored() && !answered.getStored()) {
+      return Ink.BAD;
+    }
     return switch (letter()) {
       case 'H' -> Ink.DIM;
       case 'P', 'V', 'T' -> Ink.WARN;
@@ -132,7 +135,8 @@ final class RpcCall {
     return switch (kind) {
       case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
       case "AppendEntries", "Heartbeat" -> answered.getSuccess() ? "ok" : "refused";
-      case "WriteChunk" -> "replied"; // the event does not say whether the node stored it
+      case "WriteChunk" ->
+          !answered.hasStored() ? "replied" : answered.getStored() ? "stored" : "refused";
       default -> "ok";
     };
   }

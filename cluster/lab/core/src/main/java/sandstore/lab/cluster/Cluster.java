@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -73,6 +74,7 @@ import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * A running cluster. It creates, connects and closes the parts that act on the nodes and observe
@@ -120,6 +122,7 @@ public final class Cluster implements AutoCloseable {
   private final MembershipChanges membershipChanges;
   private final HiddenFaults hiddenFaults;
   private final RecoveryState recovery;
+  private final AdminStateReporter adminState;
   private final ContentsSurvey survey;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final ClusterResources resources = new ClusterResources();
@@ -176,6 +179,7 @@ public final class Cluster implements AutoCloseable {
             control, processes, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
     hiddenFaults = new HiddenFaults(faults, processes, disks, feed, labEvents);
     recovery = new RecoveryState(home, stateFile, faults, labEvents);
+    adminState = new AdminStateReporter(stateFile, mode, recovery, labEvents);
   }
 
   private ClusterView fold(ClusterView view, Event event) {
@@ -246,7 +250,11 @@ public final class Cluster implements AutoCloseable {
 
   private Cluster open(StartupListener progress) throws IOException, InterruptedException {
     try {
+      adminState.reportIfChanged();
       mode.open(controls(), progress);
+      // Certificates also grow old while no command runs.
+      var unused =
+          PeriodicTask.withFixedDelay(timer, adminState::reportIfChanged, 1, 1, TimeUnit.MINUTES);
       survey.readOnceIfSmall();
       return this;
     } catch (Throwable e) {
@@ -421,6 +429,7 @@ public final class Cluster implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the caller continues with the current view
     }
+    adminState.reportIfChanged();
     settleOwnEvents();
   }
 

@@ -174,6 +174,8 @@ public final class EventSentence {
       case RECOVERY_FORCED ->
           fillTemplate(
               "forced recovery: the cluster continues from the log of {node}, up to entry {index}");
+      case ADMIN_STATE ->
+          fillTemplate("the lab noted the mode of the cluster and its pending maintenance");
       case RECOVERY_CONFIRMED ->
           fillTemplate("the recovery is confirmed: garbage collection is on again");
       case LOAD_MEASURED ->

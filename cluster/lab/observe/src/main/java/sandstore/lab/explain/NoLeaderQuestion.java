@@ -3,12 +3,12 @@ package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.health.ModeLimits;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
@@ -61,19 +61,21 @@ public final class NoLeaderQuestion implements Question {
                         && n.process() != NodeView.Process.EXITED
                         && n.process() != NodeView.Process.QUARANTINED)
             .size();
-    if (quorum.filter(q -> q.kind() == ProblemKind.NO_MAJORITY).isPresent()
+    ModeLimits limits = new ModeLimits(view);
+    if (limits.canRecover()
+        && quorum.filter(q -> q.kind() == ProblemKind.NO_MAJORITY).isPresent()
         && left < view.majority()) {
       problems.add("if these nodes are lost for good, recover says what can be saved");
     }
     if (quorum.isPresent()) {
-      view.running().stream()
-          .filter(n -> n.files() > 0 && view.sites().storesChunks(n.id()))
-          .max(Comparator.comparingLong(NodeView::appliedIndex))
+      limits
+          .bestSurvivor()
+          .filter(node -> !quorum.get().remedy().contains(ModeLimits.saveFrom(node)))
           .ifPresent(
-              n ->
+              node ->
                   problems.add(
-                      "to save the files that %s knows, perhaps without the latest changes: get -r --stale --at %s / saved"
-                          .formatted(n.id(), n.id())));
+                      "to save the files that %s knows, perhaps without the latest changes: %s"
+                          .formatted(node, ModeLimits.saveFrom(node))));
     }
     String stale =
         view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");

@@ -9,6 +9,7 @@ import java.util.Set;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.health.Problems;
+import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 
@@ -37,17 +38,19 @@ public final class ProblemsQuestion implements Question {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
     List<String> lines = new ArrayList<>(CitedProblems.now(story));
+    Optional<LabEvent> failure =
+        hasFault(story.view()) ? Optional.empty() : unexplainedFailure(story, timeline);
+    if (failure.isPresent()) {
+      story.cite(failure.get());
+      lines.add(0, "a recent operation failed, and the lab sees no fault that explains it");
+    }
     if (!lines.isEmpty()) {
-      if (Problems.awaitsCount(story.view())) {
+      if (failure.isEmpty() && Problems.awaitsCount(story.view())) {
         lines.add("the effect on stored files is not known yet: the leader must count the chunks");
       }
       return story.answer(lines.get(0)).withDetails(lines.subList(1, lines.size()));
     }
-    Optional<LabEvent> failure = unexplainedFailure(story, timeline);
-    if (failure.isPresent()) {
-      story.cite(failure.get());
-      return story.answer("a recent operation failed, and the lab sees no fault that explains it");
-    }
+
     return story.answer(
         Problems.awaitsCount(story.view())
             ? "the lab sees no fault, but the leader has not counted the chunks yet"
@@ -62,7 +65,7 @@ public final class ProblemsQuestion implements Question {
   private static Optional<LabEvent> unexplainedFailure(EventStory story, EventTimeline timeline) {
     return story
         .newest(ProblemsQuestion::isFailureOfTheStore)
-        .filter(failed -> Problems.of(timeline.viewAt(failed.order())).isEmpty())
+        .filter(failed -> !hasFault(timeline.viewAt(failed.order())))
         .filter(
             failed ->
                 story
@@ -74,6 +77,18 @@ public final class ProblemsQuestion implements Question {
                                 || e.hasNodeResumed()
                                 || e.getOperationOk().getKind().equals(command(failed.event())))
                     .isEmpty());
+  }
+
+  /** Pending maintenance can last for weeks, and must not hide a failure. */
+  private static boolean hasFault(ClusterView view) {
+    return Problems.of(view).stream()
+        .anyMatch(
+            problem ->
+                switch (problem.kind()) {
+                  case UNCONFIRMED_RECOVERY -> false;
+                  case OLD_CERTIFICATES -> view.admin().getOldCertificates().getExpired();
+                  default -> true;
+                });
   }
 
   private static boolean isFailureOfTheStore(Event event) {

@@ -89,7 +89,9 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
             .map(name -> " --site " + name)
             .orElse("");
     Problem explained = problem.because(List.of("the cluster has too few nodes"));
-    return view.runs(TopologyKind.RAFT) ? explained.fixedBy("member add" + site) : explained;
+    return view.runs(TopologyKind.RAFT)
+        ? new ModeLimits(view).adapt(explained.fixedBy("member add" + site))
+        : explained;
   }
 
   private Stream<Problem> unreadable(ReplicationCounted count) {

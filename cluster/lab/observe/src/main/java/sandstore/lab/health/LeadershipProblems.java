@@ -150,10 +150,12 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
   /** A forced recovery uses the running nodes, so every node with a log must run first. */
   private Problem lostMajority(long intact, int voters) {
     List<Problem> causes = faults.disabling(view.nodes().keySet());
+    ModeLimits limits = new ModeLimits(view);
     if (damaged().size() == view.nodes().size()) {
-      return allLost()
-          .causedBy(causes, "")
-          .advise("to begin with an empty store", List.of("down", "reset", "up"));
+      Problem lost = allLost().causedBy(causes, "");
+      return limits.canRecover()
+          ? lost.advise("to begin with an empty store", List.of("down", "reset", "up"))
+          : lost.advise("to begin with an empty store, " + limits.replacement(), List.of());
     }
     Problem problem =
         new Problem(
@@ -161,9 +163,23 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                 "the majority is lost",
                 "reads and writes fail, and the latest writes may be lost: %s of %s voters %s an intact log, and a majority is %s"
                     .formatted(intact, voters, intact == 1 ? "has" : "have", voters / 2 + 1))
-            .causedBy(causes, "to prepare for \"recover\"");
+            .causedBy(
+                causes,
+                limits.canRecover()
+                    ? "to prepare for \"recover\""
+                    : "to reach the remaining files");
     if (!problem.remedy().isEmpty()) {
       return problem;
+    }
+    if (!limits.canRecover()) {
+      String replace = "you will have to " + limits.replacement();
+      return limits
+          .bestSurvivor()
+          .map(
+              node ->
+                  problem.advise(
+                      replace + "; to save the files first", List.of(ModeLimits.saveFrom(node))))
+          .orElseGet(() -> problem.otherwise(replace));
     }
     boolean injected =
         !view.faults().isEmpty()

@@ -235,7 +235,9 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
                 ProblemKind.HALF_ADDED,
                 NodeCondition.JOINING,
                 List.of(node),
-                "it does not receive the log")
+                has(node, NodeCondition.LEARNER)
+                    ? "it does not vote"
+                    : "it does not receive the log")
             .because(List.of("a membership change has not finished")),
         "to make it a full member",
         "member add " + node);
@@ -259,7 +261,7 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
             .on(List.of(node))
             .because(drained ? List.of() : obstaclesOfRepair());
     String removal =
-        drained && view.runs(TopologyKind.RAFT)
+        drained && new ModeLimits(view).canRemove(node)
             ? "\"member remove " + node + "\" removes it; "
             : "";
     return QuorumState.workingLeader(view).isEmpty()
@@ -283,7 +285,7 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
                     .flatMap(node -> behind(leader, node.id()).stream()));
   }
 
-  private static Optional<Problem> behind(NodeView leader, NodeId node) {
+  private Optional<Problem> behind(NodeView leader, NodeId node) {
     NodeView.Replicator progress = leader.replicators().get(node);
     String headline;
     if (leader.health().getOrDefault(node, Health.ALIVE) != Health.ALIVE) {
@@ -295,9 +297,11 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
     } else {
       return Optional.empty();
     }
+    String log =
+        new ModeLimits(view).controls(node) ? "\"logs " + node + "\"" : "the log on its host";
     return Optional.of(
         Problem.fault(ProblemKind.NODE_BEHIND, headline, "the cluster tolerates fewer failures")
             .on(List.of(node))
-            .otherwise("if this lasts, \"logs " + node + "\" may show the cause"));
+            .otherwise("if this lasts, " + log + " may show the cause"));
   }
 }

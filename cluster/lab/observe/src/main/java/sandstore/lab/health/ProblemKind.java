@@ -37,9 +37,13 @@ public enum ProblemKind {
   BAD_LINKS(Severity.DEGRADED),
   /** A slow disk, a wrong clock, or a fault of the S3 server. */
   INJECTED_FAULT(Severity.DEGRADED),
+  /** Certificates in use expire within 30 days, or have expired. */
+  OLD_CERTIFICATES(Severity.NOTICE),
   SITE_LAG(Severity.NOTICE),
   SLOW_NODE(Severity.NOTICE),
-  DRAINING(Severity.NOTICE);
+  DRAINING(Severity.NOTICE),
+  /** Last, because its remedy deletes the chunks of lost files. */
+  UNCONFIRMED_RECOVERY(Severity.NOTICE);
 
   /** What a problem means for the user, worst first. */
   public enum Severity {

@@ -42,16 +42,18 @@ public final class Problems {
       return List.of();
     }
     Map<NodeId, NodeAbilities> abilities = view.abilities();
+    ModeLimits limits = new ModeLimits(view);
     List<Problem> faults =
         Stream.concat(
                 new InjectedProblems(view, abilities).find(),
-                new NodeProblems(view, abilities).find())
+                new NodeProblems(view, abilities).find().map(limits::adapt))
             .sorted(WORST_FIRST)
             .toList();
     FaultList causes = new FaultList(faults);
     return Streams.concat(
             new LeadershipProblems(view, causes).find(),
             new DataProblems(view, abilities, causes).find(),
+            new MaintenanceProblems(view.admin()).find(),
             faults.stream())
         .sorted(WORST_FIRST)
         .toList();

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sandstore.proto.AdminState;
 import sandstore.proto.Health;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.LinkRule;
@@ -44,6 +45,7 @@ import sandstore.wire.settings.TopologyKind;
  * @param heldMessages messages that wait until the lab releases them
  * @param invariants the invariants that the lab checks, by name ({@code I5})
  * @param contents the result of the last survey; later events do not change it
+ * @param admin the mode of the cluster, and what an operator has left unfinished
  */
 public record ClusterView(
     long order,
@@ -62,7 +64,8 @@ public record ClusterView(
     HeldMessagesView heldMessages,
     SortedMap<String, InvariantState> invariants,
     SiteState siteState,
-    StoreContents contents) {
+    StoreContents contents,
+    AdminState admin) {
 
   /** Before the first event. */
   public static final ClusterView EMPTY =
@@ -83,7 +86,8 @@ public record ClusterView(
           HeldMessagesView.OPEN,
           Collections.emptySortedMap(),
           SiteState.NONE,
-          StoreContents.NONE);
+          StoreContents.NONE,
+          AdminState.getDefaultInstance());
 
   /**
    * An invariant that the lab checks.
@@ -321,6 +325,7 @@ public record ClusterView(
         heldMessages,
         invariants,
         siteState,
-        other);
+        other,
+        admin);
   }
 }

@@ -122,6 +122,7 @@ public final class EventFold {
           REQUESTS_COUNTED,
           NOTE_ADDED,
           SITES_SET,
+          ADMIN_STATE,
           RECOVERY_FORCED,
           RECOVERY_CONFIRMED,
           LOAD_MEASURED,

@@ -23,6 +23,7 @@ final class LabEventCases {
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
+      case ADMIN_STATE -> view.admin = event.getAdminState();
       case SITES_SET -> view.sites = view.sites.with(event.getSitesSet());
       case CONTENTS_SURVEYED -> view.contents = view.contents.plus(event.getContentsSurveyed());
       case FAULT_SET -> faultSet(view, event);

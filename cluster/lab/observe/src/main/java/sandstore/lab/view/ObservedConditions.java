@@ -7,6 +7,7 @@ import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 /** Finds the conditions of one node in a view. Pure. */
@@ -23,6 +24,9 @@ record ObservedConditions(ClusterView view, NodeView node) {
             || (fault.getDiskFull() && fault.getDiskLeft() <= RESERVED_BYTES);
     Optional<NodeView> withoutVote = configuration().filter(known -> !known.voters().contains(id));
     boolean learner = withoutVote.filter(known -> known.learners().contains(id)).isPresent();
+    boolean awaitsVote =
+        view.admin().getAwaitingVoteList().contains(id.name())
+            && view.voters().size() < Voters.MAX_VOTERS;
     return ofProcess()
         .withIf(hasProcess && !node.quarantined().isEmpty(), NodeCondition.QUARANTINED)
         .withIf(isCutOff(), NodeCondition.CUT_OFF)
@@ -30,7 +34,9 @@ record ObservedConditions(ClusterView view, NodeView node) {
         .withIf(fault.getDiskFails(), NodeCondition.DISK_FAILING)
         .withIf(hasProcess && node.fsyncFailed(), NodeCondition.FSYNC_FAILED)
         .withIf(full, NodeCondition.DISK_FULL)
-        .withIf(node.alive() && withoutVote.isPresent() && !learner, NodeCondition.JOINING)
+        .withIf(
+            node.alive() && withoutVote.isPresent() && (!learner || awaitsVote),
+            NodeCondition.JOINING)
         .withIf(view.repairState().draining().contains(id), NodeCondition.DRAINING)
         .withIf(view.slow(id), NodeCondition.SLOW)
         .withIf(!view.sites().storesChunks(id), NodeCondition.WITNESS)

@@ -30,6 +30,7 @@ public final class ViewCodec {
     Picture.Builder picture =
         Picture.newBuilder()
             .setTopology(view.topology())
+            .setAdmin(view.admin())
             .setContents(view.contents().toProto())
             .setSites(view.sites().proto())
             .setLag(view.siteState().lag())
@@ -85,7 +86,8 @@ public final class ViewCodec {
             new SiteMap(picture.getSites()),
             picture.getLag(),
             List.copyOf(picture.getCrossedList())),
-        StoreContents.NONE.plus(picture.getContents()));
+        StoreContents.NONE.plus(picture.getContents()),
+        picture.getAdmin());
   }
 
   private static InvariantPicture of(String name, ClusterView.InvariantState watched) {

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.AdminState;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
@@ -30,6 +31,7 @@ final class ViewDraft {
   RepairState repair;
   SiteState sites;
   StoreContents contents;
+  AdminState admin;
   HeldMessagesView held;
   SortedMap<String, ClusterView.InvariantState> invariants;
 
@@ -49,6 +51,7 @@ final class ViewDraft {
     repair = before.repairState();
     sites = before.siteState();
     contents = before.contents();
+    admin = before.admin();
     held = before.heldMessages();
     invariants = before.invariants();
   }
@@ -146,7 +149,8 @@ final class ViewDraft {
         held,
         invariants,
         sites,
-        contents);
+        contents,
+        admin);
   }
 
   /** Ends the wait for absent nodes when the node that waited no longer leads. */

@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Trace;
+import sandstore.lab.view.ViewCodec;
+import sandstore.proto.AdminState;
+import sandstore.proto.Applied;
 import sandstore.proto.DiskFailed;
 import sandstore.proto.DrainingSet;
 import sandstore.proto.Event;
@@ -60,8 +64,18 @@ final class ProblemsTest {
     return count;
   }
 
-  @Test
-  void eachProblemHasItsConsequenceItsCausesAndItsRemedy() {
+  private static Trace with(Trace trace, AdminState.Builder admin) {
+    return trace.lab(Event.newBuilder().setAdminState(admin));
+  }
+
+  private static Trace survivorWithAFile() {
+    return healthy()
+        .node(1, Event.newBuilder().setApplied(Applied.newBuilder().setTo(1).setFiles(1)))
+        .node(2, quarantine())
+        .node(3, quarantine());
+  }
+
+  private static Map<String, Trace> stories() {
     Map<String, Trace> stories = new LinkedHashMap<>();
     stories.put("a dead and a paused node", healthy().exited(2).paused(3));
     stories.put("two failed fsyncs", healthy().node(2, failedFsync()).node(3, failedFsync()));
@@ -100,6 +114,47 @@ final class ProblemsTest {
             .cut("node1", "node2")
             .cut("node2", "node1")
             .primary(2, 2, ""));
+    stories.put("a survivor with a file", survivorWithAFile());
+    stories.put("no survivor", survivorWithAFile().node(1, quarantine()));
+    stories.put("too few nodes", counted(healthy(), blocked));
+    return stories;
+  }
+
+  @Test
+  void adviceNamesNoCommandThatTheModeRefuses() {
+    requireNoAdvice(AdminState.newBuilder().setJoined(true), "recover|reset|member add");
+    requireNoAdvice(AdminState.newBuilder().setOwnRaft(true), "recover|wipe|member (add|remove)");
+    requireNoAdvice(
+        AdminState.newBuilder()
+            .setJoined(true)
+            .addAllUncontrolled(List.of("node1", "node2", "node3")),
+        "(start|stop|restart|resume|wipe|logs) node\\d");
+  }
+
+  private static void requireNoAdvice(AdminState.Builder mode, String refused) {
+    stories()
+        .forEach(
+            (name, trace) -> {
+              ClusterView attached = ViewCodec.view(ViewCodec.of(with(trace, mode).view()), 1);
+              for (Problem problem : Problems.of(attached)) {
+                assertThat(problem.recommendation())
+                    .as(name)
+                    .doesNotContainPattern("\\b(" + refused + ")\\b");
+              }
+            });
+  }
+
+  @Test
+  void eachProblemHasItsConsequenceItsCausesAndItsRemedy() {
+    Map<String, Trace> stories = stories();
+    stories.put(
+        "a joined survivor", with(survivorWithAFile(), AdminState.newBuilder().setJoined(true)));
+    stories.put(
+        "a quarantine with a learner's Raft",
+        with(healthy().node(3, quarantine()), AdminState.newBuilder().setOwnRaft(true)));
+    var pending = AdminState.newBuilder().setRecoveryUnconfirmed(true);
+    pending.getOldCertificatesBuilder().addOwners("node1").setRenewal("certs keys --renew node1");
+    stories.put("pending maintenance", with(healthy(), pending));
     StringBuilder text = new StringBuilder();
     stories.forEach(
         (name, trace) -> {

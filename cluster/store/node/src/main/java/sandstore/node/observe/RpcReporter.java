@@ -16,6 +16,7 @@ import sandstore.proto.HeldFate;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcSent;
+import sandstore.proto.WriteResult;
 import sandstore.wire.HeldRpc;
 import sandstore.wire.RpcTap;
 import sandstore.wire.rpc.RpcKinds;
@@ -84,8 +85,15 @@ public final class RpcReporter implements RpcTap, Closeable {
 
   @Override
   public RpcDetail detail(Object message) {
-    RpcDetail detail = describer.detail(message);
+    RpcDetail detail = describe(message);
     return detail == null ? RpcDetail.getDefaultInstance() : detail;
+  }
+
+  /** Chunks are written in the same way in each topology. The callee's own outcome comes first. */
+  private @Nullable RpcDetail describe(Object message) {
+    return message instanceof WriteResult result && result.getReplicasCount() > 0
+        ? RpcDetail.newBuilder().setStored(result.getReplicas(0).getStored()).build()
+        : describer.detail(message);
   }
 
   /** Reports every held message, also under load. */
@@ -148,7 +156,7 @@ public final class RpcReporter implements RpcTap, Closeable {
     }
     Event.Builder event = event(key, rpc.id(), sampler.takeSkipped(key));
     RpcAnswered.Builder answered = event.getRpcAnsweredBuilder().setTookMicros(tookMicros);
-    RpcDetail detail = describer.detail(reply);
+    RpcDetail detail = describe(reply);
     if (detail != null) {
       answered.setDetail(detail);
     }

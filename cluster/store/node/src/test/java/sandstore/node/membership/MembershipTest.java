@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.node.placement.PlacementCandidate;
 import sandstore.proto.Address;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
@@ -57,6 +58,19 @@ class MembershipTest {
       signs.received(FROM_TWO);
 
       assertThat(membership.alive()).containsExactly(ONE, TWO);
+    }
+  }
+
+  @Test
+  void aPeerIsNotFullBeforeItsFirstHeartbeat() {
+    try (Channels channels = channels();
+        Membership membership = membership(channels)) {
+      signs.received(FROM_TWO);
+      assertThat(PlacementCandidate.assumedFreeBytes(membership.members().get(1)))
+          .isGreaterThanOrEqualTo(256L << 20);
+
+      var unused = membership.received(HeartbeatRequest.newBuilder().setNode("node2").build());
+      assertThat(PlacementCandidate.assumedFreeBytes(membership.members().get(1))).isZero();
     }
   }
 

@@ -13,6 +13,7 @@ import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.ReadChunkRequest;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.WriteFrame;
+import sandstore.proto.WriteResult;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap.Rpc;
 
@@ -53,6 +54,18 @@ class RpcReporterTest {
 
   private long count(Event.KindCase kind) {
     return reported.stream().filter(e -> e.getKindCase() == kind).count();
+  }
+
+  @Test
+  void theReplyToAChunkSaysWhetherTheCalleeStoredIt() {
+    WriteResult.Builder reply = WriteResult.newBuilder();
+    reply.addReplicasBuilder().setNode("node2").setProblem("the disk is full");
+    reply.addReplicasBuilder().setNode("node3").setStored(true);
+    rpcs.sent(rpc(1, "WriteChunk"), REQUEST, 0);
+    rpcs.answered(rpc(1, "WriteChunk"), reply.build(), 5);
+
+    assertThat(reported.get(1).getRpcAnswered().getDetail())
+        .isEqualTo(RpcDetail.newBuilder().setStored(false).build());
   }
 
   @Test

@@ -37,7 +37,7 @@ public enum NodeCondition {
   /** The fsync of a chunk has failed, so it refuses chunks until it is restarted. */
   FSYNC_FAILED("fsync failed"),
   DISK_FULL("disk full"),
-  /** It is a member, but Raft's group has it neither as a voter nor as a learner. */
+  /** It is a member, but it does not have its role in Raft's group yet. */
   JOINING("half added"),
   DRAINING("draining"),
   /** It gets new chunks only if too few other nodes accept them. */

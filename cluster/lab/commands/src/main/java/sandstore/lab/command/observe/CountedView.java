@@ -3,6 +3,7 @@ package sandstore.lab.command.observe;
 
 import java.time.Duration;
 import sandstore.lab.CommandContext;
+import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 
@@ -19,7 +20,7 @@ final class CountedView {
     return context.view();
   }
 
-  /** Waits only if the report would otherwise show no problem at all. */
+  /** Waits only if the report would otherwise show nothing worse than a notice. */
   static void await(CommandContext context) throws InterruptedException {
     if (!isConclusive(context.view())) {
       var unused = context.await(CountedView::isConclusive, TIMEOUT);
@@ -27,6 +28,8 @@ final class CountedView {
   }
 
   private static boolean isConclusive(ClusterView view) {
-    return !Problems.awaitsCount(view) || !Problems.of(view).isEmpty();
+    return !Problems.awaitsCount(view)
+        || Problems.of(view).stream()
+            .anyMatch(problem -> problem.severity() != ProblemKind.Severity.NOTICE);
   }
 }

@@ -124,10 +124,7 @@ public final class Status implements LabCommand {
       if (context.cluster().hasOwnRaft()) {
         text.add(NodeText.OWN_RAFT);
       }
-      if (context.cluster().recovery().isUnconfirmed()) {
-        text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
-      }
-      warnOfCertificates(context.cluster().certificates(), text, fields);
+      addExpiries(context.cluster().certificates(), fields);
       text.add(counts(fields));
       text.add(CopiesText.of(context.cluster()));
       fields.put("copies", context.cluster().copies());
@@ -184,11 +181,9 @@ public final class Status implements LabCommand {
     return Objects.requireNonNullElse(count, "not known yet");
   }
 
-  private static void warnOfCertificates(
-      CertificateExpiries expiries, List<String> text, Map<String, @Nullable Object> fields) {
-    Instant now = Instant.now();
-    text.addAll(expiries.warning(now));
-    Map<String, Instant> due = expiries.due(now);
+  private static void addExpiries(
+      CertificateExpiries expiries, Map<String, @Nullable Object> fields) {
+    Map<String, Instant> due = expiries.due(Instant.now());
     if (!due.isEmpty()) {
       fields.put("certificatesExpire", Maps.transformValues(due, Instant::toString));
     }

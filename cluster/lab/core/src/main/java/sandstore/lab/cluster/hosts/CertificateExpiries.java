@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.proto.OldCertificates;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 
@@ -90,14 +91,14 @@ public final class CertificateExpiries {
     }
   }
 
-  /** A warning about the certificates that are {@link #due}, and what to do; or no lines. */
-  public List<String> warning(Instant now) {
+  /** The certificates that are {@link #due}, and how to renew them; empty if there are none. */
+  public Optional<OldCertificates> old(Instant now) {
     SortedMap<String, Instant> due = due(now);
     if (due.isEmpty() || folder.isEmpty()) {
-      return List.of();
+      return Optional.empty();
     }
     Instant first = Collections.min(due.values());
-    String when = (first.isBefore(now) ? "the first expired at " : "the first expires at ") + first;
+
     String renew =
         "certs "
             + Style.sanitize(CommandLineParser.quoted(folder.get().toString()))
@@ -108,8 +109,12 @@ public final class CertificateExpiries {
       load =
           "deploy again, restart one node at a time, restart the gateway and client programs, and join again";
     }
-    return List.of(
-        Style.WARN.of("old certificates in use: ") + String.join(", ", due.keySet()) + "; " + when,
-        Style.DIM.of("  " + renew + ", then " + load));
+    return Optional.of(
+        OldCertificates.newBuilder()
+            .addAllOwners(due.keySet())
+            .setFirstExpiryMillis(first.toEpochMilli())
+            .setExpired(first.isBefore(now))
+            .setRenewal(renew + ", then " + load)
+            .build());
   }
 }

@@ -18,6 +18,7 @@ import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.AdminState;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -49,6 +50,10 @@ public final class ClusterStartup {
   private static final int PARALLEL_STARTS = Runtime.getRuntime().availableProcessors() + 1;
 
   private static final Duration OWN_RAFT_TIMEOUT = Duration.ofSeconds(25);
+
+  /** A learner's Raft has neither {@code up --survivors} nor {@code wipe}. */
+  private static final String OWN_RAFT_REMEDY =
+      "your Raft cannot replace a member; reset removes the cluster and its files";
 
   /** The replay of this many log entries counts as progress, and updates the progress line. */
   private static final int REPLAY_STEP = 1_000;
@@ -204,6 +209,7 @@ public final class ClusterStartup {
                   || up(v) != up
                   || replaySteps(v) != steps
                   || quarantined(v) != quarantined(view)
+                  || isBlockedByQuarantine(v) != isBlockedByQuarantine(view)
                   || (needsLeader && FirstElection.settled(v));
       Duration used = startingCpuTime(view);
       if (!feed.await(changed, left) && restMayStart) {
@@ -267,9 +273,14 @@ public final class ClusterStartup {
     return view.nodeIds(node -> node.process() == NodeView.Process.QUARANTINED).size();
   }
 
+  /** A node reports its quarantine before its state, so this can become true a moment later. */
+  private static boolean isBlockedByQuarantine(ClusterView view) {
+    return quarantined(view) > 0 && Problems.withoutMajority(view).isPresent();
+  }
+
   /** Ends the wait early if quarantined nodes prevent a leader. */
   private void requireElectable(ClusterView view) throws InterruptedException {
-    if (quarantined(view) == 0 || Problems.withoutMajority(view).isEmpty()) {
+    if (!isBlockedByQuarantine(view)) {
       return;
     }
     // The backups choose a primary without a quarantined node, unless that node was in sync.
@@ -288,7 +299,10 @@ public final class ClusterStartup {
             problem ->
                 "; "
                     + problem.sentence()
-                    + "; to start the nodes and get advice: up --survivors; why")
+                    + "; "
+                    + (view.admin().getOwnRaft()
+                        ? OWN_RAFT_REMEDY
+                        : "to start the nodes and get advice: up --survivors; why"))
         .orElse("");
   }
 
@@ -354,7 +368,7 @@ public final class ClusterStartup {
   private static void requireNoneExited(ClusterView view) {
     for (NodeView node : view.nodes().values()) {
       if (node.process() == NodeView.Process.EXITED) {
-        throw notStarted(node.id(), node.exitCause());
+        throw notStarted(node.id(), node.exitCause(), view.admin());
       }
     }
   }
@@ -363,7 +377,7 @@ public final class ClusterStartup {
    * A node that refuses to start gives a reason, which is a usage error. Any other exit is a
    * failure.
    */
-  static RuntimeException notStarted(NodeId node, String cause) {
+  static RuntimeException notStarted(NodeId node, String cause, AdminState admin) {
     ExitCause.StartRefusal refusal = ExitCause.refusal(cause).orElse(null);
     if (refusal == null) {
       return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
@@ -373,7 +387,12 @@ public final class ClusterStartup {
         switch (refusal.kind()) {
           case NO_SPACE -> FileErrors.NO_SPACE_HINT;
           case LOST_FOLDER ->
-              "up --survivors starts the others; then wipe " + node + " and start it";
+              admin.getOwnRaft()
+                  ? OWN_RAFT_REMEDY
+                  : (admin.getJoined() ? "" : "up --survivors starts the others; then ")
+                      + "wipe "
+                      + node
+                      + " and start it";
           case OTHER -> "";
         });
   }

@@ -128,7 +128,8 @@ public final class ProcessControl implements NodeControl {
     }
     NodeView now = feed.view().nodes().get(node);
     if (now == null || now.process() == Process.EXITED) {
-      throw ClusterStartup.notStarted(node, now == null ? "it is gone" : now.exitCause());
+      throw ClusterStartup.notStarted(
+          node, now == null ? "it is gone" : now.exitCause(), feed.view().admin());
     }
   }
 

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.health;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import sandstore.lab.reply.Style;
+import sandstore.proto.AdminState;
+import sandstore.proto.OldCertificates;
+
+/** Finds the work that waits for an operator, although no node has a fault. */
+record MaintenanceProblems(AdminState admin) {
+  Stream<Problem> find() {
+    return Stream.concat(
+        admin.hasOldCertificates() ? Stream.of(oldCertificates()) : Stream.empty(),
+        admin.getRecoveryUnconfirmed() ? Stream.of(unconfirmedRecovery()) : Stream.empty());
+  }
+
+  private Problem oldCertificates() {
+    OldCertificates old = admin.getOldCertificates();
+    boolean expired = old.getExpired();
+    return new Problem(
+            ProblemKind.OLD_CERTIFICATES,
+            expired ? "a certificate has expired" : "a certificate expires soon",
+            expired ? "some new connections fail" : "some connections will soon fail")
+        .because(
+            List.of(
+                "old certificates in use: " + String.join(", ", old.getOwnersList()),
+                (expired ? "the first expired at " : "the first expires at ")
+                    + Instant.ofEpochMilli(old.getFirstExpiryMillis())))
+        .otherwise(Style.sanitize(old.getRenewal()));
+  }
+
+  private static Problem unconfirmedRecovery() {
+    return new Problem(
+            ProblemKind.UNCONFIRMED_RECOVERY,
+            "garbage collection is off",
+            "garbage collection is off after a forced recovery, because orphans may be the data of lost files")
+        .advise(
+            "check your files first; then, to delete the orphans", List.of("recover --confirm"));
+  }
+}
