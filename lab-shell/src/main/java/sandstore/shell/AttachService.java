@@ -10,7 +10,7 @@ import sandstore.lab.attach.AttachServer;
  * the first prompt nor a script.
  */
 final class AttachService {
-  private static final long PROMPT_FIRST_MILLIS = 500;
+  private static final long DELAY_MILLIS = 500;
 
   private final Lab lab;
   private boolean started;
@@ -21,21 +21,21 @@ final class AttachService {
 
   /** Called right before the first prompt. */
   void prompt() {
-    start(PROMPT_FIRST_MILLIS);
+    start();
   }
 
   /** Called after each command of a script. */
   void commandEnded() {
     if (lab.cluster().isPresent() || lab.server().get() != null) {
-      start(0);
+      start();
     }
   }
 
-  private synchronized void start(long delayMillis) {
+  private synchronized void start() {
     if (!started) {
       started = true;
-      CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS)
-          .execute(() -> new AttachServer(lab).open());
+      CompletableFuture.delayedExecutor(DELAY_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(new AttachServer(lab)::open);
     }
   }
 }

@@ -191,19 +191,9 @@ class AttachServerTest {
   }
 
   @Test
-  void theWakeupSocketNeedsTheToken() throws Exception {
-    LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
-    assertThatThrownBy(() -> WakeupSocket.requestServerPort(address.port(), Token.random()))
-        .isInstanceOf(IOException.class)
-        .hasMessage("the lab rejected this token");
-    assertThat(WakeupSocket.requestServerPort(address.port(), address.token()))
-        .isEqualTo(WakeupSocket.requestServerPort(address.port(), address.token()));
-  }
-
-  @Test
   void everyCallNeedsTheToken() throws Exception {
     LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
-    int port = WakeupSocket.requestServerPort(address.port(), address.token());
+    int port = address.port();
     assertThat(LabServiceGrpc.getServiceDescriptor().getMethods()).hasSize(4);
     try (Channels strange =
         new Channels(NodeId.CLIENT, Token.random(), new LinkGate(), RpcTap.SILENT)) {

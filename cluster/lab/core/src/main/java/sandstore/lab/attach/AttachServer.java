@@ -15,17 +15,14 @@ import sandstore.wire.Token;
 import sandstore.wire.server.GrpcServers;
 import sandstore.wire.transport.DaemonThreads;
 
-/**
- * Lets other terminals attach to a lab until it closes. {@link #open} opens only a small socket.
- * The gRPC server starts when the first terminal connects.
- */
+/** Lets other terminals attach to a lab until it closes. */
 public final class AttachServer {
   private static final Logger LOG = LoggerFactory.getLogger(AttachServer.class);
 
   private final Lab lab;
   private final ExecutorService executor =
       Executors.newCachedThreadPool(new DaemonThreads("attach"));
-  private @Nullable WakeupSocket wakeupSocket;
+
   private @Nullable LabEndpoint endpoint;
   private @Nullable Server server;
   private boolean closed;
@@ -36,44 +33,32 @@ public final class AttachServer {
   }
 
   /**
-   * Opens the wake-up socket and writes its port to the home. Idempotent. A failure is only logged,
+   * Starts the server and writes its port to the home. Idempotent. A failure is only logged,
    * because the lab works without attached terminals.
    */
   public synchronized void open() {
-    if (wakeupSocket != null || closed) {
+    if (server != null || closed) {
       return;
     }
     try {
       Token token = lab.lifecycle().home().token();
-      wakeupSocket = WakeupSocket.open(token, () -> serve(token));
-      lab.lifecycle().home().setAttachPort(wakeupSocket.port());
-    } catch (IOException e) {
-      LOG.warn("no terminal can attach", e);
-      close();
-    }
-  }
-
-  private synchronized int serve(Token token) throws IOException {
-    if (closed) {
-      throw new IOException("the lab is closing");
-    }
-    if (server == null) {
       endpoint = new LabEndpoint(lab);
       server =
           GrpcServers.open(NodeId.LAB, 0, token, new LinkGate(), RpcTap.SILENT, executor)
               .addService(endpoint)
               .build()
               .start();
+      lab.lifecycle().home().setAttachPort(server.getPort());
+    } catch (IOException e) {
+      LOG.warn("no terminal can attach", e);
+      close();
     }
-    return server.getPort();
   }
 
   /** Disconnects all terminals, and interrupts their commands. */
   private synchronized void close() {
     closed = true;
-    if (wakeupSocket != null) {
-      wakeupSocket.close();
-    }
+
     if (endpoint != null) {
       endpoint.close();
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.attach;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,9 +52,7 @@ public final class AttachedConfinedSession implements ConfinedSession {
       return new AttachedConfinedSession(channels);
     } catch (StatusRuntimeException e) {
       channels.close();
-      boolean older = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-      throw AttachedLab.cannotJoin(
-          home, older ? "it has an older version; start it again" : "it does not answer");
+      throw AttachedLab.cannotJoin(home, RemoteView.NO_ANSWER);
     }
   }
 

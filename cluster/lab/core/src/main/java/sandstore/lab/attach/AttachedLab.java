@@ -37,7 +37,7 @@ import sandstore.wire.RpcTap;
  * and leaves that lab running.
  */
 public final class AttachedLab implements LabSession {
-  private static final long ADDRESS_TIMEOUT_NANOS = 2_000_000_000L;
+  private static final long ADDRESS_TIMEOUT_NANOS = 10_000_000_000L;
   private static final long POLL_MILLIS = 50;
 
   private final String holder;
@@ -54,8 +54,7 @@ public final class AttachedLab implements LabSession {
   private volatile CurrentFolder currentFolder = CurrentFolder.ROOT;
 
   private AttachedLab(
-      String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address)
-      throws IOException {
+      String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address) {
     this.holder = holder;
     this.readOnly = readOnly;
     this.workingFolder = workingFolder;
@@ -63,11 +62,14 @@ public final class AttachedLab implements LabSession {
     lab = LabServiceGrpc.newStub(channels.free(NodeId.LAB));
   }
 
-  /** Wakes the server of a lab, and returns channels that reach it. */
-  static Channels openChannels(LabHome.AttachAddress address) throws IOException {
-    int port = WakeupSocket.requestServerPort(address.port(), address.token());
+  /** Returns channels that reach the server of a lab. */
+  static Channels openChannels(LabHome.AttachAddress address) {
     Channels channels = new Channels(NodeId.CLIENT, address.token(), new LinkGate(), RpcTap.SILENT);
-    var server = Address.newBuilder().setNode(NodeId.LAB.name()).setHost("127.0.0.1").setPort(port);
+    var server =
+        Address.newBuilder()
+            .setNode(NodeId.LAB.name())
+            .setHost("127.0.0.1")
+            .setPort(address.port());
     channels.follow(AddressBook.of(List.of(server.build())));
     return channels;
   }
@@ -135,7 +137,7 @@ public final class AttachedLab implements LabSession {
     remoteView.start(lab);
     if (!remoteView.awaitFirst()) {
       close();
-      throw cannotJoin(home, remoteView.ended().orElse("it does not answer"));
+      throw cannotJoin(home, remoteView.ended().orElse(RemoteView.NO_ANSWER));
     }
   }
 

@@ -24,6 +24,9 @@ import sandstore.proto.WatchResponse;
 
 /** The view of the other lab, folded here from a snapshot and the events after it. */
 final class RemoteView implements StreamObserver<WatchResponse> {
+  /** The port that an older lab publishes does not speak gRPC. */
+  static final String NO_ANSWER = "it does not answer; if it has an older version, start it again";
+
   private static final int MAX_EVENTS = 50_000;
 
   /** A snapshot lists all files of the store. */
@@ -106,6 +109,10 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   @Override
   public void onError(Throwable t) {
     Status status = Status.fromThrowable(t);
+    if (first.getCount() > 0 && status.getCode() != Status.Code.UNAUTHENTICATED) {
+      end(NO_ANSWER);
+      return;
+    }
     end(
         switch (status.getCode()) {
           case UNAVAILABLE, CANCELLED -> "the lab has ended, and its cluster with it";

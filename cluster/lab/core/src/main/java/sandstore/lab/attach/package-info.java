@@ -1,11 +1,9 @@
 /**
  * Connects more terminals to the lab that holds a home.
  *
- * <p><b>Connecting.</b> A gRPC server takes longer to start than the rest of the lab, and most labs
- * never need it. So the lab opens only a plain socket on loopback ({@code WakeupSocket}), and
- * writes its port to the file {@code door} in the home. A terminal sends the home's token to it.
- * The lab then starts the server and answers with its port. Only the home's owner can read the port
- * and the token, and every call needs the token.
+ * <p><b>Connecting.</b> The lab starts a gRPC server on loopback, and writes its port to the file
+ * {@code door} in the home. Only the home's owner can read the port and the token, and every call
+ * needs the token.
  *
  * <p><b>Commands.</b> Each line is one call of {@code LabService.Run}. Replies stream back, then
  * the result. Ctrl-C is a message on the call, because the user wants to know the outcome.
