@@ -16,6 +16,7 @@ import sandstore.lab.command.history.Check;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
+import sandstore.log.LogConfigurator;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.wire.error.ErrorText;
 
@@ -34,6 +35,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    LogConfigurator.startSilent();
     StandardOutput out = StandardOutput.ofProcess();
     PrintStream err = Streams.err();
     int status = out.status(run(args, out, err), err);

@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.mcp;
 
-import ch.qos.logback.classic.BasicConfigurator;
-import ch.qos.logback.classic.LoggerContext;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 import sandstore.lab.attach.AttachedConfinedSession;
 import sandstore.lab.serve.mcp.McpStdio;
-import sandstore.log.LogFile;
+import sandstore.log.ConsoleLog;
 
 /**
  * Runs {@code lab mcp}. It writes no file, so it can start before the first lab.
@@ -22,24 +19,13 @@ import sandstore.log.LogFile;
 public record McpProgram(Path home, boolean act) {
   /** Serves until standard input ends. Only the protocol goes to {@code out}. */
   public void serve(PrintStream out) throws IOException, InterruptedException {
-    System.setOut(System.err); // for the log, and for all that a library may print
-    logWarningsToConsole();
+    System.setOut(System.err); // for all that a library may print
+    ConsoleLog.open(); // assistants keep the standard error of a server in their own log
     if (System.console() != null) {
       System.err.println(
           "lab: waiting for an assistant; lab mcp --config prints its settings; Ctrl-D ends");
     }
     McpStdio.serve(() -> AttachedConfinedSession.connect(home), act, System.in, out);
-  }
-
-  /** Assistants keep the standard error of a server in their own log. */
-  private static void logWarningsToConsole() {
-    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-      context.reset();
-      BasicConfigurator console = new BasicConfigurator();
-      console.setContext(context);
-      console.configure(context);
-    }
-    LogFile.level("", "WARN");
   }
 
   /**

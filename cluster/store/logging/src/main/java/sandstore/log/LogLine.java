@@ -3,6 +3,7 @@ package sandstore.log;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.encoder.EncoderBase;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -13,13 +14,24 @@ import java.time.zone.ZoneRules;
  * Formats an event as {@code 2026-03-01 13:05:09.042 INFO [thread] RaftJournal: message}, in local
  * time. The stack trace follows, if there is one.
  */
-final class LogLine {
+final class LogLine extends EncoderBase<ILoggingEvent> {
   private static final int WIDEST_LEVEL = 5;
   private static final int MILLIS_PER_DAY = 86_400_000;
 
   private final ZoneRules zone = ZoneId.systemDefault().getRules();
 
-  byte[] of(ILoggingEvent event) {
+  @Override
+  public byte[] headerBytes() {
+    return new byte[0];
+  }
+
+  @Override
+  public byte[] footerBytes() {
+    return new byte[0];
+  }
+
+  @Override
+  public byte[] encode(ILoggingEvent event) {
     StringBuilder line = new StringBuilder(120);
     time(line, event.getTimeStamp());
     String level = event.getLevel().toString();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
+import sandstore.log.LogConfigurator;
 import sandstore.log.LogFile;
 import sandstore.node.disk.SystemDisk;
 import sandstore.wire.error.ErrorText;
@@ -29,6 +30,7 @@ public final class NodeMain {
   private NodeMain() {}
 
   public static void main(String[] args) {
+    LogConfigurator.startSilent();
     if (args.length != 1) {
       refuse("usage: NodeMain node.properties (the lab starts nodes: lab -c 'up raft')");
     }

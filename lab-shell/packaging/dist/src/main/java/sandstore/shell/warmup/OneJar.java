@@ -4,12 +4,10 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,15 +39,6 @@ public final class OneJar {
   private static final Pattern LEGAL =
       Pattern.compile(
           "(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*(?<!\\.class)");
-
-  /**
-   * SLF4J uses one provider. Our jar does not list ours, so that programs with the client library
-   * can choose their own.
-   */
-  private static final Map<String, byte[]> CHOSEN =
-      Map.of(
-          SERVICES + "org.slf4j.spi.SLF4JServiceProvider",
-          "sandstore.log.LogProvider\n".getBytes(StandardCharsets.US_ASCII));
 
   private final JarOutputStream out;
   private final Set<String> written = new HashSet<>();
@@ -129,11 +118,8 @@ public final class OneJar {
   }
 
   private void writeServices() throws IOException {
-    Map<String, byte[]> all = new HashMap<>();
-    services.forEach((name, lines) -> all.put(name, lines.toByteArray()));
-    all.putAll(CHOSEN);
-    for (Map.Entry<String, byte[]> service : all.entrySet()) {
-      write(service.getKey(), service.getValue());
+    for (Map.Entry<String, ByteArrayOutputStream> service : services.entrySet()) {
+      write(service.getKey(), service.getValue().toByteArray());
     }
   }
 
