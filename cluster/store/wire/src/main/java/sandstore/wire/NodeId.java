@@ -2,7 +2,6 @@ package sandstore.wire;
 
 import java.util.Collection;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The name of a node ({@code node1}, {@code node2}, ..) or of another end of a link. */
 public record NodeId(String name) implements Comparable<NodeId> {
@@ -57,18 +56,6 @@ public record NodeId(String name) implements Comparable<NodeId> {
   public int compareTo(NodeId other) {
     int byNumber = Integer.compare(number(), other.number());
     return byNumber != 0 ? byNumber : name.compareTo(other.name);
-  }
-
-  // Most maps use this key. The generated methods of a record are linked at their first call, which
-  // adds 15 ms to each start.
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof NodeId that && name.equals(that.name);
-  }
-
-  @Override
-  public int hashCode() {
-    return name.hashCode();
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -36,20 +35,6 @@ public final class FaultyDisk extends ForwardingDisk {
    */
   public record Fault(long leftBytes, long slowMillis, boolean fails) {
     public static final Fault NONE = new Fault(NO_LIMIT, 0, false);
-
-    // The generated equals and hashCode of a record are slow at their first call.
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Fault that
-          && leftBytes == that.leftBytes
-          && slowMillis == that.slowMillis
-          && fails == that.fails;
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(leftBytes, slowMillis, fails);
-    }
   }
 
   private Fault fault = Fault.NONE;

@@ -24,18 +24,7 @@ final class OpenFileBytes {
    *
    * @param length of a write: its position; of a force: how long the durable part will be
    */
-  record Moment(long sequence, long length) {
-    // The generated equals and hashCode of a record are slow at their first call.
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Moment that && sequence == that.sequence && length == that.length;
-    }
-
-    @Override
-    public int hashCode() {
-      return Long.hashCode(31 * sequence + length);
-    }
-  }
+  record Moment(long sequence, long length) {}
 
   private final UnsyncedWriteRecorder unsyncedWriteRecorder;
   private final int file;

@@ -1,7 +1,6 @@
 package sandstore.node.observe;
 
 import java.io.Closeable;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -36,24 +35,7 @@ public final class RpcReporter implements RpcTap, Closeable {
 
   /** Events with the same key are sampled together. */
   private record Key(
-      KindCase event, String kind, String from, String to, boolean reply, String why) {
-    // Written by hand: the first call of the generated methods would delay the start by 30 ms.
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Key that
-          && event == that.event
-          && kind.equals(that.kind)
-          && from.equals(that.from)
-          && to.equals(that.to)
-          && reply == that.reply
-          && why.equals(that.why);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(event, kind, from, to, reply, why);
-    }
-  }
+      KindCase event, String kind, String from, String to, boolean reply, String why) {}
 
   private final EventReporter reporter;
   private final RpcDescriber describer;

@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,21 +28,7 @@ import sandstore.wire.NodeId;
 final class RoleReporter {
   private static final long RESET_SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private record Observation(Role role, long term, String leader) {
-    // The generated equals and hashCode of a record are slow at their first call.
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Observation that
-          && role == that.role
-          && term == that.term
-          && leader.equals(that.leader);
-    }
-
-    @Override
-    public int hashCode() {
-      return Objects.hash(role, term, leader);
-    }
-  }
+  private record Observation(Role role, long term, String leader) {}
 
   private final PeerId self;
   private final JournalEvents events;

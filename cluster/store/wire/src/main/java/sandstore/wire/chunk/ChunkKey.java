@@ -2,7 +2,6 @@ package sandstore.wire.chunk;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkId;
 
 /**
@@ -105,17 +104,6 @@ public record ChunkKey(String upload, int index, int attempt, int fragment)
     c = c != 0 ? c : Integer.compare(index, other.index);
     c = c != 0 ? c : Integer.compare(attempt, other.attempt);
     return c != 0 ? c : Integer.compare(fragment, other.fragment);
-  }
-
-  // The generated equals and hashCode of a record are slow at their first call.
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof ChunkKey that && compareTo(that) == 0;
-  }
-
-  @Override
-  public int hashCode() {
-    return ((upload.hashCode() * 31 + index) * 31 + attempt) * 31 + fragment;
   }
 
   /**

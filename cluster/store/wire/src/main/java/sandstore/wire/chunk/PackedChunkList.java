@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
-import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
@@ -194,21 +193,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
 
   /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
   public static final class Packer {
-    private record Source(long upload, int attempt, int shift) {
-      // The generated equals and hashCode of a record are slow at their first call.
-      @Override
-      public boolean equals(@Nullable Object other) {
-        return other instanceof Source that
-            && upload == that.upload
-            && attempt == that.attempt
-            && shift == that.shift;
-      }
-
-      @Override
-      public int hashCode() {
-        return 31 * Long.hashCode(upload) + attempt;
-      }
-    }
+    private record Source(long upload, int attempt, int shift) {}
 
     private final Map<Source, Integer> sources = new LinkedHashMap<>();
     private final Map<Places, Integer> places = new LinkedHashMap<>();

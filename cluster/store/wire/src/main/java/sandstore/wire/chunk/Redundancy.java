@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.wire.chunk;
 
-import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -102,16 +101,5 @@ public record Redundancy(int data, int parity) {
   public String describe(int defaultCopies) {
     int copies = nodes(defaultCopies);
     return isCoded() ? data + "+" + parity : copies + (copies == 1 ? " copy" : " copies");
-  }
-
-  // The generated methods of a record are linked at their first call, which would delay a start.
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Redundancy that && data == that.data && parity == that.parity;
-  }
-
-  @Override
-  public int hashCode() {
-    return data * 31 + parity;
   }
 }

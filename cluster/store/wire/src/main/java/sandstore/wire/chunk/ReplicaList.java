@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteGroups;
@@ -55,22 +54,5 @@ public record ReplicaList(Redundancy redundancy, List<NodeId> nodes) {
 
   public boolean has(NodeId node) {
     return nodes.contains(node);
-  }
-
-  // The generated methods of a record are linked at their first call, which would delay a put.
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof ReplicaList that
-        && redundancy.equals(that.redundancy)
-        && nodes.equals(that.nodes);
-  }
-
-  @Override
-  public int hashCode() {
-    int hash = redundancy.hashCode();
-    for (NodeId node : nodes) {
-      hash = hash * 1_000_003 + node.hashCode(); // names differ only in their last character
-    }
-    return hash;
   }
 }
