@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.attach;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +53,9 @@ public final class AttachedConfinedSession implements ConfinedSession {
       return new AttachedConfinedSession(channels);
     } catch (StatusRuntimeException e) {
       channels.close();
-      throw AttachedLab.cannotJoin(home, RemoteView.NO_ANSWER);
+      boolean rejected = e.getStatus().getCode() == Status.Code.UNAUTHENTICATED;
+      throw AttachedLab.cannotJoin(
+          home, rejected ? "the lab rejected this token" : RemoteView.NO_ANSWER);
     }
   }
 

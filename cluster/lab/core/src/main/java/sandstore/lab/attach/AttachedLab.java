@@ -136,8 +136,9 @@ public final class AttachedLab implements LabSession {
   private void start(Path home) throws InterruptedException {
     remoteView.start(lab);
     if (!remoteView.awaitFirst()) {
+      String why = remoteView.ended().orElse(RemoteView.NO_ANSWER);
       close();
-      throw cannotJoin(home, remoteView.ended().orElse(RemoteView.NO_ANSWER));
+      throw cannotJoin(home, why);
     }
   }
 

@@ -116,7 +116,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     end(
         switch (status.getCode()) {
           case UNAVAILABLE, CANCELLED -> "the lab has ended, and its cluster with it";
-          case UNAUTHENTICATED -> "the lab rejected this terminal's token";
+          case UNAUTHENTICATED -> "the lab rejected this token";
           default -> "the lab is unreachable: " + status.getDescription();
         });
   }
