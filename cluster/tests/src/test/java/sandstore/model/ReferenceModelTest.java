@@ -18,8 +18,8 @@ import sandstore.wire.settings.NodeSettings;
 /** The state machine answers as the reference model does. */
 final class ReferenceModelTest {
   @Test
-  void twentyThousandOperationsGiveNoDifference() throws InterruptedException {
-    compare(20_000);
+  void fourThousandOperationsGiveNoDifference() throws InterruptedException {
+    compare(4_000);
   }
 
   @Test

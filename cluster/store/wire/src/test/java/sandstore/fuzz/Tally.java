@@ -23,10 +23,10 @@ public final class Tally {
   }
 
   /**
-   * @param input for people
+   * @param input is printed only after a failure
    * @throws AssertionError when it was neither taken nor refused
    */
-  public void tried(long seed, String input, Giver giver) {
+  public void tried(long seed, Object input, Giver giver) {
     tried++;
     try {
       giver.give();

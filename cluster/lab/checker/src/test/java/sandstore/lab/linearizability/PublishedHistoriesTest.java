@@ -2,6 +2,7 @@ package sandstore.lab.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ final class PublishedHistoriesTest {
     Verdict right = linearizable ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE;
     SavedHistory saved = SavedHistory.read(file, Optional.empty());
     assertThat(saved.format()).isEqualTo(HistoryFormat.named(format).orElseThrow());
-    for (HistoryValue start : List.of(saved.start(), HistoryValue.parse(init))) {
+    for (HistoryValue start : ImmutableSet.of(saved.start(), HistoryValue.parse(init))) {
       CheckResult judged =
           Checker.withDefaultMemory().check(saved.history(), start, true, (k, n) -> {});
       assertThat(judged.verdict()).isEqualTo(right);

@@ -2,6 +2,7 @@ package sandstore.node.placement;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -68,11 +69,17 @@ public final class CopysetPlacement implements PlacementPolicy {
   private static boolean survivesLess(PlacementRequest one, PlacementRequest other) {
     List<String> zones = one.keptZones();
     List<String> otherZones = other.keptZones();
-    return IntStream.rangeClosed(1, zones.size())
-        .anyMatch(
-            needed ->
-                FaultTolerance.of(zones, needed).zones()
-                    < FaultTolerance.of(otherZones, needed).zones());
+    // Only the number of nodes in each zone matters, and it is usually the same.
+    return !sizes(zones).equals(sizes(otherZones))
+        && IntStream.rangeClosed(1, zones.size())
+            .anyMatch(
+                needed ->
+                    FaultTolerance.of(zones, needed).zones()
+                        < FaultTolerance.of(otherZones, needed).zones());
+  }
+
+  private static List<Integer> sizes(List<String> zones) {
+    return zones.stream().map(zone -> Collections.frequency(zones, zone)).sorted().toList();
   }
 
   private Set<Set<NodeId>> cached(PlacementRequest request) {

@@ -2,11 +2,10 @@ package sandstore.node.placement;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import sandstore.wire.NodeId;
 
 /**
@@ -65,10 +64,9 @@ public record PlacementRequest(
   /** The rendezvous score of each member for this chunk. Lower is better. */
   Map<NodeId, Long> scores() {
     long seed = RendezvousHash.seed(upload, index);
-    return members.stream()
-        .map(PlacementCandidate::node)
-        .distinct()
-        .collect(Collectors.toMap(Function.identity(), n -> RendezvousHash.score(seed, n)));
+    Map<NodeId, Long> scores = new HashMap<>();
+    members.forEach(c -> scores.put(c.node(), RendezvousHash.score(seed, c.node())));
+    return scores;
   }
 
   /** 0 for a preferred node; higher for one that is low on space or should be avoided. */

@@ -21,6 +21,9 @@ public final class SpreadPlacement implements PlacementPolicy {
 
   @Override
   public List<NodeId> choose(PlacementRequest request) {
+    if (request.missing() == 0) {
+      return List.of();
+    }
     List<PlacementCandidate> left = new ArrayList<>(request.choice());
     Map<String, Integer> inZone = new HashMap<>();
     request.keptZones().forEach(zone -> inZone.merge(zone, 1, Integer::sum));

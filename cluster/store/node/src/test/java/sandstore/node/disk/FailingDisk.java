@@ -36,7 +36,14 @@ public final class FailingDisk extends ForwardingDisk {
   public volatile Runnable afterDelete = () -> {};
 
   public FailingDisk() {
-    super(new SystemDisk());
+    super(withoutFsync());
+  }
+
+  /** The system's disk for a test in which the machine keeps running, so no fsync has an effect. */
+  public static Disk withoutFsync() {
+    NoFsyncDisk disk = new NoFsyncDisk(new SystemDisk());
+    disk.skipForce(true);
+    return disk;
   }
 
   /** Between two changes, not in the middle of one. */

@@ -150,7 +150,7 @@ class LocalJournalTest {
 
   @InEachLocale
   void aSnapshotReplacesTheLogsBeginning() throws IOException {
-    LocalJournal journal = start(folder, new SystemDisk(), 100);
+    LocalJournal journal = start(folder, FailingDisk.withoutFsync(), 100);
     long session = openSession(journal);
     for (int i = 1; i < 250; i++) {
       journal.propose(mkdir(session, i, "/" + i)).join();
@@ -168,7 +168,7 @@ class LocalJournalTest {
         .containsExactly("/247", "/248", "/249");
     long hash = journal.readLocal().namespace().stateHash();
     journal.close();
-    LocalJournal again = start(folder, new SystemDisk(), 100);
+    LocalJournal again = start(folder, FailingDisk.withoutFsync(), 100);
     assertThat(again.readLocal().namespace().stateHash()).isEqualTo(hash);
   }
 
@@ -225,7 +225,7 @@ class LocalJournalTest {
     }
     writing.join();
     for (int i = 0; i < promised.size(); i++) {
-      LocalJournal survivor = start(copies.resolve("" + i), new SystemDisk(), 60);
+      LocalJournal survivor = start(copies.resolve("" + i), FailingDisk.withoutFsync(), 60);
       assertThat(survivor.readLocal().namespace().folders())
           .isGreaterThanOrEqualTo(promised.get(i));
       survivor.close();
@@ -251,7 +251,7 @@ class LocalJournalTest {
 
   @Test
   void aDamagedOrMissingSnapshotIsRefused() throws IOException {
-    LocalJournal journal = start(folder, new SystemDisk(), 50);
+    LocalJournal journal = start(folder, FailingDisk.withoutFsync(), 50);
     long session = openSession(journal);
     for (int i = 1; i < 100; i++) {
       journal.propose(mkdir(session, i, "/" + i)).join();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.node.disk.Disk;
-import sandstore.node.disk.SystemDisk;
+import sandstore.node.disk.FailingDisk;
 import sandstore.node.metadata.DamagedSnapshotException;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.NamespaceCodec;
@@ -37,7 +37,7 @@ class NamespaceFileTest {
               1)
           .next();
 
-  private final Disk disk = new SystemDisk();
+  private final Disk disk = FailingDisk.withoutFsync();
   @TempDir Path folder;
   private Path file;
 

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.node.InEachLocale;
 import sandstore.node.disk.FailingDisk;
-import sandstore.node.disk.SystemDisk;
 
 /** Each test changes a log, and compares a one-line summary of it. */
 class RecordLogTest {
@@ -330,7 +329,7 @@ class RecordLogTest {
   }
 
   private void open() throws IOException {
-    log = RecordLog.open(new SystemDisk(), folder, SEGMENT);
+    log = RecordLog.open(FailingDisk.withoutFsync(), folder, SEGMENT);
   }
 
   private void reopen() throws IOException {

@@ -83,7 +83,7 @@ final class FuzzedOperationsTest {
       Namespace[] after = {namespace};
       tally.tried(
           seed,
-          made.toString(),
+          made,
           () -> {
             Namespace.Step step = before.apply(made, before.lastIndex() + 1);
             after[0] = step.next();
@@ -202,7 +202,7 @@ final class FuzzedOperationsTest {
     for (long seed = 0; seed < MANIFESTS; seed++) {
       Anything anything = new Anything(seed);
       Manifest bad = (Manifest) (seed % 4 == 0 ? anything.message(good) : anything.damaged(good));
-      tally.tried(seed, bad.toString(), () -> readManifest(bad));
+      tally.tried(seed, bad, () -> readManifest(bad));
     }
     assertThat(tally.refused()).isBetween(tally.total() / 10, MANIFESTS * 9 / 10);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.Operation;
@@ -103,7 +104,14 @@ class RandomOperationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {2, 3})
+  @Tag("prove")
+  void agreesWithFurtherSeeds(long seed) {
+    agreesWithTheModelAndKeepsItsHash(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = 1)
   void agreesWithTheModelAndKeepsItsHash(long seed) {
     Random random = new Random(seed);
     Model model = new Model();

@@ -17,6 +17,8 @@ import sandstore.wire.NodeId;
 
 class PlacementGroupTest {
   private static final int CHUNKS = 20_000;
+  private static final List<PlacementCandidate> ALL_ALIVE = members("");
+  private static final List<PlacementCandidate> FIRST_DEAD = members("node1");
 
   private static List<PlacementCandidate> members(String dead) {
     return IntStream.rangeClosed(1, 15)
@@ -32,9 +34,9 @@ class PlacementGroupTest {
     return PlacementGroup.of("upload" + chunk / 7, chunk % 7);
   }
 
-  private static List<NodeId> place(PlacementPolicy policy, int chunk) {
-    PlacementRequest request = group(chunk).request(9, List.of(), members(""), Set.of());
-    return group(chunk).byFragment(policy.choose(request), NodeId::name, Set.of());
+  private static List<NodeId> place(PlacementPolicy policy, PlacementGroup group) {
+    PlacementRequest request = group.request(9, List.of(), ALL_ALIVE, Set.of());
+    return group.byFragment(policy.choose(request), NodeId::name, Set.of());
   }
 
   @ParameterizedTest
@@ -44,11 +46,10 @@ class PlacementGroupTest {
     Set<List<NodeId>> written = new HashSet<>();
     Set<List<NodeId>> repaired = new HashSet<>();
     for (int chunk = 0; chunk < 4 * PlacementGroup.COUNT; chunk++) {
-      List<NodeId> nodes = place(policy, chunk);
+      List<NodeId> nodes = place(policy, group(chunk));
       written.add(List.copyOf(nodes));
       List<NodeId> kept = nodes.stream().filter(n -> n.number() != 1).toList();
-      for (NodeId added :
-          policy.choose(group(chunk).request(9, kept, members("node1"), Set.of()))) {
+      for (NodeId added : policy.choose(group(chunk).request(9, kept, FIRST_DEAD, Set.of()))) {
         nodes.set(nodes.indexOf(NodeId.of(1)), added);
       }
       repaired.add(nodes);
@@ -66,10 +67,12 @@ class PlacementGroupTest {
   void eachNodeGetsAboutTheSameNumberOfFragments() {
     PlacementPolicy policy = new SpreadPlacement();
     Map<NodeId, Integer> fragments = new HashMap<>();
+    Map<PlacementGroup, List<NodeId>> lists = new HashMap<>();
     for (int chunk = 0; chunk < CHUNKS; chunk++) {
-      place(policy, chunk).forEach(n -> fragments.merge(n, 1, Integer::sum));
+      lists
+          .computeIfAbsent(group(chunk), group -> place(policy, group))
+          .forEach(n -> fragments.merge(n, 1, Integer::sum));
     }
-
     int mean = CHUNKS * 9 / 15;
     assertThat(fragments.values())
         .hasSize(15)

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.node.metadata.ChunkName;
 import sandstore.node.metadata.PlacedChunk;
@@ -24,11 +25,22 @@ import sandstore.wire.chunk.Redundancy;
  * Plays the planners on random clusters. The judge tries every placement and every loss of zones.
  */
 final class RandomRepairTest {
-  private static final int SEEDS = 1500;
+  private static final int SEEDS = 300;
+  private static final int ALL_SEEDS = 1500;
 
   @Test
   void repairEndsAtTheBestPlacementAndNoStepWeakensAChunk() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    checkRepairs(SEEDS);
+  }
+
+  @Test
+  @Tag("prove")
+  void repairsWithAllSeeds() {
+    checkRepairs(ALL_SEEDS);
+  }
+
+  private static void checkRepairs(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       var random = new SplittableRandom(seed);
       NodeAvailability cluster = cluster(random);
       PlacedChunk chunk = chunk(random, cluster);
@@ -51,7 +63,17 @@ final class RandomRepairTest {
 
   @Test
   void aNewChunkGetsTheBestPlacement() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    checkNewChunks(SEEDS);
+  }
+
+  @Test
+  @Tag("prove")
+  void newChunksWithAllSeeds() {
+    checkNewChunks(ALL_SEEDS);
+  }
+
+  private static void checkNewChunks(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       var random = new SplittableRandom(seed);
       NodeAvailability cluster = cluster(random);
       Redundancy form = form(random);
