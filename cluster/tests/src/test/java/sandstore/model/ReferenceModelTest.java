@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,9 @@ import sandstore.wire.settings.NodeSettings;
 
 /** The state machine answers as the reference model does. */
 final class ReferenceModelTest {
+  /** A short run may need some of these to see enough steps of each kind. */
+  private static final int SPARE_SEEDS = 80;
+
   @Test
   void fourThousandOperationsGiveNoDifference() throws InterruptedException {
     compare(4_000);
@@ -30,7 +34,14 @@ final class ReferenceModelTest {
 
   private static void compare(int operations) throws InterruptedException {
     Multiset<ModelStep.Kind> accepted = HashMultiset.create();
-    for (int seed = 1; seed <= operations / ModelSequence.LENGTH; seed++) {
+    int seeds = operations / ModelSequence.LENGTH;
+    BooleanSupplier aKindIsRare =
+        () ->
+            Stream.of(ModelStep.Kind.values())
+                .anyMatch(kind -> accepted.count(kind) <= operations / 1000);
+    for (int seed = 1;
+        seed <= seeds || (seed <= seeds + SPARE_SEEDS && aKindIsRare.getAsBoolean());
+        seed++) {
       ModelSequence sequence = ModelSequence.of(seed, NodeSettings.NEWEST_FORMAT);
       if (sequence.difference(step -> accepted.add(step.kind())).isPresent()) {
         throw new AssertionError("seed " + seed + " shrinks to:\n" + sequence.shrunk().script());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,6 +111,16 @@ final class CombinedViewTest {
 
   @Test
   void anySizeSelectionAndHighlightCanBeDrawn() {
+    drawRandomFrames(20);
+  }
+
+  @Test
+  @Tag("prove")
+  void moreRandomFramesCanBeDrawn() {
+    drawRandomFrames(80);
+  }
+
+  private static void drawRandomFrames(int frames) {
     Random random = new Random(55);
     List<KeyPress> keys =
         Stream.concat(
@@ -131,7 +142,7 @@ final class CombinedViewTest {
             Stories.crowd(15),
             Stories.partition().inSites())) {
       ViewOptions options = press(scene, "");
-      for (int i = 0; i < 80; i++) {
+      for (int i = 0; i < frames; i++) {
         options =
             KeyActions.press(options, keys.get(random.nextInt(keys.size())), scene.now())
                 .showing("", List.of(SidePanel.Focus.values()).get(i % 5));

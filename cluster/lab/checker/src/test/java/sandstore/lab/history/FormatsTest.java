@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,13 +144,23 @@ final class FormatsTest {
 
   @Test
   void noDamageToAFileDoesWorseThanARefusal() throws IOException {
+    readDamaged(2_000);
+  }
+
+  @Test
+  @Tag("prove")
+  void tenThousandDamagedFilesAreReadOrRefused() throws IOException {
+    readDamaged(10_000);
+  }
+
+  private static void readDamaged(int files) throws IOException {
     StringBuilder edn = new StringBuilder();
     HistoryWriter.write(HistoryFormat.EDN, read(JEPSEN).history(), HistoryValue.NIL, edn);
     StringBuilder json = new StringBuilder();
     HistoryWriter.jsonLines(read(JEPSEN).history(), json);
     Random random = new Random(1);
     int refused = 0;
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < files; i++) {
       String whole = List.of(JEPSEN, edn.toString(), json.toString()).get(i % 3);
       StringBuilder damaged = new StringBuilder(whole);
       for (int j = random.nextInt(4); j >= 0; j--) {
@@ -163,7 +174,7 @@ final class FormatsTest {
         refused++;
       }
     }
-    assertThat(refused).isGreaterThan(3000);
+    assertThat(refused).isGreaterThan(files * 3 / 10);
   }
 
   private static Operation operation(

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryFormat;
@@ -20,12 +21,23 @@ import sandstore.lab.history.SavedHistory;
 
 /** Whatever a history is written as, the verdict on it stays the same. */
 final class FormatRoundTripTest {
-  private static final int SEEDS = 120;
+  private static final int SEEDS = 40;
+  private static final int ALL_SEEDS = 120;
 
   @Test
   void everyFormatKeepsTheVerdict() throws Exception {
+    checkVerdicts(SEEDS);
+  }
+
+  @Test
+  @Tag("prove")
+  void verdictsWithAllSeeds() throws Exception {
+    checkVerdicts(ALL_SEEDS);
+  }
+
+  private static void checkVerdicts(int seeds) throws Exception {
     int illegal = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < seeds; seed++) {
       boolean appends = seed % 4 == 0;
       HistoryValue start =
           appends
@@ -43,12 +55,22 @@ final class FormatRoundTripTest {
         }
       }
     }
-    assertThat(illegal).isBetween(SEEDS / 5, SEEDS * 4 / 5);
+    assertThat(illegal).isBetween(seeds / 5, seeds * 4 / 5);
   }
 
   @Test
   void manyKeysAndLinesInAnyOrderKeepTheOperations() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    checkOperations(SEEDS);
+  }
+
+  @Test
+  @Tag("prove")
+  void operationsWithAllSeeds() throws IOException {
+    checkOperations(ALL_SEEDS);
+  }
+
+  private static void checkOperations(int seeds) throws IOException {
+    for (int seed = 0; seed < seeds; seed++) {
       History history = random(seed, 3, false);
       for (HistoryFormat format : List.of(HistoryFormat.EDN, HistoryFormat.JSON_LINES)) {
         List<String> lines =
@@ -69,7 +91,17 @@ final class FormatRoundTripTest {
    */
   @Test
   void knossosJudgesAsWeDo() throws Exception {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    checkKnossos(SEEDS);
+  }
+
+  @Test
+  @Tag("prove")
+  void knossosWithAllSeeds() throws Exception {
+    checkKnossos(ALL_SEEDS);
+  }
+
+  private static void checkKnossos(int seeds) throws Exception {
+    for (int seed = 0; seed < seeds; seed++) {
       List<Operation> operations = new ArrayList<>(random(seed, 1, false).operations());
       operations.removeIf(o -> o.outcome() == Outcome.MISMATCH);
       History history = History.of(operations);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.fuzz.Anything;
@@ -62,9 +63,19 @@ final class FuzzedRecordingTest {
   /** The checksums are right, so each event reaches the fold. */
   @Test
   void aRecordingOfAnyEventsIsPlayedToItsEnd() throws Exception {
+    playAnyEvents(RECORDINGS / 20);
+  }
+
+  @Test
+  @Tag("prove")
+  void moreRecordingsOfAnyEventsArePlayed() throws Exception {
+    playAnyEvents(RECORDINGS / 5);
+  }
+
+  private void playAnyEvents(int seeds) throws Exception {
     Tally tally = new Tally("events", Set.of());
     Path file = folder.resolve("any.rec");
-    for (long seed = 0; seed < RECORDINGS / 5; seed++) {
+    for (long seed = 0; seed < seeds; seed++) {
       Anything anything = new Anything(seed);
       try (RecordingWriter writer = new RecordingWriter(file, ClusterView.EMPTY, 0, 0)) {
         for (int order = 1; order <= 40; order++) {
@@ -80,6 +91,6 @@ final class FuzzedRecordingTest {
           "40 events",
           () -> assertThat(Recording.read(file).viewAt(40).order()).isEqualTo(40));
     }
-    assertThat(tally.total()).isEqualTo(RECORDINGS / 5);
+    assertThat(tally.total()).isEqualTo(seeds);
   }
 }

@@ -15,8 +15,10 @@ final class DirectBuffers {
   /** The size of each buffer, and the largest frame. */
   static final int BYTES = 1 << 20;
 
+  /** A store that is opened later in this process reuses the buffers. */
+  private static final Deque<ByteBuffer> IDLE = new ArrayDeque<>();
+
   private final Semaphore free;
-  private final Deque<ByteBuffer> idle = new ArrayDeque<>();
 
   DirectBuffers(int count) {
     this.free = new Semaphore(count);
@@ -26,8 +28,8 @@ final class DirectBuffers {
   record Loan(DirectBuffers pool, ByteBuffer buffer) implements Closeable {
     @Override
     public void close() {
-      synchronized (pool.idle) {
-        pool.idle.push(buffer);
+      synchronized (IDLE) {
+        IDLE.push(buffer);
       }
       pool.free.release();
     }
@@ -37,8 +39,8 @@ final class DirectBuffers {
   Loan borrow() {
     free.acquireUninterruptibly();
     ByteBuffer buffer;
-    synchronized (idle) {
-      buffer = idle.isEmpty() ? ByteBuffer.allocateDirect(BYTES) : idle.pop();
+    synchronized (IDLE) {
+      buffer = IDLE.isEmpty() ? ByteBuffer.allocateDirect(BYTES) : IDLE.pop();
     }
     return new Loan(this, buffer.clear());
   }
