@@ -16,6 +16,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.AdminServiceGrpc;
@@ -121,7 +123,18 @@ public final class GrpcServers {
       return isDirect(method, direct)
               || TrunkServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
           ? MoreExecutors.directExecutor()
-          : blocking;
+          : this::executeUnlessClosed;
+    }
+
+    /** Calls and cancellations still arrive while a server closes its connections. */
+    private void executeUnlessClosed(Runnable task) {
+      try {
+        blocking.execute(task);
+      } catch (RejectedExecutionException e) {
+        if (!(blocking instanceof ExecutorService pool && pool.isShutdown())) {
+          throw e;
+        }
+      }
     }
   }
 
