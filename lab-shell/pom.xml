@@ -17,8 +17,6 @@
   <properties>
     <!-- These tests mostly wait for other processes. -->
     <test.forks>2</test.forks>
-    <!-- Tests here look at what a lab leaves in its folder, so their log is no file. -->
-    <test.log.settings>${project.build.testOutputDirectory}</test.log.settings>
   </properties>
 
   <dependencies>

@@ -35,5 +35,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- writes target/tests.log -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

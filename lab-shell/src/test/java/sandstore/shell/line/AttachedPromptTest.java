@@ -2,17 +2,13 @@ package sandstore.shell.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -28,12 +24,6 @@ class AttachedPromptTest {
 
   private Lab lab;
   private PromptDriver person;
-
-  /** Netty logs every frame unless logging is set up. */
-  @BeforeAll
-  static void silence() {
-    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
-  }
 
   @BeforeEach
   void start() throws Exception {

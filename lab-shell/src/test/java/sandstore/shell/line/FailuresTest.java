@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,16 +21,19 @@ import org.jline.utils.ScreenTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
+import sandstore.shell.LoggedErrors;
 
 /** Whatever fails around the prompt, a line can be typed and run after it. */
 class FailuresTest {
   @TempDir Path home;
+  @RegisterExtension final LoggedErrors errors = new LoggedErrors();
 
   private final Set<String> broken = ConcurrentHashMap.newKeySet();
   private Lab lab;
@@ -76,6 +80,8 @@ class FailuresTest {
       person.types("\025");
       runsALine(person);
       person.sees("the status line failed");
+      errors.expect("completion failed");
+      errors.expect("the status line failed");
       broken.clear();
       person.types("exit\r");
       person.leaves();
@@ -86,6 +92,7 @@ class FailuresTest {
   void ofADamagedHistoryTheGoodLinesAreKept() throws IOException {
     Path history = home.resolve("history");
     Files.write(history, "help doctor\nput caf\u00e9\nls\n".getBytes(ISO_8859_1));
+    Files.setPosixFilePermissions(history, PosixFilePermissions.fromString("rw-------"));
     try (PromptDriver person = new PromptDriver(lab, home)) {
       person.types("\033[A\033[A\r");
       person.sees("Says what is wrong with this machine");
@@ -98,6 +105,7 @@ class FailuresTest {
     Files.createDirectory(home.resolve("history"));
     try (PromptDriver person = new PromptDriver(lab, home)) {
       runsALine(person);
+      errors.expect("the history of typed lines");
     }
   }
 
@@ -118,6 +126,7 @@ class FailuresTest {
     try (PromptDriver person = new PromptDriver(lab, home, failing)) {
       person.types("help\r");
       person.sees("the view failed and was closed");
+      errors.expect("the view");
       person.types("hlep\r");
       person.sees("there is no command hlep");
     }
@@ -146,6 +155,7 @@ class FailuresTest {
         assertThat(lines.next(() -> "> ")).isEqualTo(Optional.of(""));
       }
       assertThat(lines.next(() -> "> ")).isEqualTo(Optional.of("help"));
+      errors.expect("the line editor");
     }
   }
 }

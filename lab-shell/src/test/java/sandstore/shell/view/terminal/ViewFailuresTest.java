@@ -20,11 +20,13 @@ import org.jline.utils.ScreenTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
+import sandstore.shell.LoggedErrors;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Theme;
 
@@ -33,6 +35,7 @@ class ViewFailuresTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
   @TempDir Path home;
+  @RegisterExtension final LoggedErrors errors = new LoggedErrors();
 
   private Lab lab;
 
@@ -71,6 +74,7 @@ class ViewFailuresTest {
       bar.open();
       bar.type('x');
       says(bar, "the command line failed; the line was not run");
+      errors.expect("the command line of a view");
       "help doctor\r".chars().forEach(bar::type);
       says(bar, "Says what is wrong with this machine");
     }
@@ -97,6 +101,7 @@ class ViewFailuresTest {
       watching.setDaemon(true);
       watching.start();
       shows(virtual.screen(), "none cannot be drawn");
+      errors.expect("the view none");
       virtual.terminal().processInputBytes("1".getBytes(UTF_8));
       shows(virtual.screen(), "No cluster is up.");
       virtual.terminal().processInputBytes("q".getBytes(UTF_8));

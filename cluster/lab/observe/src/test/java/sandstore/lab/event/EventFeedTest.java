@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -204,19 +204,20 @@ class EventFeedTest {
   }
 
   @Test
-  void aFoldThatFailsIsLoud() throws InterruptedException {
-    var feedThread = new AtomicReference<Thread>();
+  void aFoldThatFailsIsLoud() {
+    var uncaught = new CompletableFuture<Throwable>();
     EventFeed broken =
         new EventFeed(
             ClusterView.EMPTY,
             (view, event) -> {
-              feedThread.set(Thread.currentThread());
+              Thread.currentThread()
+                  .setUncaughtExceptionHandler((thread, e) -> uncaught.complete(e));
               throw new IllegalArgumentException("no such case");
             },
             viewListeners);
     broken.submit(Event.getDefaultInstance());
     assertThatThrownBy(() -> broken.await(v -> v.order() > 0, Duration.ofSeconds(10)))
         .hasRootCauseMessage("no such case");
-    feedThread.get().join(); // or Awaitility would pass its exception to the next test
+    assertThat(uncaught.join()).hasMessage("no such case");
   }
 }
