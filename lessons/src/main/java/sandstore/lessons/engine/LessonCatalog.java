@@ -29,6 +29,9 @@ public record LessonCatalog(List<Lesson> all) {
   /** Read once: the prompt asks for the next lesson at each key. */
   private static final Supplier<LessonCatalog> OWN = Suppliers.memoize(LessonCatalog::readOwn);
 
+  private static final Supplier<LessonCatalog> PUZZLES =
+      Suppliers.memoize(LessonCatalog::readPuzzles);
+
   /** The lessons of the lab. */
   public static LessonCatalog own() {
     return OWN.get();
@@ -36,6 +39,10 @@ public record LessonCatalog(List<Lesson> all) {
 
   /** The lab's own puzzles. */
   public static LessonCatalog puzzles() {
+    return PUZZLES.get();
+  }
+
+  private static LessonCatalog readPuzzles() {
     try {
       return of(LessonFiles.ownPuzzles());
     } catch (IOException | LessonException e) {

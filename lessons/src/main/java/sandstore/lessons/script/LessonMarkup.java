@@ -22,6 +22,8 @@ final class LessonMarkup {
   /** Blocks whose text is not changed. */
   private static final Set<String> VERBATIM = Set.of("lab", "solution", "wrong", "exhibit");
 
+  private static final CharMatcher INVISIBLE = CharMatcher.anyOf("\u200B\u2060\uFEFF\u00AD");
+
   private LessonMarkup() {}
 
   static List<String> lines(String text) {
@@ -56,7 +58,7 @@ final class LessonMarkup {
 
   /** Removes invisible characters that web pages and editors insert. */
   private static String withoutInvisible(String line) {
-    return line.replaceAll("[\\u200B\\u2060\\uFEFF\\u00AD]", "");
+    return INVISIBLE.removeFrom(line);
   }
 
   /** Whether a terminal would execute the character, or reorder the text. */

@@ -29,6 +29,7 @@ public final class LessonReader {
 
   private final String file;
   private final String text;
+  private final List<String> unshuffled;
   private final List<String> lines;
   private final List<LintError> mistakes = new ArrayList<>();
   private final List<Lesson.Screen> screens = new ArrayList<>();
@@ -51,7 +52,8 @@ public final class LessonReader {
     this.seed = seed;
     this.file = file;
     this.text = text;
-    this.lines = new ArrayList<>(LessonMarkup.lines(text));
+    this.unshuffled = LessonMarkup.lines(text);
+    this.lines = new ArrayList<>(unshuffled);
   }
 
   /**
@@ -206,7 +208,7 @@ public final class LessonReader {
         List.copyOf(blocks.hints),
         List.copyOf(blocks.ways),
         List.copyOf(blocks.exhibits),
-        LearnersText.edition(String.join("\n", LessonMarkup.lines(text))),
+        LearnersText.edition(String.join("\n", unshuffled)),
         matter.list("replaces"),
         text,
         isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty());

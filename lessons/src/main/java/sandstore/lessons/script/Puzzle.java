@@ -36,8 +36,11 @@ public record Puzzle(List<TypedLine> setup, int seed) {
 
   /** Returns a function that exchanges the words of each group, in the same way in each line. */
   static UnaryOperator<String> shuffle(List<String> groups, int seed) {
+    if (seed == 0) {
+      return UnaryOperator.identity();
+    }
     Map<String, String> replacements = new HashMap<>();
-    for (String group : seed == 0 ? List.<String>of() : groups) {
+    for (String group : groups) {
       List<String> words = words(group);
       // A hash gives the same order in each version of Java, so a teacher grades what the learner
       // saw.

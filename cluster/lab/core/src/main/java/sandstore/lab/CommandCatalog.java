@@ -2,10 +2,12 @@ package sandstore.lab;
 
 import com.google.common.base.Suppliers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,6 +25,7 @@ public final class CommandCatalog {
   private final SortedMap<String, Supplier<? extends LabCommand>> byAlias = new TreeMap<>();
 
   private final SortedMap<String, Class<?>> types = new TreeMap<>();
+  private final Map<String, CommandSpec> specs = new ConcurrentHashMap<>();
   private final Supplier<CommandSearch> search =
       Suppliers.memoize(() -> new CommandSearch(types.values()));
 
@@ -84,9 +87,15 @@ public final class CommandCatalog {
     return byName.containsKey(name) || byAlias.containsKey(name);
   }
 
-  /** The signature of a command, by name or alias, for help and completion. */
+  /**
+   * The signature of a command, by name or alias, for help and completion. Callers share it, and
+   * must not change it.
+   */
   public Optional<CommandSpec> spec(String name) {
-    return find(name).map(CommandLine::getCommandSpec);
+    return has(name)
+        ? Optional.of(
+            specs.computeIfAbsent(name, known -> find(known).orElseThrow().getCommandSpec()))
+        : Optional.empty();
   }
 
   private static CommandLine parser(LabCommand command) {

@@ -29,8 +29,9 @@ import sandstore.wire.StoreException;
  * reader may not know Java.
  */
 public final class ErrorText {
+  /** Starts only at the beginning of a word; otherwise a long word would take quadratic time. */
   private static final Pattern CLASS_NAME =
-      Pattern.compile("(?:\\w+\\.)+\\w*(?:Exception|Error)\\b(?:: ?)?");
+      Pattern.compile("(?<!\\w)(?:\\w+\\.)+\\w*(?:Exception|Error)\\b(?:: ?)?");
 
   private static final int MEBIBYTE = 1 << 20;
 
