@@ -2,6 +2,8 @@ package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -122,13 +124,12 @@ final class TestLab implements AutoCloseable {
   /** A file of real, hardly compressible bytes: the JDK's own library, as often as needed. */
   Path bigFile(String name, long bytes) throws IOException {
     Path file = home.resolve(name);
-    byte[] source = Files.readAllBytes(Path.of(System.getProperty("java.home"), "lib", "modules"));
+    ByteSource library =
+        MoreFiles.asByteSource(Path.of(System.getProperty("java.home"), "lib", "modules"));
     try (OutputStream out = Files.newOutputStream(file)) {
       long left = bytes;
       while (left > 0) {
-        int n = (int) Math.min(left, source.length);
-        out.write(source, 0, n);
-        left -= n;
+        left -= library.slice(0, left).copyTo(out);
       }
     }
     return file;

@@ -31,7 +31,15 @@ final class OperatorModelTest {
 
   @Test
   void aShareOfTheSeedsBreaksNoRuleAndCarriesOutEachKindOfStep() throws InterruptedException {
-    assertThat(check(1, 150).elementSet()).containsExactlyInAnyOrder(Kind.values());
+    Multiset<Kind> done = check(1, 40);
+    // A rare kind is mostly refused, so later seeds run if they try one that is still missing.
+    for (int seed = 41; seed <= 150; seed++) {
+      if (OperatorPlanner.plan(seed, STEPS).steps().stream()
+          .anyMatch(step -> !done.contains(step.kind()))) {
+        done.addAll(check(seed, 1));
+      }
+    }
+    assertThat(done.elementSet()).containsExactlyInAnyOrder(Kind.values());
   }
 
   @Test
@@ -99,10 +107,13 @@ final class OperatorModelTest {
     assertThat(ends.get(0).chunks()).isNotEmpty().isEqualTo(ends.get(1).chunks());
   }
 
-  /** For {@link OperatorMutantsTest}: prints the first failure of so many seeds. */
+  /**
+   * For {@link OperatorMutantsTest}: takes the first seed and the number of seeds, and prints the
+   * first failure.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     try {
-      var unused = check(1, Integer.parseInt(arguments[0]));
+      var unused = check(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]));
     } catch (AssertionError e) {
       System.out.println(e.getMessage());
     }
@@ -148,16 +159,24 @@ final class OperatorModelTest {
    * @param fails runs a plan on a new target, and says whether it breaks the same rule
    */
   private static OperatorPlan shrink(OperatorPlan failing, Predicate<OperatorPlan> fails) {
-    OperatorPlan shortest = failing;
+    OperatorPlan shortest = withoutBlocks(failing, 5, fails);
     int before;
     do {
       before = shortest.steps().size();
-      for (int i = before - 1; i >= 0; i--) {
-        List<OperatorStep> fewer = new ArrayList<>(shortest.steps());
-        fewer.remove(i);
-        shortest = fails.test(shortest.with(fewer)) ? shortest.with(fewer) : shortest;
-      }
+      shortest = withoutBlocks(shortest, 1, fails);
     } while (shortest.steps().size() < before);
+    return shortest;
+  }
+
+  /** Tries once to leave out each block of so many steps, from the last to the first. */
+  private static OperatorPlan withoutBlocks(
+      OperatorPlan failing, int size, Predicate<OperatorPlan> fails) {
+    OperatorPlan shortest = failing;
+    for (int end = failing.steps().size(); end >= size; end -= size) {
+      List<OperatorStep> fewer = new ArrayList<>(shortest.steps());
+      fewer.subList(end - size, end).clear();
+      shortest = fails.test(shortest.with(fewer)) ? shortest.with(fewer) : shortest;
+    }
     return shortest;
   }
 }

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.ChangingFiles;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
@@ -51,9 +49,18 @@ import sandstore.wire.chunk.Redundancy;
 final class ViewTruthTest {
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void viewsAgreeWithDisksAndLogs(int seed) throws IOException {
+  @Test
+  void viewsAgreeWithDisksAndLogs() throws IOException {
+    play(1);
+  }
+
+  @Test
+  @Tag("prove")
+  void viewsAgreeInAnotherOrderOfSteps() throws IOException {
+    play(2);
+  }
+
+  private void play(int seed) throws IOException {
     Random random = new Random(seed);
     try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
       lab.runOrThrow(

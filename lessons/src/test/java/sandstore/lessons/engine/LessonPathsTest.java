@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Streams;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +26,9 @@ import sandstore.lessons.script.ScreenPart;
 
 /**
  * Each lesson's solutions reach its goals, and its wrong paths do not. So a check that is always
- * true fails here. The nodes run inside this JVM.
+ * true fails here. The nodes run inside this JVM. Each wrong path needs a cluster of its own, so
+ * only a share of them runs here; {@link LessonsOnRealProcessesTest} plays all with {@code
+ * -Pprove}.
  */
 @Execution(ExecutionMode.CONCURRENT) // a wrong path mostly waits
 @Tag("slow")
@@ -33,6 +36,9 @@ class LessonPathsTest {
   private static final int NODES_AT_ONCE = 9;
   private static final Pattern NEEDS_A_PROCESS =
       Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
+
+  private static final Set<String> WITH_WRONG_PATHS =
+      Set.of("elections", "stale-reads", "lock", "ghost-write");
 
   @TempDir static Path scratch;
 
@@ -48,7 +54,11 @@ class LessonPathsTest {
   @TestFactory
   Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
-    return play(trial, lesson -> !needsProcesses(lesson), true);
+    assertThat(LessonCatalog.graded()).map(Lesson::id).containsAll(WITH_WRONG_PATHS);
+    Predicate<Lesson> embedded = lesson -> !needsProcesses(lesson);
+    Predicate<Lesson> whole = lesson -> WITH_WRONG_PATHS.contains(lesson.id());
+    return Stream.concat(
+        play(trial, embedded.and(whole), true), play(trial, embedded.and(whole.negate()), false));
   }
 
   /** One short lesson. Its resets also start the S3 server again. */

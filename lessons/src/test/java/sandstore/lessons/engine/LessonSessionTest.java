@@ -2,6 +2,7 @@ package sandstore.lessons.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.Learner;
 import sandstore.lessons.script.LearnersText;
+import sandstore.lessons.script.Lesson;
 
 /** A learner at the prompt, in a lesson that needs no cluster. */
 @Tag("slow")
@@ -468,9 +470,21 @@ class LessonSessionTest {
 
   @Test
   void theWholeCourseCanBeGivenOut() {
+    packAllAndStart(
+        Lists.partition(LessonCatalog.lessons(), 6).stream().map(six -> six.get(0)).toList());
+  }
+
+  /** Each start reads the whole pack again. */
+  @Test
+  @Tag("prove")
+  void eachLessonStartsFromThePack() {
+    packAllAndStart(LessonCatalog.lessons());
+  }
+
+  private void packAllAndStart(List<Lesson> lessons) {
     assertThat(types("lesson pack all.zip")).contains(LessonCatalog.lessons().size() + " lessons");
     assertThat(types("lesson list --lessons all.zip")).contains("elections");
-    for (var lesson : LessonCatalog.lessons()) {
+    for (var lesson : lessons) {
       assertThat(types("lesson start " + lesson.id() + " --lessons all.zip"))
           .as(lesson.id())
           .doesNotContain("has no solution", "mistake");

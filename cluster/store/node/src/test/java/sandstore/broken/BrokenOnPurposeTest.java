@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,12 @@ final class BrokenOnPurposeTest {
   @Test
   void whereThereIsNoneNothingIs() throws Exception {
     assertThat(Mutant.ALL).extracting(Mutant::detector).containsOnly(Detectors.values());
-    assertThat(look("")).as(said()).isZero();
+    // RaftCrashPointsTest runs that detector on the unchanged node already.
+    String[] others =
+        EnumSet.complementOf(EnumSet.of(Detectors.CRASH_POINTS)).stream()
+            .map(Detectors::name)
+            .toArray(String[]::new);
+    assertThat(look("", others)).as(said()).isZero();
   }
 
   /** In a process of its own, since Raft keeps much in static fields. */
@@ -49,6 +55,8 @@ final class BrokenOnPurposeTest {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Dcom.google.protobuf.use_unsafe_pre22_gencode",
                 "-cp",
                 before + System.getProperty("java.class.path"),

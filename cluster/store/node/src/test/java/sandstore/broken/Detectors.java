@@ -1,6 +1,5 @@
 package sandstore.broken;
 
-import java.util.List;
 import sandstore.node.chunk.RottenChunk;
 import sandstore.node.metadata.NamespaceDetectors;
 import sandstore.node.raft.CutOffLeader;
@@ -42,7 +41,7 @@ enum Detectors {
 
   /** Runs the named detectors. Prints the first finding, and ends. */
   public static void main(String[] names) throws Exception {
-    for (String name : names.length == 0 ? all() : List.of(names)) {
+    for (String name : names) {
       try {
         valueOf(name).look.look();
       } catch (AssertionError e) {
@@ -54,9 +53,5 @@ enum Detectors {
       }
     }
     Runtime.getRuntime().halt(0); // a group leaves threads of Raft behind
-  }
-
-  private static List<String> all() {
-    return java.util.Arrays.stream(values()).map(Detectors::name).toList();
   }
 }

@@ -26,7 +26,7 @@ import sandstore.proto.OperationResult;
 /** The leader chooses an equal file, and other entries reach the log before its commit. */
 @Tag("slow")
 final class SharingRaceTest {
-  private static final int SEEDS = 10_000;
+
   private static final List<String> PATHS = List.of("/d/a", "/d/b", "/d/c", "/other/a");
 
   private final Multiset<String> outcomes = HashMultiset.create();
@@ -43,11 +43,22 @@ final class SharingRaceTest {
 
   @Test
   void noByteIsWrongAndNoChunkIsLeftOver() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    play(2_000);
+  }
+
+  @Test
+  @Tag("prove")
+  void tenThousandRacesEndWell() {
+    play(10_000);
+  }
+
+  private void play(int seeds) {
+    for (int seed = 0; seed < seeds; seed++) {
       new Race(seed).play();
     }
     assertThat(List.of("shared", "too late, kept its own", "too late, sent again"))
-        .allSatisfy(outcome -> assertThat(outcomes.count(outcome)).as(outcome).isGreaterThan(200));
+        .allSatisfy(
+            outcome -> assertThat(outcomes.count(outcome)).as(outcome).isGreaterThan(seeds / 50));
   }
 
   private final class Race {

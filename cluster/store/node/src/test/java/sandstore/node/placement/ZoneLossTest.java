@@ -3,6 +3,7 @@ package sandstore.node.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -15,7 +16,7 @@ import sandstore.wire.NodeId;
 
 /**
  * Three zones, one dies: how many chunks had all their copies in it. 300 files of one chunk each,
- * stored 400 times over under other ids.
+ * stored up to 400 times over under other ids.
  */
 @Tag("slow")
 class ZoneLossTest {
@@ -33,16 +34,16 @@ class ZoneLossTest {
   }
 
   /** Chunks that only zone2 had, each time. */
-  private static int[] lost(String policy, int count, int replicas) {
+  private static int[] lost(String policy, int count, int replicas, int times) {
     Random ids = new Random(20261124);
     List<PlacementCandidate> nodes = nodes(count);
     PlacementPolicy chooser = PlacementPolicy.named(policy);
-    return IntStream.range(0, TIMES)
+    return IntStream.range(0, times)
         .map(
             time ->
                 (int)
                     IntStream.range(0, FILES)
-                        .mapToObj(file -> String.format("%016x", ids.nextLong()))
+                        .mapToObj(file -> HexFormat.of().toHexDigits(ids.nextLong()))
                         .map(id -> PlacementRequest.ofNew(id, 0, replicas, nodes, Set.of()))
                         .map(chooser::choose)
                         .filter(chain -> chain.stream().allMatch(n -> n.number() % ZONES == 2))
@@ -53,7 +54,14 @@ class ZoneLossTest {
   @ParameterizedTest
   @CsvSource({"spread, 6, 2", "spread, 9, 3", "copyset, 6, 2", "copyset, 9, 3"})
   void whoLooksAtZonesLosesNothing(String policy, int nodes, int replicas) {
-    assertThat(lost(policy, nodes, replicas)).hasSize(TIMES).containsOnly(0);
+    assertThat(lost(policy, nodes, replicas, 20)).hasSize(20).containsOnly(0);
+  }
+
+  @ParameterizedTest
+  @Tag("prove")
+  @CsvSource({"spread, 6, 2", "spread, 9, 3", "copyset, 6, 2", "copyset, 9, 3"})
+  void placementByZonesLosesNothingInFourHundredTimes(String policy, int nodes, int replicas) {
+    assertThat(lost(policy, nodes, replicas, TIMES)).hasSize(TIMES).containsOnly(0);
   }
 
   /**
@@ -63,7 +71,7 @@ class ZoneLossTest {
   @ParameterizedTest
   @CsvSource({"6, 2, 15", "9, 3, 84"})
   void whoDoesNotLosesWhatChanceTakes(int nodes, int replicas, int oneIn) {
-    int[] lost = lost("random", nodes, replicas);
+    int[] lost = lost("random", nodes, replicas, TIMES);
     double part = 1.0 / oneIn;
     int chunks = FILES * TIMES;
     double deviation = Math.sqrt(part * (1 - part) / chunks);
@@ -74,6 +82,6 @@ class ZoneLossTest {
   /** So the real cluster that loses none of its 300 has not been lucky. */
   @Test
   void notOnceInFourHundredTimesDoesChanceSpareAll() {
-    assertThat(lost("random", 6, 2)).doesNotContain(0);
+    assertThat(lost("random", 6, 2, TIMES)).doesNotContain(0);
   }
 }

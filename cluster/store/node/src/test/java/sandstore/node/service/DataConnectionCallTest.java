@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -206,7 +207,7 @@ final class DataConnectionCallTest {
     assertThat(writeAnnounced(bytes, checksums(bytes)).getReplicasList())
         .extracting(ReplicaOutcome::getStored)
         .containsExactly(true, true, true);
-    assertThat(Files.readAllBytes(nodes.file(1, KEY))).endsWith(bytes);
+    assertEndsWith(nodes.file(1, KEY), bytes);
     assertThat(nodes.file(2, KEY)).hasSameBinaryContentAs(nodes.file(1, KEY));
     assertThat(nodes.file(3, KEY)).hasSameBinaryContentAs(nodes.file(1, KEY));
     assertThat(id()).isEqualTo(first);
@@ -222,7 +223,7 @@ final class DataConnectionCallTest {
         .extracting(ReplicaOutcome::getStored)
         .containsExactly(true, true, true);
     for (int node = 1; node <= 3; node++) {
-      assertThat(Files.readAllBytes(nodes.file(node, late))).endsWith(bytes);
+      assertEndsWith(nodes.file(node, late), bytes);
       nodes.store(node).verifier().check(late, length, Crc32c.of(bytes));
     }
   }
@@ -422,5 +423,13 @@ final class DataConnectionCallTest {
     byte[] bytes = new byte[length];
     new Random(length).nextBytes(bytes);
     return bytes;
+  }
+
+  /** AssertJ's {@code endsWith} reads each byte by reflection, which takes seconds for a chunk. */
+  private static void assertEndsWith(Path file, byte[] bytes) throws IOException {
+    byte[] all = Files.readAllBytes(file);
+    assertThat(Arrays.mismatch(all, all.length - bytes.length, all.length, bytes, 0, bytes.length))
+        .as("the first wrong byte")
+        .isEqualTo(-1);
   }
 }
