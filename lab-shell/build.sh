@@ -20,7 +20,7 @@
 
 # The script `lab` has set these.
 : "${root:?}" "${home:?}" "${packaged:?}" "${java:?}" "${jdk?}" "${version:?}" "${major:?}" "${options:?}" "${main:?}"
-: "${jar?}" "${archive=}" "${nodes=}"
+: "${jar?}" "${archive=}" "${nodes=}" "${archiving:?}"
 log=$home/build.log
 lock=$home/lock
 
@@ -51,16 +51,35 @@ clear_progress() {
   drawn=no
 }
 
-# Maven announces each module with "Building NAME VERSION [3/20]", before it downloads its libraries.
+# Counts the files that match the arguments of find, in the folder $1 of every module.
+count_files() (
+  folder=$1
+  shift
+  cd "$root" && find ./*/"$folder" ./*/*/"$folder" ./*/*/*/"$folder" "$@" 2>/dev/null | grep -c .
+)
+
+# Each source file becomes one class file without a $ in its name. A rebuild cannot know how many
+# files Maven will compile. The line changes every 2 s on a terminal, and every 10 s elsewhere.
 show_build_progress() {
-  step=$(sed -n 's|.* Building .*\[\([0-9]*\)/\([0-9]*\)]$|module \1 of \2|p' "$log" | tail -n 1)
-  progress "$why${step:+: $step}"
+  if [ $in_place = yes ]; then period=10; else period=50; fi
+  [ $((ticks % period)) = 0 ] || return 0
+  compiled=$(count_files target/launch/classes -name '*.class' ! -name '*$*' -newer "$home/unfinished")
+  if [ "$compiled" = 0 ]; then
+    step='collecting the libraries and generating code'
+  elif [ -e "$home/current" ]; then
+    step="$compiled files compiled"
+  else
+    written=$(count_files src/main/java -name '*.java')
+    generated=$(count_files target/launch/generated-sources -name '*.java')
+    step="$compiled of $((written + generated)) files compiled"
+  fi
+  [ $in_place = no ] || step="$step ($(($(date +%s) - begun)) s)"
+  progress "$why: $step"
 }
 
-# A training run that does not end would hold up the start. The build of the image waits longer.
+# Ends a training run that takes too long.
 show_training_progress() {
   progress "$why: warming up"
-  ticks=$((ticks + 1))
   [ "$ticks" -lt "${LAB_TRAINING_TICKS:-300}" ] || kill "$child" 2>/dev/null
 }
 
@@ -76,6 +95,10 @@ stop_building() {
     wait "$child" 2>/dev/null
   fi
   clear_progress
+  release_lock
+}
+
+release_lock() {
   if [ $locked = yes ]; then rm -f "$lock"; fi
   locked=no
 }
@@ -104,7 +127,8 @@ is_running() { [ -n "$1" ] && [ "$(name_process "${1%% *}")" = "$1" ]; }
 
 # Only one launcher builds at a time. With set -C, only one of them can create the file.
 take_lock() {
-  me=$(name_process $$)
+  me=$(exec sh -c 'echo $PPID') # in a subshell, $$ would be the parent
+  me=$(name_process "$me")
   owner=
   ticks=0
   until (set -C && printf '%s\n' "$me" >"$lock") 2>/dev/null; do
@@ -142,9 +166,12 @@ run_in_background() {
   shift
   "$@" </dev/null >>"$log" 2>&1 &
   child=$!
+  begun=$(date +%s)
+  ticks=0
   while kill -0 "$child" 2>/dev/null; do
     $show
     tick
+    ticks=$((ticks + 1))
   done
   wait "$child"
   status=$?
@@ -157,8 +184,10 @@ run_maven() {
   cd "$root" || exit
   sh -c 'echo $PPID' >"$home/maven.id"
   name_process "$(cat "$home/maven.id")" >"$home/maven"
-  # Compiling takes seconds: the JVM's slower, better compiler would not pay for itself.
-  export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+  case "${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-XX:+Use*GC*) ;; # a JVM refuses two collectors
+    *) export MAVEN_OPTS="-XX:+UseParallelGC -XX:InitialRAMPercentage=6 ${MAVEN_OPTS:-}" ;;
+  esac
   # shellcheck disable=SC2086 # the words of LAB_MAVEN_OPTS are arguments
   exec mvn --batch-mode -Dstyle.color=never -Plaunch -Dquick -pl lab-shell/packaging/dist -am ${LAB_MAVEN_OPTS:-} package
 }
@@ -210,7 +239,7 @@ write_classpath() {
 # Makes one jar of all: fifty would be opened at each start, by each process.
 gather() {
   # shellcheck disable=SC2086 # the options are words
-  "$java" $options -cp "$(cat "$new/classpath")" sandstore.shell.warmup.OneJar "$new/lab.jar" >>"$log" 2>&1
+  "$java" $options -XX:TieredStopAtLevel=1 -cp "$(cat "$new/classpath")" sandstore.shell.warmup.OneJar "$new/lab.jar" >>"$log" 2>&1
 }
 
 build() {
@@ -263,22 +292,68 @@ build() {
 # An archive holds classes as a JVM has them in memory after loading; starting from it saves half of
 # the time. It fits one version of Java and this very jar. It is made when a training run, in which
 # the lab loads what a shell and what a node load, ends well. Nothing depends on it.
-make_archive() {
+# The arguments are a command that runs Java, such as nice. Fails if an archive is missing afterwards.
+train() {
   why=${why:-preparing the lab for Java $version (once)}
-  ticks=0
   if [ "$major" -ge 25 ]; then dump=-XX:AOTCacheOutput; else dump=-XX:ArchiveClassesAtExit; fi
   rm -f "$nodes.new"
   # shellcheck disable=SC2086 # the options are words
-  if run_in_background show_training_progress "$java" $options "$dump=$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
+  if run_in_background show_training_progress "$@" "$java" $options "$dump=$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
     -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp nothing-else.jar "$main" --train &&
     [ -f "$archive.new" ]; then
-    mv "$archive.new" "$archive"
-    [ ! -f "$nodes.new" ] || mv "$nodes.new" "$nodes"
+    mv -f "$archive.new" "$archive"
+    [ -f "$nodes.new" ] && mv -f "$nodes.new" "$nodes"
   else
     say "No archive of loaded classes: the training run failed." 2>>"$log"
     rm -f "$archive.new"
+    return 1
   fi
+}
+
+make_archives_now() {
+  take_lock
+  [ -e "$archive.tried" ] || train
   : >"$archive.tried" # not again for this build, however it went
+}
+
+# Runs in a subshell that can outlive the lab. A busy machine can starve the first attempt, because
+# of its low priority, and BusyBox may lack nice.
+make_archives_later() {
+  trap '' HUP INT
+  trap interrupted TERM
+  trap stop_building EXIT
+  cd "$home" || exit
+  take_lock
+  [ ! -e "$archive.tried" ] || exit
+  # The first cluster of the lab starts first: wait 20 s, or until the lab has ended.
+  ticks=0
+  while [ "$ticks" -lt 100 ] && kill -0 $$; do
+    tick
+    ticks=$((ticks + 1))
+  done
+  : "${LAB_TRAINING_TICKS:=1500}"
+  train nice -n 19 || train
+  : >"$archive.tried"
+}
+
+# A training run has four JVMs. In a container with less than 2 GB, they may not fit beside a cluster.
+has_little_memory() {
+  cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null |
+    awk '/^[0-9]+$/ && $1 < 2e9 { small = 1 } END { exit !small }'
+}
+
+# The archives have a lock of their own, so that a training run never delays a build.
+make_archives() {
+  lock=$archive.lock
+  if [ "$archiving" = now ] || has_little_memory; then
+    make_archives_now
+  elif ! is_running "$(cat "$lock" 2>/dev/null)"; then
+    # A caller that reads the output of the lab must not wait for this process.
+    (
+      exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+      (make_archives_later) &
+    )
+  fi
 }
 
 # --- all together ------------------------------------------------------------------------------
@@ -290,8 +365,9 @@ if [ -w "$home/builds" ]; then
   trap stop_building EXIT
   take_lock
   find_fresh_build || build # another launcher may have built it meanwhile
+  release_lock
   name_archives
-  [ -e "$archive.tried" ] || make_archive
+  archives_are_settled || make_archives
   stop_building
   trap - INT TERM HUP EXIT
 elif [ "$packaged" = no ]; then

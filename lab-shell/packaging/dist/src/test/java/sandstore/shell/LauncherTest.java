@@ -7,6 +7,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -123,22 +124,66 @@ class LauncherTest {
   }
 
   @Test
-  void aFirstBuildShowsWhichModuleMavenHasReached() throws Exception {
+  void aFirstBuildShowsHowManyFilesAreCompiled() throws Exception {
     pretendToBeJava("17", "exit 0");
+    pretendToBe("sleep", "exit 0"); // the launcher then reports without a delay
     pretendToBe(
         "mvn",
         """
-        echo '[INFO] Building Sandstore proto 1.0.0    [2/20]'
-        echo '[INFO] Building Sandstore log 1.0.0     [4/20]'
-        echo '[INFO] Building jar: sandstore-log.jar'
-        for n in $(seq 300); do grep -q '4 of' ../said && exit 1; sleep 0.1; done""");
+        classes=proto/target/launch/classes
+        mkdir -p $classes
+        for n in $(seq 5000); do
+          touch $classes/A.class $classes/B.class $classes/'B$Inner.class'
+          grep -q ': 2 of' ../said && exit 1
+        done""");
     Path checkout = scratch.resolve("checkout");
     copyModules(checkout);
     // The mock of Maven ends when the launcher has reported its progress.
     Path said = scratch.resolve("said");
     answer(launcherOf(checkout).redirectOutput(said.toFile()));
 
-    assertThat(said).content(UTF_8).contains("preparing the lab (once): module 4 of 20\n");
+    assertThat(said)
+        .content(UTF_8)
+        .containsPattern("preparing the lab .once.: 2 of [1-9][0-9]* files compiled\n");
+  }
+
+  @Test
+  void theLabStartsAndEndsWhileItsArchivesAreMade() throws Exception {
+    pretendToBeJava(
+        "17",
+        """
+        case $* in *--train) ;; *) echo started; exit ;; esac
+        echo run >>trainings
+        for n in $(seq 600); do [ -e finish ] && break; sleep 0.1; done
+        touch java-17.jsa.new nodes-17.jsa.new""");
+    Path zip = unpacked();
+    Path archives = zip.resolve("archives");
+    ProcessBuilder launcher = launcherOf(zip);
+    launcher.environment().remove("LAB_ARCHIVES");
+
+    assertThat(answer(launcher).said()).isEqualTo("started\n");
+    await().until(() -> Files.exists(archives.resolve("trainings")));
+    assertThat(answer(launcher).said()).isEqualTo("started\n");
+    assertThat(archives.resolve("nodes-17.jsa")).doesNotExist();
+
+    Files.createFile(archives.resolve("finish"));
+    await().until(() -> !Files.exists(archives.resolve("java-17.jsa.lock")));
+    assertThat(archives.toFile().list())
+        .contains("java-17.jsa", "nodes-17.jsa", "java-17.jsa.tried");
+    assertThat(archives.resolve("trainings")).hasContent("run");
+  }
+
+  @Test
+  void archivesCanBeTurnedOff() throws Exception {
+    pretendToBeJava("17", "echo started");
+    Path zip = unpacked();
+    ProcessBuilder launcher = launcherOf(zip);
+    launcher.environment().put("LAB_ARCHIVES", "never");
+    assertThat(answer(launcher)).isEqualTo(new Answer(0, "started\n"));
+    launcher.environment().put("LAB_ARCHIVES", "no");
+    assertThat(answer(launcher))
+        .isEqualTo(new Answer(2, "lab: LAB_ARCHIVES must be later, now or never.\n"));
+    assertThat(zip.resolve("archives")).isEmptyDirectory();
   }
 
   @Test
@@ -239,6 +284,7 @@ class LauncherTest {
     ProcessBuilder builder =
         new ProcessBuilder(checkout.resolve("lab-shell/lab").toString(), "status");
     builder.environment().put("JAVA_HOME", scratch.toString());
+    builder.environment().put("LAB_ARCHIVES", "now");
     builder.environment().merge("PATH", scratch.resolve("bin") + ":", (path, bin) -> bin + path);
     return builder;
   }

@@ -36,12 +36,21 @@ final class LaunchChecks {
       return Optional.empty();
     }
     String archive = system.getProperty("lab.nodes", "");
+    String log = system.getProperty("lab.build.log", "build.log");
     if (archive.isEmpty()) {
       return Optional.of(
           CheckFinding.warn(
               "classes",
               "there is no archive of loaded classes, so a start takes twice as long",
-              "the cause is in " + system.getProperty("lab.build.log", "build.log")));
+              "unless LAB_ARCHIVES is never, the cause is in " + log));
+    }
+    if (!Files.exists(Path.of(archive))) {
+      return Optional.of(
+          CheckFinding.warn(
+              "classes",
+              "the archive of loaded classes is not ready, so a start takes twice as long",
+              "the launcher makes it in the background; if it is still missing in a few minutes, read "
+                  + log));
     }
     String madeFor = archive.endsWith(".aot") ? "this Java and this processor" : "this Java";
     return Optional.of(

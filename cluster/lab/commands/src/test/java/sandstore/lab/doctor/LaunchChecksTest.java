@@ -3,6 +3,8 @@ package sandstore.lab.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +33,15 @@ class LaunchChecksTest {
   }
 
   @Test
-  void aMissingArchiveNamesTheLog() {
+  void aMissingArchiveNamesTheLog(@TempDir Path folder) throws IOException {
     Properties system = new Properties();
     system.putAll(Map.of("lab.root", "/lab", "lab.build.log", "/lab/build.log"));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::remedy))
-        .hasValue("the cause is in /lab/build.log");
-    system.put("lab.nodes", "/lab/nodes-25-123.aot");
+        .hasValue("unless LAB_ARCHIVES is never, the cause is in /lab/build.log");
+    Path archive = folder.resolve("nodes-25-123.aot");
+    system.put("lab.nodes", archive.toString());
+    assertThat(LaunchChecks.archive(system).orElseThrow().remedy()).contains("in the background");
+    Files.createFile(archive);
     assertThat(LaunchChecks.archive(system).map(CheckFinding::found))
         .hasValue("nodes-25-123.aot, made for this Java and this processor");
   }

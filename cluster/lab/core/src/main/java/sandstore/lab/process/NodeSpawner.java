@@ -47,7 +47,7 @@ public record NodeSpawner(
   }
 
   private Process startChild(NodeId node, Path errors) throws IOException {
-    List<String> whole = DetachedCommand.of(command);
+    List<String> whole = DetachedCommand.of(ClassArchive.omitIfMissing(command));
     whole.add(home.settingsFile(node).toString());
     ProcessBuilder builder = new ProcessBuilder(whole);
     builder.directory(home.folder(node).toFile());

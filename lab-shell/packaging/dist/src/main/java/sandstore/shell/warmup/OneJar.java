@@ -4,10 +4,10 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +21,8 @@ import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * Joins the class path into one jar. If two files have the same name, the first one counts, as on
@@ -37,8 +39,7 @@ public final class OneJar {
   private static final String LICENSES = "META-INF/licenses/";
 
   private static final Pattern LEGAL =
-      Pattern.compile(
-          "(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*(?<!\\.class)");
+      Pattern.compile("(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*");
 
   private final JarOutputStream out;
   private final Set<String> written = new HashSet<>();
@@ -69,32 +70,41 @@ public final class OneJar {
       for (String path : System.getProperty("java.class.path").split(File.pathSeparator)) {
         String library = Path.of(path).getFileName().toString().replaceFirst("\\.jar$", "");
         if (Files.isDirectory(Path.of(path))) {
-          jar.add(Path.of(path), library);
+          jar.addFolder(Path.of(path), library);
         } else {
-          try (FileSystem files = FileSystems.newFileSystem(Path.of(path))) {
-            jar.add(files.getPath("/"), library);
-          }
+          jar.addJar(Path.of(path), library);
         }
       }
       jar.writeServices();
     }
   }
 
-  private void add(Path folder, String library) throws IOException {
-    String licenceFolder = LICENSES + library + "/";
+  private void addJar(Path jar, String library) throws IOException {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        if (!entry.isDirectory()) {
+          try (InputStream in = zip.getInputStream(entry)) {
+            add(targetName(entry.getName(), library), in.readAllBytes());
+          }
+        }
+      }
+    }
+  }
+
+  private void addFolder(Path folder, String library) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder)) {
       files = all.filter(Files::isRegularFile).sorted().toList();
     }
     for (Path file : files) {
       String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
-      boolean legal = LEGAL.matcher(name).matches();
-      add(legal ? licenceFolder + withoutMetaInf(name) : name, Files.readAllBytes(file));
+      add(targetName(name, library), Files.readAllBytes(file));
     }
   }
 
-  private static String withoutMetaInf(String name) {
-    return name.replaceFirst("^META-INF/", "");
+  private static String targetName(String name, String library) {
+    boolean legal = !name.endsWith(".class") && LEGAL.matcher(name).matches();
+    return legal ? LICENSES + library + "/" + name.replaceFirst("^META-INF/", "") : name;
   }
 
   private void add(String name, byte[] bytes) throws IOException {
