@@ -88,6 +88,7 @@
     <auto-service.version>1.1.1</auto-service.version>
     <awaitility.version>4.3.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <ecj.version>3.46.100</ecj.version>
     <!-- The newest that run on Java 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -96,6 +97,8 @@
     <!-- Newer ones need Maven 3.9. -->
     <license-plugin.version>2.7.1</license-plugin.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- Maven 3.8 cannot load the newer ones, which are compiled for Java 17. -->
+    <plexus-compiler.version>2.13.0</plexus-compiler.version>
     <!-- The code generator; what it generates runs on any newer gRPC. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
     <selenium.version>4.54.0</selenium.version>
@@ -109,8 +112,10 @@
     <protobuf.skip>true</protobuf.skip>
     <!-- Java 24 and later want to be asked for native access and for Unsafe: see the profile. -->
     <test.jvm.flags/>
-    <!-- As in the launcher: in short runs, C2 costs more than it saves, so it starts late. -->
-    <test.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.compilers>
+    <!-- In short runs, C2 costs more processor time than it saves. -->
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
+    <!-- As in the launcher, C2 starts late. -->
+    <test.long-run.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.long-run.compilers>
     <!-- A full collection stops all embedded nodes for about half a second. The JVM runs one
          whenever the heap or the space for classes must grow, so both start large. -->
     <test.memory>-XX:+UseSerialGC -Xms1g -Xmx1g -Xmn192m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
@@ -118,6 +123,8 @@
          the socket threads, and with only one, a large transfer would delay all heartbeats. -->
     <test.libraries>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled -Dcom.google.protobuf.use_unsafe_pre22_gencode -Dsandstore.socketThreads=4</test.libraries>
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
+    <!-- The folder in target that gets the reports. -->
+    <test.reports>surefire-reports</test.reports>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
     <!-- By JUnit's tags. The profiles of these names run the others. -->
@@ -704,10 +711,10 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <showWarnings>true</showWarnings>
+          <!-- .ci/lint reports the warnings. -->
+          <showWarnings>false</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial</arg>
             <!-- Strings are joined by StringBuilder: what the JVM would spin at run time costs each start. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -719,6 +726,28 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <!-- No test uses AutoService. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <proc>none</proc>
+            </configuration>
+          </execution>
+        </executions>
+        <!-- Only proto/ uses this compiler. Declared there, it would make Maven load the plugin twice. -->
+        <dependencies>
+          <dependency>
+            <groupId>org.codehaus.plexus</groupId>
+            <artifactId>plexus-compiler-eclipse</artifactId>
+            <version>${plexus-compiler.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.eclipse.jdt</groupId>
+            <artifactId>ecj</artifactId>
+            <version>${ecj.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
 
       <plugin>
@@ -729,6 +758,7 @@
           </includes>
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
+          <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
           <forkCount>${test.forks}</forkCount>
           <argLine>${test.memory} ${test.compilers} ${test.libraries} ${test.jvm.flags} "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <environmentVariables>
@@ -775,55 +805,26 @@
   </build>
 
   <profiles>
-    <!-- Compiles with Error Prone and NullAway, in directories of its own; .ci/lint runs it. -->
+    <!-- Writes the class paths that .ci/lint needs. -->
     <profile>
       <id>lint</id>
+      <modules>
+        <module>.ci/linters.xml</module>
+      </modules>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial</arg>
-                <arg>-Xmaxwarns</arg>
-                <arg>10000</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>-XDstringConcat=inline</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=sandstore -XepOpt:NullAway:UnannotatedSubPackages=sandstore.proto</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-                <path>
-                  <groupId>com.google.auto.service</groupId>
-                  <artifactId>auto-service</artifactId>
-                  <version>${auto-service.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Tests may pass null anywhere. -->
-                <id>default-testCompile</id>
+                <id>lint</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
                 <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-Xlint:all,-processing,-serial</arg>
-                    <arg>-Xmaxwarns</arg>
-                    <arg>10000</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
+                  <skip>false</skip>
+                  <outputFile>${project.build.directory}/lint-classpath.txt</outputFile>
                 </configuration>
               </execution>
             </executions>
@@ -908,8 +909,6 @@
       <id>slow</id>
       <properties>
         <test.groups>slow</test.groups>
-        <!-- The nodes need the processors, so these tests run without C2. -->
-        <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
         <test.excluded.groups>prove,faces</test.excluded.groups>
       </properties>
     </profile>
@@ -926,11 +925,12 @@
       </properties>
     </profile>
 
-    <!-- Only the long tests, all on processes; over two hours: mvn -Pprove verify -->
+    <!-- Only the long tests, all on processes; .ci/prove runs them in parts. -->
     <profile>
       <id>prove</id>
       <properties>
         <test.groups>prove</test.groups>
+        <test.compilers>${test.long-run.compilers}</test.compilers>
         <test.nodes>processes</test.nodes>
         <test.excluded.groups/>
         <test.timeout>2h</test.timeout>
@@ -943,6 +943,7 @@
       <id>faces</id>
       <properties>
         <test.groups>faces</test.groups>
+        <test.compilers>${test.long-run.compilers}</test.compilers>
         <test.excluded.groups/>
         <test.timeout>2h</test.timeout>
         <surefire.timeout>0</surefire.timeout>

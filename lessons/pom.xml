@@ -16,7 +16,7 @@
 
   <properties>
     <!-- The nodes need the processors, and C2 would take a tenth of them. -->
-    <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
   </properties>
 
   <dependencies>

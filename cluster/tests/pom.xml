@@ -16,9 +16,9 @@
 
   <properties>
     <!-- These tests wait much of the time, for timeouts and elections. -->
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <!-- The nodes need the processors, so the tests run without C2. -->
-    <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
+    <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
   </properties>
 
   <dependencies>
