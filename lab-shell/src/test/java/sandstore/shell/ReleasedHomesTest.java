@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,13 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.shell.reply.PlainPrinter;
 
 /**
  * What the released versions wrote can be opened, and what programs read of its answers is there.
  * The files in {@code released/} were written by those versions and are never edited.
  */
 @Tag("slow")
-@OnProcesses
 class ReleasedHomesTest {
   /** Of each type in conditions. */
   private static final Map<String, String> VALUES =
@@ -87,12 +92,22 @@ class ReleasedHomesTest {
     }
   }
 
-  private LabProcess.Answer run(List<String> script, String... options) throws Exception {
-    Path file = Files.write(folder.resolve("script.lab"), script);
-    List<String> all = new ArrayList<>(List.of("--home", folder.resolve("home").toString()));
-    all.addAll(List.of(options));
-    all.add(file.toString());
-    return new LabProcess(folder).run(all.toArray(String[]::new));
+  /** Plays a script in this JVM, up to its first failure. */
+  private LabProcess.Answer run(List<String> script) throws Exception {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var printer =
+        new PlainPrinter(
+            new PrintStream(out, true, UTF_8),
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            System::nanoTime);
+    HomeFolder.open(folder.resolve("home"));
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
+      int status = new Script(lab::run, printer, false).run(String.join("; ", script)).status();
+      return new LabProcess.Answer(status, out.toString(UTF_8), err.toString(UTF_8));
+    }
   }
 
   private void copyIsWhole() throws Exception {
@@ -118,6 +133,7 @@ class ReleasedHomesTest {
 
   /** The same for Raft, with all that programs may rely on, on the one cluster. */
   @Test
+  @OnProcesses
   void aHomeOfRaftIsWholeAndAnswersAsBefore() throws Exception {
     unpack("raft");
     List<String> script = new ArrayList<>(List.of("up raft"));
@@ -129,7 +145,10 @@ class ReleasedHomesTest {
         .forEach(line -> script.add("expect " + condition(line)));
     script.addAll(ANSWERS);
 
-    LabProcess.Answer answer = run(script, "--json");
+    Path file = Files.write(folder.resolve("script.lab"), script);
+    LabProcess.Answer answer =
+        new LabProcess(folder)
+            .run("--home", folder.resolve("home").toString(), "--json", file.toString());
 
     assertThat(answer.out().lines().filter(line -> line.contains("\"kind\":\"failure\"")))
         .singleElement()

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a test that needs each node in a process of its own: for signals, pauses, log files, the
- * launcher, released homes or joined nodes. {@link TestNodes} then starts real processes. Only one
- * such test runs at a time, also across JVMs, so that starting nodes do not starve running ones.
+ * launcher or joined nodes. {@link TestNodes} then starts real processes. Only one such test runs
+ * at a time, also across JVMs, so that starting nodes do not starve running ones.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

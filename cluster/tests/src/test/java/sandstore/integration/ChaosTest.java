@@ -11,6 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
@@ -23,7 +25,6 @@ import sandstore.wire.settings.TopologyKind;
  * consensus, the check finds a lost write.
  */
 @Tag("slow")
-@OnProcesses
 final class ChaosTest {
   private static final double SECONDS = 15;
   private static final double RATE = 60;
@@ -40,17 +41,20 @@ final class ChaosTest {
   private static final int SCRIPTS = 4;
 
   private static final int SEEDS = 20;
+  private static final int CASES = 4;
   private static final long ACKNOWLEDGED = 30_000;
 
   @TempDir Path folder;
 
   @Test
+  @OnProcesses
   void seedsOnRaftBreakNothing() throws Exception {
     quickSeedsPass(1, 1);
   }
 
   @Test
   @Tag("prove")
+  @OnProcesses
   void furtherSeedsOnThreeNodes() throws Exception {
     quickSeedsPass(2, 4);
   }
@@ -74,25 +78,28 @@ final class ChaosTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {1, 6, 11, 16})
   @Tag("prove")
-  void twentySeedsOnRaft() throws Exception {
+  @OnProcesses
+  void twentySeedsOnRaft(int first) throws Exception {
     long acknowledged = 0;
     try (TestLab lab = new TestLab(folder)) {
       // A slow machine acknowledges fewer writes in a trial, so it plays more seeds.
-      for (int seed = 1;
-          seed <= SEEDS || (acknowledged < ACKNOWLEDGED && seed <= 2 * SEEDS);
-          seed++) {
+      int share = SEEDS / CASES;
+      for (int i = 0; i < share || (acknowledged < ACKNOWLEDGED / CASES && i < 2 * share); i++) {
+        int seed = first + i % share + i / share * SEEDS;
         TrialResult result = run(lab, seeded(seed, 5, List.of()));
         passes(result);
         acknowledged += result.acknowledged();
       }
     }
-    assertThat(acknowledged).as("writes acknowledged").isGreaterThanOrEqualTo(ACKNOWLEDGED);
+    assertThat(acknowledged).as("writes acknowledged").isGreaterThanOrEqualTo(ACKNOWLEDGED / CASES);
   }
 
   @Test
   @Tag("prove")
+  @OnProcesses
   void theScriptsShowViolationsWithoutConsensusAndNoneWithIt() throws Exception {
     List<String> silent = new ArrayList<>();
     try (TestLab lab = new TestLab(folder)) {

@@ -3,6 +3,7 @@ package sandstore.integration;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.InputStream;
 import java.net.URL;
@@ -38,7 +39,6 @@ import sandstore.wire.error.Failures;
 
 /** Each of the examples, and what the namespace promises, against three real nodes. */
 @Tag("slow")
-@OnProcesses
 final class ClientExamplesTest {
   private static final long BYTES = 40L << 20;
 
@@ -168,14 +168,24 @@ final class ClientExamplesTest {
     lab.ok("quota /q --off; mv /once /q/c; append --text ' again' /q/c; cat /q/c");
     assertThat(field(lab, "cat", "text")).isEqualTo("hello again");
 
-    lab.ok("loglevel all debug entries");
     lab.ok("metrics leader --over 10ms");
     Object nodes = field(lab, "metrics", "nodes");
     assertThat(String.valueOf(nodes)).contains("calls.latency", "CommitFile", "heap.used");
-    Path log = lab.path("home").resolve("node1").resolve("logs").resolve("node1.log");
-    assertThat(log)
-        .content(StandardCharsets.UTF_8)
-        .contains("elections: ", "files: /big version 1");
+  }
+
+  @Test
+  @OnProcesses
+  void theLogOfANodeNamesElectionsAndFiles() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft --nodes 1; put --text a /a; loglevel all debug entries");
+      Path log = lab.path("home").resolve("node1/logs/node1.log");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(log)
+                      .content(StandardCharsets.UTF_8)
+                      .contains("elections: ", "files: /a version 1"));
+    }
   }
 
   private static Object field(TestLab lab, String kind, String name) {

@@ -63,14 +63,19 @@ final class IdleClusterTest {
                 .toList();
     BooleanSupplier idle =
         () -> events.get().stream().allMatch(e -> IdleEvents.includes(e) || e.hasNodeStalled());
+    // The peers' heartbeats report the last entry late, and the node then saves that once.
+    Path history = folder.resolve("home").resolve(leader.id().name()).resolve("raft/history");
+    BooleanSupplier saved =
+        () ->
+            !Objects.equals(files.get(history), Files.exists(history) ? changedAt(history) : null);
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(() -> !idle.getAsBoolean() || rounds(events.get()) >= HEARTBEATS);
+        .until(
+            () ->
+                !idle.getAsBoolean() || saved.getAsBoolean() || rounds(events.get()) >= HEARTBEATS);
     double wakeUps = ProcessMeter.threadSwitches(leader.pid()) - switches;
     Map<Path, FileTime> filesAfter = durableFiles(leader);
     lab.cluster().settle();
-    // The peers' heartbeats report the last entry late, and the node then saves that once.
-    Path history = folder.resolve("home").resolve(leader.id().name()).resolve("raft/history");
     Path unfinished = history.resolveSibling("history.tmp");
     if (!idle.getAsBoolean()
         || files.containsKey(unfinished)
@@ -100,6 +105,10 @@ final class IdleClusterTest {
     return events.stream().filter(e -> e.getRpcSent().getKind().equals("Heartbeat")).count() / 2.0;
   }
 
+  private static FileTime changedAt(Path file) {
+    return FileTime.fromMillis(file.toFile().lastModified());
+  }
+
   private Map<Path, FileTime> durableFiles(NodeView node) throws IOException {
     Map<Path, FileTime> times = new HashMap<>();
     for (String part : List.of("raft", "chunks")) {
@@ -108,7 +117,7 @@ final class IdleClusterTest {
         // The time of a folder can be read before a rename in it, and that of the file afterwards.
         files
             .filter(file -> !Files.isDirectory(file))
-            .forEach(file -> times.put(file, FileTime.fromMillis(file.toFile().lastModified())));
+            .forEach(file -> times.put(file, changedAt(file)));
       }
     }
     return times;

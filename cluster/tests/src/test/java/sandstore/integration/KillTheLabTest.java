@@ -24,17 +24,23 @@ final class KillTheLabTest {
 
   @Test
   void noNodeOutlivesItAndNothingAcknowledgedIsLost() throws Exception {
+    killTheLab(3, "pause node3; partition node3 | node1,node2");
+  }
+
+  @Test
+  @Tag("prove")
+  void theSameWithFiveNodes() throws Exception {
+    killTheLab(5, "pause node5; partition node4 | node1,node2,node3,node5");
+  }
+
+  private void killTheLab(int nodes, String faults) throws Exception {
     List<String> acknowledged;
     List<Long> pids;
-    Process lab =
-        start(
-            "up raft --nodes 5",
-            "transfer node1",
-            "pause node5; partition node4 | node1,node2,node3,node5");
+    Process lab = start("up raft --nodes " + nodes, "transfer node1", faults);
     try (BufferedReader said = lab.inputReader(StandardCharsets.UTF_8)) {
       assertThat(said.readLine()).isEqualTo("READY");
       pids = pids();
-      assertThat(pids).hasSize(5).allMatch(KillTheLabTest::alive);
+      assertThat(pids).hasSize(nodes).allMatch(KillTheLabTest::alive);
       for (int i = 0; i < 15; i++) {
         assertThat(said.readLine()).startsWith("/f");
       }
@@ -51,7 +57,7 @@ final class KillTheLabTest {
 
     int last = 15 + acknowledged.size();
     try (TestLab again = new TestLab(folder)) {
-      again.ok("up raft --nodes 5");
+      again.ok("up raft --nodes " + nodes);
       for (int i = 1; i <= last; i++) {
         again.ok("get /f" + i + " COPY" + i);
         assertThat(Files.readString(again.path("COPY" + i))).isEqualTo("/f" + i);
@@ -71,6 +77,8 @@ final class KillTheLabTest {
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-Xmx256m",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
             "-Dtest.nodes=processes",
             "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
             "-cp",

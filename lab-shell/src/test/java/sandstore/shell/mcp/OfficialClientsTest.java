@@ -44,7 +44,7 @@ final class OfficialClientsTest {
         run("npm", "install", "--ignore-scripts", "--no-audit", "--prefer-offline") == 0;
     String reason = "npm could not install the MCP clients; see " + CLIENTS.resolve("output");
     RequiredTool.check(installed, reason);
-    ok(LAUNCHER, "--version"); // a client would not wait for a build
+    ok("env", "LAB_ARCHIVES=now", LAUNCHER, "--version"); // a client would not wait for a build
   }
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ public final class Browser implements AutoCloseable {
   final ChromeDriver driver;
 
   /** Without a browser, see {@link RequiredTool}. */
-  public Browser() {
+  public Browser(String... arguments) {
     RequiredTool.check(
         BINARY.canExecute() && DRIVER.canExecute(),
         "the packages chromium and chromium-driver are not installed");
@@ -46,10 +46,16 @@ public final class Browser implements AutoCloseable {
         "--disable-sync",
         "--window-size=1280,900",
         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.*");
+    options.addArguments(arguments);
     driver =
         new ChromeDriver(
             new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
     driver.manage().timeouts().implicitlyWait(PATIENCE);
+  }
+
+  /** Drawing the moving messages without a GPU takes processor time from the nodes. */
+  static Browser withReducedMotion() {
+    return new Browser("--force-prefers-reduced-motion");
   }
 
   public void open(String address) {

@@ -17,13 +17,13 @@ import sandstore.lab.CommandSource;
 
 /** A learner takes the first lesson in a browser, behind a proxy. */
 @Tag("slow")
-@OnProcesses
 final class LessonPageTest {
   @TempDir private Path folder;
 
   @Test
+  @OnProcesses
   void theActingKeyTakesAWholeLesson() throws IOException {
-    try (Browser browser = new Browser();
+    try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder);
         PrefixProxy proxy = new PrefixProxy(web.acting)) {
       browser.open(proxy.link());
@@ -55,8 +55,9 @@ final class LessonPageTest {
   }
 
   @Test
+  @OnProcesses
   void theDrillWorksInThePageAloneAndForAClass() {
-    try (Browser browser = new Browser();
+    try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder)) {
       browser.open(web.acting);
       press(browser, "Drill");

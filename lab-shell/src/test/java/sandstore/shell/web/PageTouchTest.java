@@ -24,7 +24,7 @@ final class PageTouchTest {
 
   @Test
   void storesBreaksAndRepairs() {
-    try (Browser browser = new Browser();
+    try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(TestNodes.withoutElections(folder))) {
       web.ok("up raft");
       browser.resize(1366, 768);

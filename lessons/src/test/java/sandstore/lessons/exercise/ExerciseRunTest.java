@@ -32,11 +32,11 @@ import sandstore.lessons.Learner;
 /** Nodes run the learner's rule. They start without an archive, so no lesson runs beside them. */
 @Isolated
 @Tag("slow")
-@OnProcesses
 @Execution(ExecutionMode.CONCURRENT)
 class ExerciseRunTest {
   @TempDir private Path home;
 
+  /** The solution is the source of the product's rule, so embedded nodes run the same rule. */
   @ParameterizedTest
   @ValueSource(strings = {"ack", "fencing", "read"})
   void theProductsRulePasses(String name) throws IOException {
@@ -44,6 +44,7 @@ class ExerciseRunTest {
   }
 
   @Test
+  @OnProcesses
   void watchRunsAgainAtEachSave() throws Exception {
     Exercise retry = Exercise.CATALOG.named("retry");
     Path file = Files.writeString(home.resolve(retry.fileName()), "class Another {}");
@@ -63,6 +64,7 @@ class ExerciseRunTest {
   }
 
   @Test
+  @OnProcesses
   void ctrlCEndsAWatchAndRemovesItsCluster() {
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       Thread prompt = Thread.currentThread();
@@ -87,6 +89,7 @@ class ExerciseRunTest {
   @ParameterizedTest
   @MethodSource("tenTimesEach")
   @Tag("prove")
+  @OnProcesses
   void onlyTheRepairedRulePasses(String name) throws IOException {
     assertThat(run(name, Exercise.CATALOG.named(name).withMistake()))
         .contains("verdict: not linearizable")
@@ -109,6 +112,7 @@ class ExerciseRunTest {
     "retry, hasAnswer ? Decision.REFUSE : Decision.APPLY"
   })
   @Tag("prove")
+  @OnProcesses
   void aRuleThatRefusesOrAllowsTooMuchFails(String name, String lastResult) throws IOException {
     String source =
         Exercise.CATALOG

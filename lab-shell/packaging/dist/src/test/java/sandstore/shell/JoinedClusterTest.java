@@ -59,7 +59,7 @@ final class JoinedClusterTest extends JoinedLab {
     List<Process> loops = found(3);
     await().atMost(BOUND).until(() -> joined().format() == NodeSettings.NEWEST_FORMAT);
     assertThat(refused("init")).contains("exists already");
-    await().atMost(BOUND).until(() -> nodes.verb(1, "ready").status() == 0);
+    await().atMost(BOUND).until(() -> nodes.isReady(1));
 
     ok("put --text kept /kept --timeout 60s; transfer node1; kill node1");
     assertThat(ok("cat /kept --timeout 60s; status")).contains("killed by the lab");

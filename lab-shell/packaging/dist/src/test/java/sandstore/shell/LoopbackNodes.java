@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,12 +71,15 @@ final class LoopbackNodes implements AutoCloseable {
       if (Files.exists(folder)) {
         MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
       }
-      sharedLauncher = packageLab(folder);
+      Path launcher = packageLab(folder);
+      prepare(folder, launcher.toString(), "--version");
+      sharedLauncher = launcher;
     }
     return sharedLauncher;
   }
 
-  private static Path packageLab(Path lab) throws IOException, InterruptedException {
+  /** Writes the scripts and the jar into a folder, and returns the launcher. */
+  static Path packageLab(Path lab) throws IOException, InterruptedException {
     Path scripts = Files.createDirectories(lab.resolve("lab-shell"));
     for (String name : List.of("lab", "build.sh", "node.sh")) {
       Files.copy(Path.of("../..", name), scripts.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
@@ -85,20 +89,27 @@ final class LoopbackNodes implements AutoCloseable {
             + File.pathSeparator
             + Files.readString(Path.of("target/libraries.txt"));
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Process jar =
-        new ProcessBuilder(
-                java, "-cp", classPath, OneJar.class.getName(), lab.resolve("lab.jar").toString())
-            .redirectErrorStream(true)
-            .redirectOutput(lab.resolve("jar.out").toFile())
-            .start();
-    assertThat(jar.waitFor()).isZero();
-    ProcessBuilder first =
-        new ProcessBuilder(scripts.resolve("lab").toString(), "--version")
-            .redirectErrorStream(true)
-            .redirectOutput(lab.resolve("first.out").toFile());
-    first.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    assertThat(first.start().waitFor()).isZero();
+    prepare(
+        lab,
+        java,
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-cp",
+        classPath,
+        OneJar.class.getName(),
+        lab.resolve("lab.jar").toString());
     return scripts.resolve("lab");
+  }
+
+  private static void prepare(Path lab, String... command)
+      throws IOException, InterruptedException {
+    Path output = lab.resolve("prepare.out");
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("LAB_ARCHIVES", "now");
+    builder.environment().put("LAB_TRAINING_TICKS", "1500"); // a busy machine needs them most
+    assertThat(builder.start().waitFor()).as("%s", Files.readString(output)).isZero();
   }
 
   private static int freePorts() {
@@ -120,16 +131,17 @@ final class LoopbackNodes implements AutoCloseable {
 
   /** Writes the deployment. Its commands run on this machine, without ssh. */
   ClusterFile deploy(int nodes) throws IOException, InterruptedException {
-    Result deployed =
-        run(
-            "deploy",
-            "ssh",
-            folder.toString(),
-            "--force",
-            "--port",
-            Integer.toString(port),
-            "--on",
-            String.join(",", Collections.nCopies(nodes, "localhost")));
+    String[] arguments = {
+      "deploy",
+      "ssh",
+      folder.toString(),
+      "--force",
+      "--port",
+      Integer.toString(port),
+      "--on",
+      String.join(",", Collections.nCopies(nodes, "localhost"))
+    };
+    Result deployed = launcher.equals(sharedLauncher) ? deployInThisJvm(arguments) : run(arguments);
     assertThat(deployed.status()).as(deployed.output()).isZero();
     String text = Files.readString(folder.resolve(ClusterFile.NAME));
     write(text.replaceAll("command = ssh.*/(node[0-9])", "command = '" + launcher + "' node $1"));
@@ -158,6 +170,7 @@ final class LoopbackNodes implements AutoCloseable {
             Streams.concat(prefix.stream(), Stream.of(launcher.toString()), Stream.of(arguments))
                 .toList());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    command.environment().put("LAB_ARCHIVES", "now");
     Process process =
         command
             .redirectErrorStream(true)
@@ -175,6 +188,31 @@ final class LoopbackNodes implements AutoCloseable {
   Result run(String... arguments) throws IOException, InterruptedException {
     int status = start("command", arguments).waitFor();
     return new Result(status, output("command").strip());
+  }
+
+  /** Saves a JVM, and the copy of the large jar for other hosts, which no node here uses. */
+  private Result deployInThisJvm(String... arguments) throws IOException, InterruptedException {
+    var text = new ByteArrayOutputStream();
+    var out = new StandardOutput(text, () -> false);
+    var call = new ProgramCall(new Arguments(), out, out.stream(), folder.getParent());
+    System.setProperty("lab.root", launcher.getParent().getParent().toString());
+    System.setProperty(
+        "lab.jar", Files.writeString(folder.resolveSibling("empty.jar"), "").toString());
+    try {
+      int status = MachineMode.parse(arguments).orElseThrow().run(call);
+      return new Result(status, text.toString(StandardCharsets.UTF_8));
+    } catch (StartException e) {
+      throw new IOException(e);
+    } finally {
+      System.clearProperty("lab.root");
+      System.clearProperty("lab.jar");
+    }
+  }
+
+  /** Whether the verb {@code ready} succeeds. It starts many processes, so the file comes first. */
+  boolean isReady(int number) throws IOException, InterruptedException {
+    return Files.exists(folder.resolve("node" + number).resolve("run/ready"))
+        && verb(number, "ready").status() == 0;
   }
 
   Result verb(int number, String verb) throws IOException, InterruptedException {

@@ -88,7 +88,7 @@ final class RollingRestartTest extends JoinedLab {
                 () ->
                     acknowledged.size() > before + 4 || clients.stream().anyMatch(Future::isDone));
         loops.set(number - 1, nodes.startNode(number));
-        await().atMost(BOUND).until(() -> nodes.verb(number, "ready").status() == 0);
+        await().atMost(BOUND).until(() -> nodes.isReady(number));
       }
       rolled = true;
       for (Future<Integer> client : clients) {

@@ -3,19 +3,15 @@ package sandstore.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sandstore.shell.warmup.OneJar;
 
 /** The jar that users run, started by the real launcher, with real nodes. */
 class SmokeTest {
@@ -25,17 +21,7 @@ class SmokeTest {
   @BeforeAll
   static void makeTheJar() throws IOException, InterruptedException {
     folder = scratch.resolve("my lab");
-    Path scripts = Files.createDirectories(folder.resolve("lab-shell"));
-    for (String name : List.of("lab", "build.sh")) {
-      Files.copy(Path.of("../..", name), scripts.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-    }
-    String classPath =
-        Path.of("target/classes").toAbsolutePath()
-            + File.pathSeparator
-            + Files.readString(Path.of("target/libraries.txt"));
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    run(Map.of(), java, "-cp", classPath, OneJar.class.getName(), "lab.jar");
-    lab(Map.of(), "help"); // makes the archives
+    LoopbackNodes.packageLab(folder);
   }
 
   @Test
@@ -90,6 +76,7 @@ class SmokeTest {
     Path output = Files.createTempFile(scratch, "output", ".txt");
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("LAB_ARCHIVES", "never");
     builder.environment().putAll(environment);
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {

@@ -74,14 +74,14 @@ class IncidentTest {
   private final List<Reply> replies = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void threeAreSecretUntilTheyAreFoundByTheirTraces() throws Exception {
-    play(Incident.CATALOG.all().stream().limit(3).toList());
+  void oneIsSecretUntilItIsFoundByItsTraces() throws Exception {
+    play(Incident.CATALOG.all().stream().limit(1).toList());
   }
 
   @Test
   @Tag("prove")
   void soAreTheOthers() throws Exception {
-    play(Incident.CATALOG.all().stream().skip(3).toList());
+    play(Incident.CATALOG.all().stream().skip(1).toList());
   }
 
   private void play(List<Incident> incidents) throws Exception {
