@@ -28,7 +28,7 @@ public record LabSettings(
   /** The lab starts the first election, and the timers of the nodes start all others. */
   public LabSettings(
       Path home, Path java, String classPath, List<String> nodeFlags, Path workingFolder) {
-    this(home, java, classPath, nodeFlags, workingFolder, ElectionMode.LAB_ELECTS_FIRST);
+    this(home, java, classPath, nodeFlags, workingFolder, ElectionMode.AUTOMATIC);
   }
 
   /** The settings of a second lab that starts its nodes in the same way. */

@@ -208,6 +208,7 @@ public final class Node implements AutoCloseable {
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
     ReadLease lease = new ReadLease(clock, settings.electionTimeout());
     faults.listen(rule -> switchOffChecks(rule, fencing, lease));
+    faults.listen(rule -> metadata.setStarting(faults.isStarting()));
     faults.listen(rule -> chunks.limitWrites(rule.getDiskLimit()));
 
     NamespaceAccess access =

@@ -58,6 +58,7 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
         new JournalContext(settings, disk.disk(), reporter, effects, fatal, disk.incarnation());
     Journal created = topology.journal(context, channels, membership);
     obey(created, ActiveFaultConfig.ruleFor(disk.faultConfig(), settings.node()));
+    created.suspendElectionTimers(disk.faultConfig().getStarting());
     var journal = new UnsafeJournal(start(created, reporter));
     heartbeat.setJournal(journal);
     effects.setJournal(journal);
@@ -68,6 +69,12 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
       membership.whenRefused(group.get()::refusedBy);
     }
     return new NodeMetadata(journal, membership, heartbeat);
+  }
+
+  /** Sets whether the lab is still starting the Raft cluster. */
+  void setStarting(boolean starting) {
+    journal.suspendElectionTimers(starting);
+    membership.setStarting(starting, journal::isCaughtUpLeader);
   }
 
   /** Two switches let nodes lose what they have promised. Histories may then differ on purpose. */

@@ -34,6 +34,7 @@ public final class ActiveFaultConfig {
   private volatile int format;
   private volatile CopyCounts copies = CopyCounts.getDefaultInstance();
   private volatile long chosenTerm;
+  private volatile boolean starting;
   private NodeRule ownRule = NodeRule.getDefaultInstance();
   private volatile RepairSettings repair = RepairSettings.getDefaultInstance();
 
@@ -79,6 +80,7 @@ public final class ActiveFaultConfig {
     format = config.getFormat();
     copies = config.getCopies();
     chosenTerm = config.getChosenTerm();
+    starting = config.getStarting();
     channels.follow(AddressBook.of(config.getAddressesList()));
     ownRule = ruleFor(config, self);
     faultyDisk.setFault(diskFault(ownRule));
@@ -130,6 +132,11 @@ public final class ActiveFaultConfig {
   /** The term whose leader the user has chosen; 0 if there is none. */
   public long chosenTerm() {
     return chosenTerm;
+  }
+
+  /** Whether the lab is still starting the Raft cluster. */
+  public boolean isStarting() {
+    return starting;
   }
 
   public synchronized long version() {

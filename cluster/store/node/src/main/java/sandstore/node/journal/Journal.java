@@ -105,6 +105,15 @@ public interface Journal extends AutoCloseable {
   /** Makes a Raft node raise its term at each election timeout ({@code unsafe prevote off}). */
   default void disablePreVote(boolean disabled) {}
 
+  /**
+   * Suspends or resumes the timers that start an election, end it, or make a leader step down. It
+   * does not block, and may be called before {@link #start}.
+   *
+   * <p>The timer for stepping down resumes some seconds later, or at the next call. Each fault
+   * configuration makes such a call, so a fault always has its usual effect.
+   */
+  default void suspendElectionTimers(boolean suspended) {}
+
   /** Whether a majority agrees on each entry, so that no later leader discards it. */
   default boolean hasConsensus() {
     return group().isPresent();

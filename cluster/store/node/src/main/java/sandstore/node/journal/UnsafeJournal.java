@@ -121,6 +121,11 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
+  public void suspendElectionTimers(boolean suspended) {
+    journal.suspendElectionTimers(suspended);
+  }
+
+  @Override
   public void disablePreVote(boolean disabled) {
     journal.disablePreVote(disabled);
   }

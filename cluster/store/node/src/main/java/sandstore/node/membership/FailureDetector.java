@@ -35,6 +35,7 @@ final class FailureDetector {
   private final long suspectMillis;
   private final long deadMillis;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
+  private long countsFromMillis = Long.MIN_VALUE;
 
   FailureDetector(Collection<NodeId> others, long suspectMillis, long deadMillis) {
     this.suspectMillis = suspectMillis;
@@ -49,6 +50,11 @@ final class FailureDetector {
         peer.heardMillis = nowMillis;
       }
     }
+  }
+
+  /** Silence before this time does not count, because the cluster was starting. */
+  void ignoreSilenceBefore(long millis) {
+    countsFromMillis = millis;
   }
 
   /** Updates the set of peers. The timeout of a new peer starts now. */
@@ -72,7 +78,7 @@ final class FailureDetector {
     List<Change> changes = new ArrayList<>();
     peers.forEach(
         (id, peer) -> {
-          long silent = nowMillis - peer.heardMillis;
+          long silent = nowMillis - Math.max(peer.heardMillis, countsFromMillis);
           if (silent >= deadMillis) {
             changes.addAll(become(id, peer, Health.DEAD, silent));
           } else if (silent >= suspectMillis && peer.health != Health.HEALTH_UNKNOWN) {

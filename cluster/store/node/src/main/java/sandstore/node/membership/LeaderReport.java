@@ -18,12 +18,16 @@ record LeaderReport(HeartbeatRequest state, long expiresMillis) {
   static final LeaderReport NONE =
       new LeaderReport(HeartbeatRequest.getDefaultInstance(), Long.MIN_VALUE);
 
+  /** Whether one of the two is a learner, and the peer is not the leader. */
+  boolean covers(NodeId self, NodeId peer) {
+    List<String> learners = state.getLearnersList();
+    return !state.getNode().equals(peer.name())
+        && (learners.contains(self.name()) || learners.contains(peer.name()));
+  }
+
   /** The leader's view of the peer; empty if {@code self} must send its own heartbeats to it. */
   Optional<Member> about(NodeId self, NodeId peer, long nowMillis) {
-    List<String> learners = state.getLearnersList();
-    if (nowMillis > expiresMillis
-        || state.getNode().equals(peer.name())
-        || !(learners.contains(self.name()) || learners.contains(peer.name()))) {
+    if (nowMillis > expiresMillis || !covers(self, peer)) {
       return Optional.empty();
     }
     for (Member member : state.getMembersList()) {

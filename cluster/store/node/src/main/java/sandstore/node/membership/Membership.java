@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +39,7 @@ import sandstore.wire.transport.PeriodicTask;
 /** Sends and receives heartbeats, and reports changes in the health of peers. */
 public final class Membership implements AutoCloseable {
   private static final int BEATS_PER_TIMEOUT = 3;
+  private static final long STARTING_TIMEOUT_MILLIS = 20_000;
 
   /**
    * Raft's messages show that a peer is alive, but not its free space or which process it is. So a
@@ -61,6 +63,7 @@ public final class Membership implements AutoCloseable {
   private final Map<NodeId, HeartbeatRequest> answers = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> stateMillis = new ConcurrentHashMap<>();
   private final Map<NodeId, ChunkRefusal> refusals = new ConcurrentHashMap<>();
+  private final Set<NodeId> awaited = ConcurrentHashMap.newKeySet(); // their reply is outstanding
   private final HeartbeatTurns turns;
   private final RaftTraffic raftTraffic;
 
@@ -72,6 +75,8 @@ public final class Membership implements AutoCloseable {
   private ChunkRefusal sentRefusal = ChunkRefusal.getDefaultInstance(); // used only by the timer
   private volatile KnownNodes knownNodes;
   private volatile boolean acceptsLostState;
+  private volatile boolean starting;
+  private volatile BooleanSupplier leads = () -> false;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile BiConsumer<NodeId, String> refused = (peer, objection) -> {};
   private volatile Consumer<HeartbeatRequest> heard = state -> {};
@@ -126,6 +131,18 @@ public final class Membership implements AutoCloseable {
     return acceptsLostState;
   }
 
+  /**
+   * Sets whether the cluster is starting. While it is, heartbeats must not overload the nodes: the
+   * leader sends the first ones, a learner exchanges them only with the leader, each one waits for
+   * the reply to the last, and silence causes no suspicion.
+   *
+   * @param leads whether this node leads, and has committed an entry
+   */
+  public void setStarting(boolean starting, BooleanSupplier leads) {
+    this.leads = leads;
+    this.starting = starting;
+  }
+
   public void start() {
     synchronized (detector) {
       detector.begin(now() + firstMillis);
@@ -143,6 +160,14 @@ public final class Membership implements AutoCloseable {
     long now = now();
 
     follow(table.get());
+    if (starting) {
+      synchronized (detector) {
+        detector.ignoreSilenceBefore(now);
+      }
+      if (!leads.getAsBoolean() && !hasLeaderBegun()) {
+        return;
+      }
+    }
     HeartbeatRequest request = withReport(self.get());
     boolean reports = request.getMembersCount() > 0;
     if (reports) {
@@ -157,6 +182,7 @@ public final class Membership implements AutoCloseable {
     for (NodeId peer : knownNodes.others(settings.node())) {
       if (!reliesOn(report, peer, now)
           && channels.book().of(peer) != null
+          && !(starting && awaited.contains(peer))
           && needsHeartbeat(peer, news, now)
           && (contacted.contains(peer) || newPeers-- > 0)) {
         contacted.add(peer);
@@ -169,13 +195,23 @@ public final class Membership implements AutoCloseable {
     }
     adopt(report, now);
     // Before heartbeats begin, silence means nothing. So the first ones get time for their replies.
-    if (mutual || ++rounds >= BEATS_PER_TIMEOUT) {
+    if (!starting && (mutual || ++rounds >= BEATS_PER_TIMEOUT)) {
       reportChanges(detector -> detector.tick(now()), "");
     }
   }
 
+  /** Whether heartbeats have arrived. In a large cluster, they must have named the learners. */
+  private boolean hasLeaderBegun() {
+    return knownNodes.zones().size() <= MAX_FULL_MESH
+        ? !last.isEmpty()
+        : leaderReport.state().getLearnersCount() > 0;
+  }
+
   /** If the leader has lost a peer, this node checks it directly: only one link may be cut. */
   private boolean reliesOn(LeaderReport report, NodeId peer, long now) {
+    if (starting) {
+      return report.covers(settings.node(), peer);
+    }
     Optional<Member> member = report.about(settings.node(), peer, now);
     synchronized (detector) {
       return member.isPresent()
@@ -247,10 +283,15 @@ public final class Membership implements AutoCloseable {
   }
 
   private void send(NodeId peer, HeartbeatRequest request) {
-    Futures.addCallback(
+    long timeout = starting ? STARTING_TIMEOUT_MILLIS : BEATS_PER_TIMEOUT * intervalMillis;
+    var reply =
         ClusterServiceGrpc.newFutureStub(channels.to(peer))
-            .withDeadlineAfter(BEATS_PER_TIMEOUT * intervalMillis, TimeUnit.MILLISECONDS)
-            .heartbeat(request),
+            .withDeadlineAfter(timeout, TimeUnit.MILLISECONDS)
+            .heartbeat(request);
+    awaited.add(peer);
+    reply.addListener(() -> awaited.remove(peer), MoreExecutors.directExecutor());
+    Futures.addCallback(
+        reply,
         new FutureCallback<HeartbeatResponse>() {
           @Override
           public void onSuccess(@Nullable HeartbeatResponse response) {

@@ -201,7 +201,8 @@ final class PeerClient implements RpcClient {
       connections.listener().onSendRequest(peer, request);
       try {
         var channel = connections.channels().to(peer);
-        var options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+        long millis = connections.deadlineMillis(timeoutMillis);
+        var options = CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
         var call = channel.newCall(RaftMethod.of(request).descriptor(), options);
         ClientCalls.asyncUnaryCall(call, request, this);
       } catch (RuntimeException e) {

@@ -77,6 +77,7 @@ public final class RaftJournal implements Journal {
   private final HistoryCheck history;
   private final long process = ThreadLocalRandom.current().nextLong();
   private volatile Claim claim = Claim.getDefaultInstance();
+  private volatile boolean timersSuspended;
   private volatile @Nullable RaftFiles opened;
   private volatile @Nullable RaftMember member;
 
@@ -122,7 +123,9 @@ public final class RaftJournal implements Journal {
         new RequestExplainer(settings.node().name(), events, this::stateReader, channels::hasHolds);
     var replies =
         new ReplyExplainer(events, this::stateReader, channels::hasHolds, replication, listener);
-    this.connections = new RaftConnections(channels, executor, listener, replies, (int) timeout);
+    this.connections =
+        new RaftConnections(
+            channels, executor, listener, replies, (int) timeout, () -> timersSuspended);
     Path folder = settings.folder().resolve(FOLDER);
     this.history = new HistoryCheck(context, folder, channels, executor, new CheckedPeer());
     this.service =
@@ -242,6 +245,7 @@ public final class RaftJournal implements Journal {
             executor,
             2L * connections.timeoutMillis(),
             this::readingOf);
+    started.suspendElectionTimers(timersSuspended);
     lastMember = started;
     member = started;
     ticks.wake();
@@ -424,6 +428,12 @@ public final class RaftJournal implements Journal {
   @Override
   public String elect() {
     return running().elect();
+  }
+
+  @Override
+  public void suspendElectionTimers(boolean suspended) {
+    timersSuspended = suspended;
+    Optional.ofNullable(member).ifPresent(m -> m.suspendElectionTimers(suspended));
   }
 
   @Override

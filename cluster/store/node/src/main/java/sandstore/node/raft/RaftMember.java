@@ -47,6 +47,12 @@ final class RaftMember {
   private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long MAX_RETRY_MILLIS = 250;
 
+  /**
+   * After a cluster's start, replies are late for some seconds, because the followers connect to
+   * each other and compile their code. For this time, the leader does not step down.
+   */
+  private static final long GRACE_MILLIS = 5_000;
+
   private final NodeId id;
   private final PeerId self;
   private final Node node;
@@ -63,6 +69,10 @@ final class RaftMember {
   private final AtomicBoolean savingSnapshot = new AtomicBoolean();
   private volatile boolean stopped;
   private volatile boolean skipsPreVote;
+  private volatile boolean timersSuspended;
+  private boolean inGrace; // guarded by this
+  private long graceEndMillis; // guarded by this
+
   private long snapshotTriedAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS; // ticks only
   private boolean oddTick; // ticks only
 
@@ -103,8 +113,32 @@ final class RaftMember {
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
-    if (elections == ElectionMode.ON_COMMAND) {
-      internals.disableStepDownTimer();
+    internals.suspendStepDownTimer(elections == ElectionMode.ON_COMMAND);
+  }
+
+  /** See {@link sandstore.node.journal.Journal#suspendElectionTimers}. */
+  synchronized void suspendElectionTimers(boolean suspended) {
+    if (suspended == timersSuspended) {
+      endGrace();
+      return;
+    }
+    timersSuspended = suspended;
+    inGrace = !suspended;
+    graceEndMillis = Utils.monotonicMs() + GRACE_MILLIS;
+    internals.suspendVoteTimer(suspended);
+    internals.suspendStepDownTimer(true);
+  }
+
+  private synchronized void endGrace() {
+    if (inGrace) {
+      inGrace = false;
+      internals.suspendStepDownTimer(elections == ElectionMode.ON_COMMAND);
+    }
+  }
+
+  private synchronized void endGraceIfDue() {
+    if (Utils.monotonicMs() >= graceEndMillis) {
+      endGrace();
     }
   }
 
@@ -171,6 +205,7 @@ final class RaftMember {
   /** Starts an election whenever the election timer expires. Repeats until the shutdown. */
   void watchLeader(ScheduledExecutorService timer) {
     tick();
+    endGraceIfDue();
     long next = pollMillis;
     try {
       if (internals.isFollower()) {
@@ -199,7 +234,8 @@ final class RaftMember {
     electionTimer.onPreVoteGranted(grantedAt);
     if (electionTimer.hasExpired(
             Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
-        && elections.timesOutIn(internals.view().term())
+        && elections == ElectionMode.AUTOMATIC
+        && !timersSuspended
         && internals.view().configuration().getPeers().contains(self)) {
       if (skipsPreVote) {
         var unused = internals.elect();

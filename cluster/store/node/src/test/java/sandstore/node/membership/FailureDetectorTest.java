@@ -16,6 +16,16 @@ class FailureDetectorTest {
   private final StringBuilder trace = new StringBuilder();
 
   @Test
+  void silenceBeforeTheFirstHeartbeatsDoesNotCount() {
+    detector.begin(0);
+    heard(ONE, 100);
+    detector.ignoreSilenceBefore(9000);
+
+    assertThat(detector.tick(9999)).isEmpty();
+    assertThat(detector.tick(10_000)).extracting(FailureDetector.Change::peer).containsExactly(ONE);
+  }
+
+  @Test
   void silenceBecomesSuspicionAndThenDeath() {
     detector.begin(0);
     heard(ONE, 100);

@@ -41,6 +41,7 @@ final class OwnRaftJournal implements Journal {
   private final Channels channels;
   private final OwnRaftSettings own;
   private volatile @Nullable OwnRaftLoop loop;
+  private volatile boolean timersSuspended;
 
   OwnRaftJournal(JournalContext context, Channels channels, OwnRaftSettings own) {
     this.context = context;
@@ -50,7 +51,7 @@ final class OwnRaftJournal implements Journal {
 
   @Override
   public void start() throws IOException {
-    loop = new OwnRaftLoop(context, channels, own);
+    loop = new OwnRaftLoop(context, channels, own, () -> timersSuspended);
     loop().start();
   }
 
@@ -166,6 +167,11 @@ final class OwnRaftJournal implements Journal {
         .limit(limit)
         .mapToObj(index -> loop().replica.storage().item(index, log.get((int) index - 1)))
         .toList();
+  }
+
+  @Override
+  public void suspendElectionTimers(boolean suspended) {
+    timersSuspended = suspended;
   }
 
   @Override

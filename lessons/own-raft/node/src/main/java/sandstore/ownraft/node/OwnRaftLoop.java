@@ -13,6 +13,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.ownraft.contract.ContractReader;
@@ -76,7 +77,12 @@ final class OwnRaftLoop {
   final OwnRaftSender sender;
   final OwnRaftTimers timers;
 
-  OwnRaftLoop(JournalContext context, Channels channels, OwnRaftSettings own) throws IOException {
+  OwnRaftLoop(
+      JournalContext context,
+      Channels channels,
+      OwnRaftSettings own,
+      BooleanSupplier timersSuspended)
+      throws IOException {
     this.context = context;
     this.channels = channels;
     scripted = own.scripted();
@@ -85,7 +91,7 @@ final class OwnRaftLoop {
     sender =
         new OwnRaftSender(
             channels, replica.storage(), context.settings().suspicionTimeout().multipliedBy(2));
-    timers = new OwnRaftTimers(context);
+    timers = new OwnRaftTimers(context, timersSuspended);
     thread = new DaemonThreads("own-raft").newThread(this::run);
   }
 

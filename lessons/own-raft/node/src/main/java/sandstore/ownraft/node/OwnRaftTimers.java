@@ -4,12 +4,14 @@ package sandstore.ownraft.node;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import sandstore.node.journal.JournalContext;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.Transition;
 import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
+import sandstore.wire.settings.ElectionMode;
 
 /**
  * The election timer and the heartbeat timer of a node. One thread uses it, but any thread may call
@@ -19,12 +21,14 @@ final class OwnRaftTimers {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final JournalContext context;
+  private final BooleanSupplier suspended;
   private long dueNanos;
   private long timeoutMillis;
   private volatile long contactNanos = System.nanoTime();
   private long reportedNanos = contactNanos - REPORT_NANOS;
 
-  OwnRaftTimers(JournalContext context) {
+  OwnRaftTimers(JournalContext context, BooleanSupplier suspended) {
+    this.suspended = suspended;
     this.context = context;
     drawTimeout();
     // The peers need time to connect to a node that has just started, and there is no pre-vote.
@@ -42,7 +46,8 @@ final class OwnRaftTimers {
       return Optional.empty();
     }
     restartFor(node);
-    boolean waitsForLab = !context.settings().elections().timesOutIn(node.term());
+    boolean waitsForLab =
+        suspended.getAsBoolean() || context.settings().elections() == ElectionMode.ON_COMMAND;
     return node.leads()
         ? Optional.of(ProgramInput.HEARTBEAT)
         : waitsForLab ? Optional.empty() : Optional.of(ProgramInput.TIMEOUT);

@@ -70,6 +70,9 @@ public final class FaultPublisher {
   private final Supplier<Sites> sites;
   private final Supplier<CopyCounts> copies;
   private long chosenTerm;
+  private boolean starting;
+  private volatile long startupVersion = -1; // the version that began or ended the start
+
   private volatile Runnable beforeChange = () -> {};
   private Orders config = Orders.getDefaultInstance();
 
@@ -241,6 +244,26 @@ public final class FaultPublisher {
     }
   }
 
+  /**
+   * Sets whether the Raft cluster is starting. While it is, no timer of a node changes the leader.
+   */
+  public void setStarting(boolean now) throws InterruptedException {
+    if (config().getStarting() != now) {
+      startupVersion = publish(() -> starting = now);
+    }
+    awaitApplied(startupVersion);
+  }
+
+  /**
+   * Call it before a fault that changes no configuration. Right after a start, a leader does not
+   * step down until it gets a new version.
+   */
+  public void endStartupGrace() throws InterruptedException {
+    if (config().getVersion() == startupVersion) {
+      awaitApplied(publish(() -> {}));
+    }
+  }
+
   /** How soon and how fast the leader re-replicates chunks. */
   public synchronized RepairSettings repairSettings() {
     return repair;
@@ -368,6 +391,7 @@ public final class FaultPublisher {
         .setFormat(format)
         .setSites(sites.get())
         .setChosenTerm(chosenTerm)
+        .setStarting(starting)
         .build();
   }
 

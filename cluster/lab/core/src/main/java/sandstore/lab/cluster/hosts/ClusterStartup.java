@@ -5,8 +5,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
@@ -20,28 +18,35 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.AdminState;
 import sandstore.proto.Failure;
+import sandstore.proto.Health;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.member.Voters;
 import sandstore.wire.standalone.EmptyFolderWait;
-import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Starts all nodes and waits until they form a cluster: each has reported its state, and a leader
  * has applied an entry of its own term and considers the others alive.
  *
- * <p>A Raft group needs only a majority. With few processors, a majority starts first, and the
- * others start after its first entry is applied. So the election does not compete for processors.
- * They start a few at a time, so that the leader keeps running.
+ * <p>The nodes of a Raft cluster start a few at a time, and are idle until all are up. Only then
+ * does the {@link FirstElection} begin. So no leader calls absent nodes, or competes with starting
+ * ones for the processors.
  */
 public final class ClusterStartup {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterStartup.class);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** If the majority has no leader after this time, the other nodes start too. */
-  private static final Duration MAJORITY_TIMEOUT = FirstElection.SLOW_START;
+  /** If the leader needs longer than this to win and to hear all nodes, the machine is busy. */
+  private static final Duration SLOW_ELECTION = Duration.ofSeconds(2);
 
-  /** After this time, {@code up} reports nodes without a heartbeat and stops waiting for them. */
+  /** The same for a leader with learners, which has more calls ahead. */
+  private static final Duration SLOW_WITH_LEARNERS = Duration.ofMillis(750);
+
+  /** On a busy machine, all nodes must answer this fast before their timers resume. */
+  private static final Duration PROMPT_REPLY = Duration.ofMillis(800);
+
+  /** {@code up} waits at least this long for heartbeats. Then it reports the silent nodes. */
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -96,18 +101,24 @@ public final class ClusterStartup {
           "so many nodes were wiped that no majority has its data",
           "up --survivors, then recover, saves what is left; reset removes it");
     }
+    election.suspendTimers();
     processes.reservePorts();
-    spawn(spec.isRaft() ? Math.min(nodes.size(), Math.max(quorum, PARALLEL_STARTS)) : nodes.size());
-    Thread electing = new DaemonThreads("first-election").newThread(() -> elect(election));
-    if (spec.isRaft()) {
-      electing.start();
-    }
+    awaitStep(view -> up(view) == nodes.size(), election);
+    long electionNanos = System.nanoTime();
+    election.start();
     try {
-      awaitAll();
-      awaitHeartbeats();
+      awaitStep(FirstElection::settled, election);
+      awaitHeartbeats(view -> view.unheard().isEmpty(), election);
+      Duration slow = nodes.size() > Voters.MAX_VOTERS ? SLOW_WITH_LEARNERS : SLOW_ELECTION;
+      if (spec.isRaft() && System.nanoTime() - electionNanos > slow.toNanos()) {
+        // The first calls between the followers would delay their replies to the leader.
+        awaitHeartbeats(ClusterStartup::allHearEachOther, election);
+        awaitPromptReplies(election.patience(HEARTBEAT_TIMEOUT));
+      }
     } finally {
-      electing.interrupt();
+      election.stop();
     }
+    election.resumeTimers();
   }
 
   /** Returns when all nodes have reported their state. */
@@ -153,35 +164,21 @@ public final class ClusterStartup {
     }
   }
 
-  private static void elect(FirstElection election) {
-    try {
-      while (!election.run(TIMEOUT)) {
-        LOG.info("no node leads yet");
-      }
-    } catch (InterruptedException e) {
-      LOG.debug("the first election needs no more help");
-    }
-  }
-
-  private void awaitAll() throws IOException, InterruptedException {
+  /**
+   * Starts the remaining nodes, and waits for the condition as long as the start makes progress.
+   */
+  private void awaitStep(Predicate<ClusterView> done, FirstElection election)
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    long restAt = System.nanoTime() + MAJORITY_TIMEOUT.toNanos();
     int shown = -1;
     long shownSteps = 0;
     long progressAt = System.nanoTime();
     var extensions = new StartupExtensions(TIMEOUT, nodes.size());
-    boolean restMayStart = spawned == nodes.size();
     while (true) {
       ClusterView view = feed.view();
       requireNoneExited(view);
       int up = up(view);
-      boolean settled = FirstElection.settled(view);
-      if (settled || quarantined(view) > 0 || System.nanoTime() >= restAt) {
-        restMayStart = true;
-      }
-      if (restMayStart) {
-        spawn(Math.min(nodes.size(), Math.max(up, quorum) + PARALLEL_STARTS));
-      }
+      spawn(spec.isRaft() ? Math.min(nodes.size(), up + PARALLEL_STARTS) : nodes.size());
       long steps = replaySteps(view);
       if (up != shown || steps != shownSteps) {
         shown = up;
@@ -191,18 +188,18 @@ public final class ClusterStartup {
         deadline = System.nanoTime() + TIMEOUT.toNanos();
         progress.onProgress(up, nodes.size(), waitingFor(view));
       }
-      if (up == nodes.size() && settled) {
+      if (done.test(view)) {
         return;
       }
-      if (up == nodes.size()) {
+      if (up == nodes.size() && quarantined(view) > 0) {
+        election.resumeTimers(); // a leader may have lost its majority
         requireElectable(view);
       }
       if (up == nodes.size() && ownRaft) {
         awaitOwnRaft();
         continue;
       }
-      Duration left = Duration.ofNanos((restMayStart ? deadline : restAt) - System.nanoTime());
-      boolean needsLeader = !restMayStart || up == nodes.size();
+      Duration left = Duration.ofNanos(deadline - System.nanoTime());
       Predicate<ClusterView> changed =
           v ->
               anyExited(v)
@@ -210,9 +207,9 @@ public final class ClusterStartup {
                   || replaySteps(v) != steps
                   || quarantined(v) != quarantined(view)
                   || isBlockedByQuarantine(v) != isBlockedByQuarantine(view)
-                  || (needsLeader && FirstElection.settled(v));
+                  || done.test(v);
       Duration used = startingCpuTime(view);
-      if (!feed.await(changed, left) && restMayStart) {
+      if (!feed.await(changed, left)) {
         if (extensions.extend(used, startingCpuTime(view))) {
           progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine may be busy");
           deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -256,17 +253,40 @@ public final class ClusterStartup {
    * Placement, repair and counts depend on which nodes the leader considers alive. At the manual
    * pace, heartbeats may be held for a long time, so the lab does not wait.
    */
-  private void awaitHeartbeats() throws InterruptedException {
-    if (!spec.manual() && !feed.view().unheard().isEmpty()) {
+  private void awaitHeartbeats(Predicate<ClusterView> heard, FirstElection election)
+      throws InterruptedException {
+    if (!spec.manual() && !heard.test(feed.view())) {
       progress.onProgress(nodes.size(), nodes.size(), "waiting for heartbeats from all nodes");
       OptionalWait.await(
           feed,
-          v -> anyExited(v) || v.unheard().isEmpty(),
-          HEARTBEAT_TIMEOUT,
+          v -> anyExited(v) || heard.test(v),
+          election.patience(HEARTBEAT_TIMEOUT),
           "up reports the nodes without a heartbeat");
       requireNoneExited(feed.view());
       progress.onProgress(nodes.size(), nodes.size(), "all are up");
     }
+  }
+
+  /** Waits until the nodes have worked off their first calls, and can meet the usual timeouts. */
+  private void awaitPromptReplies(Duration atMost) throws InterruptedException {
+    long deadline = System.nanoTime() + atMost.toNanos();
+    long asked;
+    do {
+      asked = System.nanoTime();
+      processes.awaitEvents(HEARTBEAT_TIMEOUT, Duration.ZERO);
+    } while (System.nanoTime() - asked > PROMPT_REPLY.toNanos() && System.nanoTime() < deadline);
+  }
+
+  private static boolean allHearEachOther(ClusterView view) {
+    List<NodeView> running = view.running();
+    for (NodeView node : running) {
+      for (NodeView peer : running) {
+        if (!node.id().equals(peer.id()) && node.health().get(peer.id()) != Health.ALIVE) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private static int quarantined(ClusterView view) {
@@ -314,9 +334,9 @@ public final class ClusterStartup {
         Failure.Code.TIMEOUT,
         "%s of %s nodes are up after %s s without progress"
                 .formatted(up(view), nodes.size(), withoutProgress.toSeconds())
-            + (view.leader().isEmpty() ? ", and none leads" : "")
+            + (missing.isEmpty() && view.leader().isEmpty() ? ", and none leads" : "")
             + (missing.isEmpty() ? "" : "; " + String.join(", ", missing) + " did not start")
-            + problem(view));
+            + (missing.isEmpty() ? problem(view) : ""));
   }
 
   /** The names of the nodes that have not reported their state. */

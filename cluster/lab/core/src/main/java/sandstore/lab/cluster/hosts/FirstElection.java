@@ -2,7 +2,6 @@ package sandstore.lab.cluster.hosts;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
@@ -17,25 +16,21 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ElectRequest;
 import sandstore.proto.ElectResponse;
-import sandstore.proto.Health;
-import sandstore.proto.Orders;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Gives a starting Raft cluster its first leader without waiting for an election timeout. As soon
- * as a majority can reach each other, the node with the most up-to-date log is asked to campaign.
- * Votes decide as always. If no node wins, the next one is asked.
+ * Gives a starting Raft cluster its first leader. When all nodes are up, the voter with the most
+ * up-to-date log is asked to start an election. Votes decide as always.
+ *
+ * <p>The first calls between new processes can take longer than an election timeout. So the
+ * election timers are suspended during the start, and a late message costs no term. If the first
+ * candidate fails, the timers resume, and the other voters are asked in turn.
  */
 public final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
-
-  /**
-   * If a majority needs longer than this to start, the machine is busy. The other nodes then start
-   * too, and would take the processors from an election.
-   */
-  static final Duration SLOW_START = Duration.ofSeconds(3);
 
   private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;
@@ -43,9 +38,7 @@ public final class FirstElection {
   private final EventFeed feed;
   private final FaultPublisher faults;
   private final NodeCalls calls;
-
-  /** The first configuration version with the addresses of a majority; 0 if there is none yet. */
-  private long reachable;
+  private final Thread thread = new DaemonThreads("first-election").newThread(this::run);
 
   public FirstElection(
       ClusterStateFile stateFile, EventFeed feed, FaultPublisher faults, NodeCalls calls) {
@@ -56,104 +49,78 @@ public final class FirstElection {
     this.calls = calls;
   }
 
-  /**
-   * Returns true when a node leads, or false after the timeout. Each campaign gets twice the time
-   * of the one before: on a slow machine, a second campaign would only disrupt the first.
-   */
-  boolean run(Duration within) throws InterruptedException {
-    long deadline = System.nanoTime() + within.toNanos();
-    Duration round = spec.electionTimeout();
-    for (int tries = 0; System.nanoTime() < deadline && !hasLeader(feed.view()); ) {
-      boolean ready = feed.await(view -> hasLeader(view) || !candidates(view).isEmpty(), round);
-      if (ready
-          && tries == 0
-          && feed.view().term() == 0
-          && !spec.manual()
-          && System.nanoTime() - createdNanos > SLOW_START.toNanos()) {
-        // There, the first call between two nodes takes longer than a candidate waits for a vote.
-        // And a bare majority would lose its leader at the first late reply.
-        round = round.multipliedBy(3);
-        OptionalWait.await(
-            feed,
-            view -> hasLeader(view) || areConnected(candidates(view)),
-            Duration.ofNanos(3 * (System.nanoTime() - createdNanos)),
-            "a majority is enough");
-      }
-      if (ready && tries == 0) {
-        OptionalWait.await(
-            feed,
-            view -> hasLeader(view) || !isFirstVoterLate(view),
-            spec.electionTimeout(),
-            "another node can lead");
-      }
-      List<NodeView> candidates = candidates(feed.view());
-      if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
-        campaign(candidates.get(tries++ % candidates.size()).id());
-        if (feed.await(FirstElection::hasLeader, round)) {
-          return true;
-        }
-        round = round.multipliedBy(2);
-      }
+  /** Call it before the first node starts. Other topologies than Raft keep their timers. */
+  void suspendTimers() throws InterruptedException {
+    faults.setStarting(spec.isRaft());
+  }
+
+  /** Waits until the running nodes have their timers again. */
+  void resumeTimers() throws InterruptedException {
+    faults.setStarting(false);
+  }
+
+  /** Starts elections in the background whenever no node leads, until {@link #stop}. */
+  void start() {
+    if (spec.isRaft()) {
+      thread.start();
     }
-    return hasLeader(feed.view());
+  }
+
+  void stop() {
+    thread.interrupt();
   }
 
   /**
-   * Nodes that start together are ready in any order, but each start should elect the same node.
+   * How long a step of the start may take: as long as all steps before it, so that a slow machine
+   * gets more time.
    */
-  private boolean isFirstVoterLate(ClusterView view) {
-    NodeId first = Collections.min(voters);
-    return view.node(first)
-            .map(NodeView::process)
-            .filter(
-                process ->
-                    process == NodeView.Process.STARTING || process == NodeView.Process.RUNNING)
-            .isPresent()
-        && candidates(view).stream().noneMatch(node -> node.id().equals(first));
+  Duration patience(Duration atLeast) {
+    return Duration.ofNanos(Math.max(atLeast.toNanos(), System.nanoTime() - createdNanos));
   }
 
-  private boolean areConnected(List<NodeView> nodes) {
-    return nodes.size() == voters.size()
-        && nodes.stream()
-            .allMatch(
-                a ->
-                    nodes.stream()
-                        .allMatch(
-                            b -> a.id().equals(b.id()) || a.health().get(b.id()) == Health.ALIVE));
-  }
-
-  private static boolean hasLeader(ClusterView view) {
-    return view.leader().isPresent();
+  private void run() {
+    try {
+      long addresses = faults.config().getVersion();
+      OptionalWait.await(
+          feed,
+          view -> view.running().stream().allMatch(node -> node.faultVersion() >= addresses),
+          patience(spec.electionTimeout()),
+          "a majority may know enough addresses");
+      int tries = 0;
+      while (!Thread.interrupted()) {
+        if (feed.await(view -> !candidates(view).isEmpty(), spec.electionTimeout())) {
+          if (tries > 0) {
+            resumeTimers();
+          }
+          List<NodeView> candidates = candidates(feed.view());
+          if (!candidates.isEmpty()) {
+            elect(candidates.get(tries++ % candidates.size()));
+          }
+        }
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("the first election needs no more help");
+    }
   }
 
   /**
-   * The nodes that could win now, the most up-to-date log first. Empty until a majority listens,
-   * knows each other's addresses, and has reported its logs.
+   * The running voters, the most up-to-date log first. Empty if a node leads, or if they are no
+   * majority.
    */
   private List<NodeView> candidates(ClusterView view) {
-    if (reachable == 0) {
-      Orders now = faults.config();
-      long known =
-          now.getAddressesList().stream()
-              .filter(address -> voters.contains(new NodeId(address.getNode())))
-              .count();
-      reachable = known >= quorum() ? now.getVersion() : 0;
+    if (view.leader().isPresent()) {
+      return List.of();
     }
     List<NodeView> ready =
         view.running().stream()
             .filter(node -> node.known() && voters.contains(node.id()))
-            .filter(node -> reachable != 0 && node.faultVersion() >= reachable)
             .sorted(
                 Comparator.comparingLong(FirstElection::lastTerm)
                     .thenComparingLong(NodeView::lastIndex)
                     .reversed()
                     .thenComparing(NodeView::id))
             .toList();
-    return ready.size() >= quorum() ? ready : List.of();
-  }
-
-  private int quorum() {
-    return voters.size() / 2 + 1;
+    return ready.size() > voters.size() / 2 ? ready : List.of();
   }
 
   private static long lastTerm(NodeView node) {
@@ -161,14 +128,27 @@ public final class FirstElection {
     return terms.isEmpty() ? 0 : terms.get(terms.size() - 1).getTerm();
   }
 
-  private void campaign(NodeId node) {
+  /** Starts one election, and waits for its result. */
+  private void elect(NodeView candidate) throws InterruptedException {
+    NodeId id = candidate.id();
+    Duration timeout = patience(spec.electionTimeout().multipliedBy(3));
     try {
-      ElectResponse answer =
-          calls.faults(node, spec.electionTimeout()).elect(ElectRequest.getDefaultInstance());
-      LOG.info("{} starts an election: {} {}", node, answer.getCampaigned(), answer.getReason());
+      ElectResponse answer = calls.faults(id, timeout).elect(ElectRequest.getDefaultInstance());
+      LOG.info("{} starts an election: {} {}", id, answer.getCampaigned(), answer.getReason());
     } catch (StatusRuntimeException e) {
-      LOG.info("failed to make {} campaign: {}", node, e.getStatus());
+      LOG.info("failed to start an election on {}: {}", id, e.getStatus());
     }
+    OptionalWait.await(
+        feed,
+        view ->
+            view.leader().isPresent()
+                || view.hasNode(
+                    id,
+                    now ->
+                        now.process() != NodeView.Process.RUNNING
+                            || now.term() > candidate.term() + 1),
+        timeout,
+        "the next voter is asked");
   }
 
   /** Whether a leader has applied an entry of its own term, and so all earlier entries. */

@@ -137,6 +137,7 @@ public final class ProcessControl implements NodeControl {
   public void pause(NodeId node) throws InterruptedException {
     NodeHandle process = require(node);
     requirePausable(node);
+    faults.endStartupGrace();
     signal(process::pause);
     labEvents.report(
         Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));

@@ -15,6 +15,7 @@ import static com.alipay.sofa.jraft.core.PrivateMembers.REPLICATORS;
 import static com.alipay.sofa.jraft.core.PrivateMembers.STEP_DOWN_TIMER;
 import static com.alipay.sofa.jraft.core.PrivateMembers.TERM;
 import static com.alipay.sofa.jraft.core.PrivateMembers.VOTED;
+import static com.alipay.sofa.jraft.core.PrivateMembers.VOTE_TIMER;
 import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
 import static com.alipay.sofa.jraft.core.PrivateMembers.read;
 
@@ -214,9 +215,16 @@ public final class NodeInternals {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
   }
 
-  /** Lets this node stay the leader, also if no majority answers it. */
-  public void disableStepDownTimer() {
-    ((RepeatedTimer) get(STEP_DOWN_TIMER)).reset(NEVER_MILLIS);
+  /** Sets whether this node stays the leader, also if no majority answers it. */
+  public void suspendStepDownTimer(boolean suspended) {
+    int usual = node.getOptions().getElectionTimeoutMs() / 2;
+    ((RepeatedTimer) get(STEP_DOWN_TIMER)).reset(suspended ? NEVER_MILLIS : usual);
+  }
+
+  /** Sets whether this node stays a candidate, however late the votes are. */
+  public void suspendVoteTimer(boolean suspended) {
+    int usual = node.getOptions().getElectionTimeoutMs();
+    ((RepeatedTimer) get(VOTE_TIMER)).reset(suspended ? NEVER_MILLIS : usual);
   }
 
   /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */

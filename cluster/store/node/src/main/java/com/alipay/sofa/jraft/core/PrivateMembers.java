@@ -21,6 +21,7 @@ final class PrivateMembers {
   static final Field LEADER = field(NodeImpl.class, "leaderId");
   static final Field CONFIGURATION = field(NodeImpl.class, "conf");
   static final Field ELECTION_TIMER = field(NodeImpl.class, "electionTimer");
+  static final Field VOTE_TIMER = field(NodeImpl.class, "voteTimer");
   static final Field STEP_DOWN_TIMER = field(NodeImpl.class, "stepDownTimer");
   static final Field LAST_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp");
   static final Field CHANGE = field(NodeImpl.class, "confCtx");

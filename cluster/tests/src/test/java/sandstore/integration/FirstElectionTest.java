@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.proto.Role;
+import sandstore.wire.NodeId;
+
+/** A start takes one election, however slow the nodes are. */
+@Tag("slow")
+class FirstElectionTest {
+  @TempDir Path folder;
+
+  @Test
+  void eachStartHasOneElectionAfterAllNodesAreUp() throws Exception {
+    List<Integer> runningAtElections = new CopyOnWriteArrayList<>();
+    try (TestLab lab = TestLab.withoutElections(folder);
+        AutoCloseable subscription =
+            lab.lab()
+                .listen(
+                    (event, view) -> {
+                      if (event.event().hasElectionStarted()) {
+                        runningAtElections.add(view.running().size());
+                      }
+                    })) {
+      lab.ok("up raft --nodes 7; expect term == 1; down; up; expect term == 2");
+
+      assertThat(runningAtElections).containsExactly(7, 7);
+      assertThat(lab.cluster().faults().config().getStarting()).isFalse();
+    }
+  }
+
+  @Test
+  void lateVotesAndASilentLeaderCostNoTermUntilTheStartEnds() throws InterruptedException {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft --nodes 3");
+      lab.cluster().faults().setStarting(true);
+      String candidate = lab.leader().equals("node2") ? "node1" : "node2";
+      long term = lab.view().term() + 1;
+      String leads = "leader == '" + candidate + "' && term == " + term;
+
+      // Longer than a call and an election usually may take.
+      lab.ok("slow all -> " + candidate + " 2200ms; elect " + candidate);
+      lab.ok("expect " + leads + " within 60s");
+
+      lab.ok("heal; isolate " + candidate);
+      assertThat(lab.run("wait !(" + leads + ") within 2s").message()).contains("not true");
+
+      lab.cluster().faults().setStarting(false);
+      lab.cluster().faults().endStartupGrace();
+      await()
+          .until(
+              () ->
+                  lab.view().hasNode(new NodeId(candidate), node -> node.role() == Role.FOLLOWER));
+      lab.ok("expect leader != '' && term > " + term + " within 60s");
+    }
+  }
+}
