@@ -2,6 +2,7 @@ package sandstore.benchmarks.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -46,6 +47,14 @@ public final class Compare implements LabCommand {
       description = "compare the code 3+2 on five nodes instead, also with two dead nodes")
   private boolean coded;
 
+  @Option(
+      names = "--warm-up",
+      paramLabel = "DURATION",
+      defaultValue = "5m",
+      converter = Quantities.AsDuration.class,
+      description = "the longest warm-up for each task (${DEFAULT-VALUE})")
+  private Duration maxWarmUp = Duration.ZERO;
+
   @Parameters(
       paramLabel = "WORD",
       arity = "0..*",
@@ -56,7 +65,11 @@ public final class Compare implements LabCommand {
   public void run(CommandContext context) throws InterruptedException, IOException {
     Comparison.Table table =
         new Comparison(
-                Figures.settings(context, "compare"), context.local(hdfs), times, context::note)
+                Figures.settings(context, "compare"),
+                context.local(hdfs),
+                times,
+                maxWarmUp,
+                context::note)
             .run(words, coded);
     context.result(
         "compare", Map.of("promise", table.guarantees(), "tasks", table.rows()), table.text());

@@ -2,6 +2,7 @@ package sandstore.benchmarks.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -16,6 +17,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSettings;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -55,6 +57,14 @@ public final class Figures implements LabCommand {
           "the most files or chunks in the suites scale and repair-small (${DEFAULT-VALUE})")
   private int files = 20_000;
 
+  @Option(
+      names = "--warm-up",
+      paramLabel = "DURATION",
+      defaultValue = "5m",
+      converter = Quantities.AsDuration.class,
+      description = "the longest warm-up for each task of the suite s3-small (${DEFAULT-VALUE})")
+  private Duration maxWarmUp = Duration.ZERO;
+
   /** For completion. */
   static final class SuiteNames implements Iterable<String> {
     @Override
@@ -75,7 +85,8 @@ public final class Figures implements LabCommand {
           "one of " + String.join(", ", new SuiteNames()));
     }
     LabSettings settings = settings(context, "figures");
-    TestBed bed = new TestBed(settings, Math.max(1, times), Math.max(1, files), context::note);
+    TestBed bed =
+        new TestBed(settings, Math.max(1, times), Math.max(1, files), maxWarmUp, context::note);
     List<MeasuredFigure> figures = new ArrayList<>();
     for (BenchmarkSuite suite : suites) {
       try {

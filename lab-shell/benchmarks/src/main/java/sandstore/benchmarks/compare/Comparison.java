@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,10 @@ import sandstore.lab.LabSettings;
  * @param settings their home must hold nothing else
  * @param hdfs the folder in which Maven built the HDFS driver
  * @param times the number of measured pairs of passes for each task
+ * @param maxWarmUp the limit for each warm-up of a side
  */
-public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<String> progress) {
+public record Comparison(
+    LabSettings settings, Path hdfs, int times, Duration maxWarmUp, Consumer<String> progress) {
   /** What an answer guarantees on each side. */
   public static final String GUARANTEES =
       "written: 3 copies, each fsynced before the answer; ours also hashes (SHA-256) and fsyncs "
@@ -53,7 +56,13 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
           List.of(new DiskAlone(files), new BareChain(files), new BareGet(files));
       ComparisonRound round =
           new ComparisonRound(
-              ours, theirs, limits, PendingDeletions.below(settings.home()), times, progress);
+              ours,
+              theirs,
+              limits,
+              PendingDeletions.below(settings.home()),
+              times,
+              maxWarmUp,
+              progress);
       results = coded ? round.runCoded() : round.run(tasks);
     }
     delete(folder);

@@ -1,10 +1,12 @@
 package sandstore.benchmarks.compare;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import sandstore.benchmarks.figures.SideWarmUp;
 import sandstore.lab.bench.OperationKind;
 import sandstore.lab.bench.ResourceUsage;
 
@@ -15,6 +17,7 @@ record ComparisonRound(
     List<BareTask> limits,
     PendingDeletions deletions,
     int times,
+    Duration maxWarmUp,
     Consumer<String> progress) {
   /** The shortest warm-up of each side before each task. */
   private static final double WARM_UP_SECONDS = 20;
@@ -35,7 +38,7 @@ record ComparisonRound(
           new ComparisonTask("create empty, 1 client", OperationKind.CREATE, 1, MILLIS, 1.2),
           new ComparisonTask("create empty, 16 clients", OperationKind.CREATE, 16, MILLIS, 2.0),
           new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 3.0),
-          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.0));
+          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.25));
 
   /** Compares stores with the code 3+2, first healthy and then without two nodes. */
   List<TaskResult> runCoded() throws IOException, InterruptedException {
@@ -55,9 +58,11 @@ record ComparisonRound(
 
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();
-    progress.accept("warming up, some 8 minutes");
-    warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), FIRST_WARM_UP_SECONDS);
-    warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), FIRST_WARM_UP_SECONDS);
+    if (tasks.stream().anyMatch(task -> task.kind() != OperationKind.STAT)) {
+      progress.accept("warming up, some 8 minutes");
+      warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), FIRST_WARM_UP_SECONDS);
+      warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), FIRST_WARM_UP_SECONDS);
+    }
     for (ComparisonTask task : tasks) {
       prepare(task);
       results.add(measure(task));
@@ -134,10 +139,15 @@ record ComparisonRound(
 
   private void warmUp(ComparisonTask task, double seconds)
       throws IOException, InterruptedException {
-    double our = SideWarmUp.MEASURED.run(ours, task, seconds);
-    double their = SideWarmUp.MEASURED.run(theirs, task, seconds);
-    progress.accept(
-        "warmed up for " + Math.round(our) + " s, HDFS for " + Math.round(their) + " s");
+    String our = warmUp(ours, task, seconds);
+    String their = warmUp(theirs, task, seconds);
+    progress.accept("warmed up for " + our + ", HDFS for " + their);
+  }
+
+  private String warmUp(StoreSide side, ComparisonTask task, double seconds)
+      throws IOException, InterruptedException {
+    return SideWarmUp.of(side.pids().values(), maxWarmUp)
+        .run(() -> side.run(task).seconds(), seconds);
   }
 
   private static ComparisonTask unmeasured(OperationKind kind, int clients, long amount) {

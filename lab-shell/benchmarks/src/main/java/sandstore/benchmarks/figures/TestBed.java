@@ -1,14 +1,19 @@
 package sandstore.benchmarks.figures;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StartMode;
+import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.figures.ProcessMeter;
@@ -22,9 +27,11 @@ import sandstore.wire.settings.TopologyKind;
  * @param settings their home must hold nothing else, because its cluster is removed
  * @param times how often a suite repeats a measurement
  * @param files the size of a suite that stores many small files
+ * @param maxWarmUp how long a suite waits for the JIT compilers before a task
  * @param progress receives a line for each step
  */
-public record TestBed(LabSettings settings, int times, int files, Consumer<String> progress) {
+public record TestBed(
+    LabSettings settings, int times, int files, Duration maxWarmUp, Consumer<String> progress) {
   /** Code that runs on a cluster. */
   public interface Body<T> {
     T on(Lab lab, Cluster cluster) throws IOException, InterruptedException;
@@ -43,6 +50,23 @@ public record TestBed(LabSettings settings, int times, int files, Consumer<Strin
           lab,
           lab.lifecycle()
               .up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {}));
+    }
+  }
+
+  /** Like {@link #onRaftCluster}, with the JIT compilers of {@code up --lasting}. */
+  public <T> T onLastingCluster(int nodes, Body<T> body) throws IOException, InterruptedException {
+    try (Lab lab = new LocalLab(settings)) {
+      lab.lifecycle().reset();
+      return body.on(
+          lab,
+          lab.lifecycle()
+              .up(
+                  ClusterSpec.withDefaults(TopologyKind.RAFT, nodes),
+                  NodeEndpoints.LOOPBACK,
+                  CompilerFlags.BOTH,
+                  StartMode.SERVING,
+                  Optional.empty(),
+                  (done, total, what) -> {}));
     }
   }
 
@@ -72,7 +96,7 @@ public record TestBed(LabSettings settings, int times, int files, Consumer<Strin
   }
 
   /** The process ids of this process and of all running nodes. */
-  static List<Long> pids(Cluster cluster) {
+  public static List<Long> pids(Cluster cluster) {
     Stream<Long> nodes = cluster.view().running().stream().map(NodeView::pid);
     return Stream.concat(Stream.of(ProcessHandle.current().pid()), nodes).toList();
   }

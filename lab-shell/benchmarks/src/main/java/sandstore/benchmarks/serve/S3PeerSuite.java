@@ -2,6 +2,7 @@
 package sandstore.benchmarks.serve;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,9 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
+import sandstore.benchmarks.figures.SideWarmUp;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignedClient;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.serve.RunningServer;
 import sandstore.lab.syntax.UsageException;
 
@@ -25,26 +28,61 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
   private static final Pattern PEER =
       Pattern.compile("http://([\\w-]+):([\\w-]+)@(127\\.0\\.0\\.1:[0-9]+)");
 
-  /** Many small objects. */
+  /** Many small objects: cold on default nodes, and then warm on those of {@code up --lasting}. */
   @AutoService(BenchmarkSuite.class)
   public static final class Small extends S3PeerSuite {
+    private static final String PUT = "put 1,000 x 10 KB";
+    private static final String GET = "get 1,000 x 10 KB";
+    private static final double MIN_WARM_UP_SECONDS = 20;
+
     @Override
     public String name() {
       return "s3-small";
     }
 
     @Override
-    void measure(S3Suite.Turns turns) throws IOException, InterruptedException {
-      turns.compare(
-          "put 1,000 x 10 KB",
-          Double.NaN,
-          2,
-          s -> MeasuredStore.time(1000, 8, i -> s.put("small" + i, S3Suite.SMALL)));
-      turns.compare(
-          "get 1,000 x 10 KB",
-          Double.NaN,
-          4,
-          s -> MeasuredStore.time(1000, 8, i -> s.get("small" + i)));
+    public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+      List<MeasuredFigure> figures =
+          new ArrayList<>(bed.onRaftCluster(3, serving(bed, Small::cold)));
+      bed.progress().accept("starting nodes with --lasting");
+      figures.addAll(bed.onLastingCluster(3, serving(bed, Small::warm)));
+      return figures;
+    }
+
+    private static void cold(S3Suite.Turns turns, Cluster cluster)
+        throws IOException, InterruptedException {
+      turns.compare(PUT, Double.NaN, 2, Small::put);
+      turns.compare(GET, Double.NaN, 4, Small::get);
+    }
+
+    private static void warm(S3Suite.Turns turns, Cluster cluster)
+        throws IOException, InterruptedException {
+      warmUp(turns, cluster, Small::put);
+      turns.compare("warm " + PUT, 0.7, 0, Small::put);
+      warmUp(turns, cluster, Small::get);
+      turns.compare("warm " + GET, 1.0, 1, Small::get);
+    }
+
+    /** The peer's processes are unknown, so it gets the shortest warm-up. */
+    private static void warmUp(S3Suite.Turns turns, Cluster cluster, S3Suite.Task task)
+        throws IOException, InterruptedException {
+      TestBed bed = turns.bed();
+      for (MeasuredStore store : Lists.reverse(turns.stores())) {
+        List<Long> pids = store.equals(turns.stores().get(0)) ? TestBed.pids(cluster) : List.of();
+        bed.progress().accept(store.name() + ": warming up");
+        String time =
+            SideWarmUp.of(pids, bed.maxWarmUp())
+                .run(() -> task.seconds(store), MIN_WARM_UP_SECONDS);
+        bed.progress().accept(store.name() + ": warmed up for " + time);
+      }
+    }
+
+    private static double put(MeasuredStore store) throws IOException, InterruptedException {
+      return MeasuredStore.time(1000, 8, i -> store.put("small" + i, S3Suite.SMALL));
+    }
+
+    private static double get(MeasuredStore store) throws IOException, InterruptedException {
+      return MeasuredStore.time(1000, 8, i -> store.get("small" + i));
     }
   }
 
@@ -57,7 +95,11 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
     }
 
     @Override
-    void measure(S3Suite.Turns turns) throws IOException, InterruptedException {
+    public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+      return bed.onRaftCluster(3, serving(bed, (turns, cluster) -> compare(turns)));
+    }
+
+    private static void compare(S3Suite.Turns turns) throws IOException, InterruptedException {
       List<Double> ratios = new ArrayList<>();
       turns.compare(
           "put 1 GiB",
@@ -82,7 +124,9 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
     }
   }
 
-  abstract void measure(S3Suite.Turns turns) throws IOException, InterruptedException;
+  private interface Tasks {
+    void run(S3Suite.Turns turns, Cluster cluster) throws IOException, InterruptedException;
+  }
 
   @Override
   public int order() {
@@ -94,23 +138,21 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
     return false;
   }
 
-  @Override
-  public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+  /** Starts the S3 server, and runs the tasks on it and on the peer. */
+  private static TestBed.Body<List<MeasuredFigure>> serving(TestBed bed, Tasks tasks) {
     System.setProperty("http.maxConnections", "16"); // that the JDK's client keeps open
     Optional<MeasuredStore> peer =
         Optional.ofNullable(System.getenv("SANDSTORE_S3_PEER")).map(S3PeerSuite::peer);
-    return bed.onRaftCluster(
-        3,
-        (lab, cluster) -> {
-          lab.run("mkdir /bench; serve s3 --port 0", reply -> {});
-          List<MeasuredStore> stores = new ArrayList<>();
-          stores.add(new MeasuredStore.OverS3("S3", RunningServer.of(lab).orElseThrow().client()));
-          peer.ifPresent(stores::add);
-          List<MeasuredFigure> figures = new ArrayList<>();
-          measure(new S3Suite.Turns(bed, stores, 1, figures));
-          lab.run("down; reset", reply -> {});
-          return figures;
-        });
+    return (lab, cluster) -> {
+      lab.run("mkdir /bench; serve s3 --port 0", reply -> {});
+      List<MeasuredStore> stores = new ArrayList<>();
+      stores.add(new MeasuredStore.OverS3("S3", RunningServer.of(lab).orElseThrow().client()));
+      peer.ifPresent(stores::add);
+      List<MeasuredFigure> figures = new ArrayList<>();
+      tasks.run(new S3Suite.Turns(bed, stores, 1, figures), cluster);
+      lab.run("down; reset", reply -> {});
+      return figures;
+    };
   }
 
   private static MeasuredStore peer(String address) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class TaskResultTest {
             List.of(new DiskAlone(new BareFiles(folder))),
             noted(order),
             2,
+            Duration.ofMinutes(5),
             s -> {});
     List<TaskResult> scores = round.run(List.of(task));
     assertThat(order.subList(order.size() - 6, order.size()))
@@ -67,6 +69,7 @@ final class TaskResultTest {
             List.of(new DiskAlone(new BareFiles(folder))),
             noted(order),
             2,
+            Duration.ofMinutes(5),
             s -> {});
     List<TaskResult> results = round.run(List.of(put));
     assertThat(results)
@@ -84,7 +87,9 @@ final class TaskResultTest {
     StoreSide theirs = new Canned("b", 1, order);
 
     var unused =
-        new ComparisonRound(ours, theirs, List.of(), noted(order), 1, s -> {}).run(List.of(put));
+        new ComparisonRound(
+                ours, theirs, List.of(), noted(order), 1, Duration.ofMinutes(5), s -> {})
+            .run(List.of(put));
 
     assertThat(String.join(", ", order))
         .endsWith("remove a, remove b, wait, a, b, remove a, remove b, wait, a, b");
