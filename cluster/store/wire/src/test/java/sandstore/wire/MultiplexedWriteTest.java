@@ -198,6 +198,21 @@ class MultiplexedWriteTest {
   }
 
   @Test
+  void aSmallChunkTravelsInsideItsCall() throws Exception {
+    ChunkSender to = ChunkSender.openSmall(channels.to(NODE), LIMIT);
+    to.send(WriteHeader.newBuilder().setLength(5).build());
+    to.send(0, ByteBuffer.allocate(5), 0, LIMIT);
+    to.finish();
+
+    Arrived call = next();
+
+    assertThat(call.multiplexed()).isTrue();
+    assertThat(call.frames()).hasSize(2);
+    assertThat(call.frames().get(0).getHeader().getConduit()).isZero();
+    assertThat(call.frames().get(1).getData().getData().size()).isEqualTo(5);
+  }
+
+  @Test
   void theServerSeesThatTheCallerHasGivenUp() throws Exception {
     ChunkSender to = open(5);
     to.send(0, ByteBuffer.allocate(5), 0, LIMIT);

@@ -12,6 +12,7 @@ import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.data.DataConnection;
 
@@ -49,7 +50,11 @@ final class ReplicaChain {
       return chain;
     }
     try {
-      chain.sender = ChunkSender.open(channels, nodes.get(0), limit(deadline));
+      // Between sites, the bytes could delay the heartbeats on the shared stream.
+      chain.sender =
+          header.getLength() <= ChunkRefs.SMALL_BYTES && channels.sites().isEmpty()
+              ? ChunkSender.openSmall(channels.to(nodes.get(0)), limit(deadline))
+              : ChunkSender.open(channels, nodes.get(0), limit(deadline));
       List<String> after = header.getNextList().subList(1, header.getNextCount());
       chain.sender.send(header.toBuilder().clearNext().addAllNext(after).build());
     } catch (StoreException e) {

@@ -70,9 +70,6 @@ public final class ChunkSender {
   private ChunkSender(Channel channel, Duration limit, @Nullable DataConnection connection) {
     this.call = new WriteCall(channel, limit);
     this.connection = connection;
-    if (connection == null) {
-      call.start(false);
-    }
   }
 
   /** Returns how long to wait without progress when this many nodes of the chain remain. */
@@ -87,11 +84,23 @@ public final class ChunkSender {
    * @throws StoreException if the node has no address
    */
   public static ChunkSender open(Channels channels, NodeId node, Duration limit) {
-    return new ChunkSender(channels.to(node), limit, channels.conduit(node));
+    Channel channel = channels.to(node);
+    DataConnection connection = channels.conduit(node);
+    return connection == null ? open(channel, limit) : new ChunkSender(channel, limit, connection);
   }
 
   /** Starts a write that carries the data in gRPC frames. */
   public static ChunkSender open(Channel channel, Duration limit) {
+    ChunkSender sender = new ChunkSender(channel, limit, null);
+    sender.call.start(false);
+    return sender;
+  }
+
+  /**
+   * Prepares the write of a small chunk. If one frame has all its bytes, the whole call is one
+   * message on the multiplexed stream.
+   */
+  public static ChunkSender openSmall(Channel channel, Duration limit) {
     return new ChunkSender(channel, limit, null);
   }
 
@@ -133,10 +142,12 @@ public final class ChunkSender {
   public void send(WriteHeader first) {
     chunkLength = first.getLength();
     WriteHeader.Builder builder = first.toBuilder().clearConduit();
-    if (connection == null) {
-      send(WriteFrame.newBuilder().setHeader(builder).build());
-    } else {
-      header = WriteFrame.newBuilder().setHeader(builder.setConduit(connection.id())).build();
+    if (connection != null) {
+      builder.setConduit(connection.id());
+    }
+    header = WriteFrame.newBuilder().setHeader(builder).build();
+    if (!call.isNew()) {
+      call.send(header);
     }
   }
 
@@ -194,6 +205,7 @@ public final class ChunkSender {
           data.isDirect()
               ? ByteString.copyFrom(data.duplicate())
               : UnsafeByteOperations.unsafeWrap(data.duplicate()));
+      start(data.remaining() == chunkLength);
       send(WriteFrame.newBuilder().setData(frame).build());
       return;
     }
