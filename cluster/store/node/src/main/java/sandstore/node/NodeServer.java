@@ -68,6 +68,7 @@ record NodeServer(
     }
     Set<String> nonBlocking = new HashSet<>();
     nonBlocking.add(FileServiceGrpc.getCommitFileMethod().getFullMethodName());
+    nonBlocking.add(FileServiceGrpc.getManifestMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getProposeMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getStatMethod().getFullMethodName());
     nonBlocking.add(ClusterServiceGrpc.getHeartbeatMethod().getFullMethodName());

@@ -38,7 +38,7 @@ final class EventSubscriber implements Closeable {
    */
   private static final long LOADED_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
-  /** So many applied changes in quick succession count as sustained load. */
+  /** So many applied changes or sampled calls in quick succession count as sustained load. */
   private static final int LOAD_CHANGES = 20;
 
   private static final long LOAD_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -119,13 +119,21 @@ final class EventSubscriber implements Closeable {
       endLoad();
     }
     switch (event.getKindCase()) {
-      case FILE_COMMITTED, REPLICAS_REPLACED -> {
-        recentChanges = Math.min(LOAD_CHANGES, recentChanges + 1);
-        lastChangeNanos = event.getNanos();
+      case FILE_COMMITTED, REPLICAS_REPLACED -> countLoad(event);
+      case RPC_RECEIVED -> {
+        // Reads change nothing, but under load most of their calls get no event.
+        if (event.getRpcReceived().getLikeIt() > 1) {
+          countLoad(event);
+        }
       }
       case PRE_VOTE_STARTED, TERM_ADVANCED, ROLE_CHANGED -> endLoad();
       default -> {}
     }
+  }
+
+  private void countLoad(Event event) {
+    recentChanges = Math.min(LOAD_CHANGES, recentChanges + 1);
+    lastChangeNanos = event.getNanos();
   }
 
   private void endLoad() {

@@ -25,8 +25,8 @@ import sandstore.wire.DefiniteFailure;
  * paused.
  *
  * <p>Reads share rounds. A read that arrives during a round waits for the next one, because its
- * round must begin after it. After a round with several reads, the next round waits up to 1 ms for
- * the same number. Those clients are about to read again, and a round costs more than a read.
+ * round must begin after it. With several concurrent readers, the next round waits a moment for
+ * those that were just served. They are about to read again, and a round costs several reads.
  *
  * <p>JRaft returns {@code EAGAIN} during an election, and until a new leader has committed an entry
  * of its term. A read is retried until its deadline. It changes nothing, so every failure is
@@ -36,10 +36,13 @@ final class ReadIndex {
   private static final long FIRST_PAUSE_MILLIS = 2;
   private static final long MAX_PAUSE_MILLIS = 50;
 
-  /** After a round with at least this many reads, the next round waits for more. */
+  /** With at least this many concurrent readers, the next round waits for them. */
   private static final int MIN_BATCH = 4;
 
-  private static final long MAX_WAIT_NANOS = 1_000_000;
+  private static final long MAX_WAIT_NANOS = 10_000_000;
+
+  /** The wait lasts at most as long as this many rounds, so it is short on a fast machine. */
+  private static final int WAIT_ROUNDS = 6;
 
   /** JRaft's own timeout would start a timer that wakes up each millisecond, for ever. */
   private static final long NO_TIMEOUT = -1;
@@ -56,6 +59,9 @@ final class ReadIndex {
 
   /** The number of reads that the next round waits for. Guarded by this. */
   private int expected;
+
+  /** Ends the wait for the expected reads. Guarded by this. */
+  private @Nullable Future<?> gathering;
 
   private record Waiter(CompletableFuture<Reading> reading, long deadlineNanos) {}
 
@@ -96,6 +102,10 @@ final class ReadIndex {
   /** To be called under the lock. */
   private @Nullable Round nextRound() {
     expected = 0;
+    if (gathering != null) {
+      gathering.cancel(false);
+      gathering = null;
+    }
     current = waiting.isEmpty() ? null : new Round(new ArrayList<>(waiting));
     waiting.clear();
     return current;
@@ -210,17 +220,18 @@ final class ReadIndex {
     /** Ends this round, and starts or schedules the next. False if it has already ended. */
     private boolean end(List<Waiter> notServed, int served) {
       Round next;
-      boolean waits;
       synchronized (ReadIndex.this) {
         if (current != this) {
           return false;
         }
         waiting.addAll(0, notServed);
-        waits = served >= MIN_BATCH && waiting.size() < served;
-        if (waits) {
+        int readers = served + waiting.size();
+        if (served > 0 && readers >= MIN_BATCH) {
           current = null;
-          expected = served;
+          expected = readers;
           next = null;
+          long delay = Math.min(MAX_WAIT_NANOS, WAIT_ROUNDS * (System.nanoTime() - startedNanos));
+          gathering = timer.schedule(ReadIndex.this::flush, delay, TimeUnit.NANOSECONDS);
         } else {
           next = nextRound();
         }
@@ -228,10 +239,6 @@ final class ReadIndex {
       Future<?> expired = timeout;
       if (expired != null) {
         expired.cancel(false);
-      }
-      if (waits) {
-        long delay = Math.min(MAX_WAIT_NANOS, (System.nanoTime() - startedNanos) / 2);
-        var unused = timer.schedule(ReadIndex.this::flush, delay, TimeUnit.NANOSECONDS);
       }
       if (next != null) {
         next.start();

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
@@ -221,14 +222,14 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         to,
         () ->
             access
-                .read(request.getConsistency())
+                .readNonBlocking(request.getConsistency())
                 .thenCompose(
                     now -> {
-                      Manifest manifest = manifest(request, now.namespace());
+                      Supplier<Manifest> manifest = () -> manifest(request, now.namespace());
                       var answer = ManifestResponse.newBuilder().setStamp(access.stamp(now));
                       return (request.getWithData()
                               ? smallGets.withData(manifest)
-                              : CompletableFuture.completedFuture(manifest))
+                              : CompletableFuture.supplyAsync(manifest, blocking))
                           .thenApply(whole -> answer.setManifest(whole).build());
                     }));
   }

@@ -56,7 +56,7 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
     String path = request.getPath();
     boolean toPut = request.getToPut();
     String leader = toPut ? access.journal().leaderName() : "";
-    access.reply(
+    access.replyAtOnce(
         to,
         request.getConsistency(),
         (namespace, stamp) -> {

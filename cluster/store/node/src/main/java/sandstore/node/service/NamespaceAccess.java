@@ -2,6 +2,8 @@ package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -23,6 +25,7 @@ import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reads and changes the namespace through the journal, for the gRPC services.
@@ -32,6 +35,8 @@ import sandstore.wire.object.ObjectKeys;
  */
 public record NamespaceAccess(
     NodeId self, Journal journal, LongSupplier clock, IntSupplier format, Supplier<SiteMap> sites) {
+  private static final Executor READERS = Executors.newCachedThreadPool(new DaemonThreads("reads"));
+
   /** Proposes an operation, stamped with the time of this node and the format of the home. */
   CompletableFuture<ProposeResponse> propose(Operation operation) {
     if (usesObjects(operation) && format.getAsInt() < ObjectKeys.FORMAT) {
@@ -148,7 +153,10 @@ public record NamespaceAccess(
   <T> void replyLater(
       StreamObserver<T> to, Consistency consistency, Function<Namespace, T> answer) {
     UnaryReply.replyAsync(
-        to, () -> read(consistency).thenApplyAsync(now -> answer.apply(now.namespace())));
+        to,
+        () ->
+            readNonBlocking(consistency)
+                .thenApplyAsync(now -> answer.apply(now.namespace()), READERS));
   }
 
   /** Reads the local state if it has this index, and otherwise the newest. */
@@ -156,10 +164,21 @@ public record NamespaceAccess(
     Journal.Reading local = journal.readLocal();
     return local.appliedIndex() >= index
         ? CompletableFuture.completedFuture(local)
-        : journal.readLinearizable();
+        : offNetworkThread(journal.readLinearizable());
   }
 
   CompletableFuture<Journal.Reading> read(Consistency consistency) {
+    return offNetworkThread(readNonBlocking(consistency));
+  }
+
+  private static <T> CompletableFuture<T> offNetworkThread(CompletableFuture<T> reading) {
+    return reading.isDone() ? reading : reading.thenApplyAsync(now -> now, READERS);
+  }
+
+  /**
+   * Like {@link #read}, without a thread switch. The callbacks must be short, and must not block.
+   */
+  CompletableFuture<Journal.Reading> readNonBlocking(Consistency consistency) {
     boolean acceptsStale = consistency == Consistency.STALE;
     if (ReadRule.mayAnswer(
         acceptsStale, journal.leads() ? ReadRule.Evidence.LEADS : ReadRule.Evidence.FOLLOWS)) {
@@ -182,6 +201,16 @@ public record NamespaceAccess(
       StreamObserver<T> to, Consistency consistency, BiFunction<Namespace, ReadStamp, T> answer) {
     UnaryReply.replyAsync(
         to, () -> read(consistency).thenApply(now -> answer.apply(now.namespace(), stamp(now))));
+  }
+
+  /** Like {@link #reply}, for an answer so short that the network thread can compute it. */
+  <T> void replyAtOnce(
+      StreamObserver<T> to, Consistency consistency, BiFunction<Namespace, ReadStamp, T> answer) {
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            readNonBlocking(consistency)
+                .thenApply(now -> answer.apply(now.namespace(), stamp(now))));
   }
 
   /** Describes how fresh a reading is. */

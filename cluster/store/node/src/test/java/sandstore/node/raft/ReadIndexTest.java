@@ -88,7 +88,7 @@ class ReadIndexTest {
   }
 
   @Test
-  @DisplayName("after a round that served several, the next waits for as many, or a moment")
+  @DisplayName("after a round that served several, the next waits for them, or a moment")
   void manyReadersShareARound() {
     List<Runnable> later = new CopyOnWriteArrayList<>();
     ScheduledThreadPoolExecutor held =
@@ -103,14 +103,15 @@ class ReadIndexTest {
         };
     try (AutoCloseable over = held::shutdownNow) {
       ReadIndex readIndex = reads(LONG, held);
-      begin(readIndex, 1);
       begin(readIndex, 5);
       answer(0, 1);
+      assertThat(asked).as("waits for the first reader").hasSize(1);
+      begin(readIndex, 1);
       assertThat(asked).hasSize(2);
       List<CompletableFuture<Reading>> early = begin(readIndex, 1);
       answer(1, 2);
       assertThat(asked).as("waits for the five").hasSize(2);
-      early.addAll(begin(readIndex, 4));
+      early.addAll(begin(readIndex, 5));
       assertThat(asked).as("they are there").hasSize(3);
       answer(2, 3);
       assertThat(early).allSatisfy(r -> assertThat(index(r)).isEqualTo(3));
