@@ -49,7 +49,10 @@ public interface Journal extends AutoCloseable {
    */
   record Reading(Namespace namespace, long appliedIndex, long ageMillis, boolean stale) {}
 
-  /** Reads a state with all writes acknowledged before this call. Every failure is definite. */
+  /**
+   * Reads a state with all writes acknowledged before this call. Every failure is definite. The
+   * future may complete on a network thread, so its callbacks must not block.
+   */
   CompletableFuture<Reading> readLinearizable();
 
   /** What this node has applied. */

@@ -43,6 +43,7 @@ import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.EventLoops;
 
 /** The journal of topology {@code raft}: this node as a member of a SOFAJRaft group. */
 public final class RaftJournal implements Journal {
@@ -241,8 +242,8 @@ public final class RaftJournal implements Journal {
         new ReadIndex(
             answer -> node.readIndex(NO_CONTEXT, answer),
             () -> node.getLeaderId() != null,
-            timer,
-            executor,
+            EventLoops.SHARED, // it gets the reads and the replies, so no other thread must wake
+            EventLoops.SHARED,
             2L * connections.timeoutMillis(),
             this::readingOf);
     started.suspendElectionTimers(timersSuspended);
