@@ -37,6 +37,6 @@ record MaintenanceProblems(AdminState admin) {
             "garbage collection is off",
             "garbage collection is off after a forced recovery, because orphans may be the data of lost files")
         .advise(
-            "check your files first; then, to delete the orphans", List.of("recover --confirm"));
+            "if no file is missing, to delete the orphans", List.of("recover --confirm"));
   }
 }
