@@ -19,6 +19,7 @@ class FirstElectionTest {
   @TempDir Path folder;
 
   @Test
+  @SuppressWarnings("try") // the subscription only needs to be closed
   void eachStartHasOneElectionAfterAllNodesAreUp() throws Exception {
     List<Integer> runningAtElections = new CopyOnWriteArrayList<>();
     try (TestLab lab = TestLab.withoutElections(folder);
