@@ -36,7 +36,6 @@ record MaintenanceProblems(AdminState admin) {
             ProblemKind.UNCONFIRMED_RECOVERY,
             "garbage collection is off",
             "garbage collection is off after a forced recovery, because orphans may be the data of lost files")
-        .advise(
-            "if no file is missing, to delete the orphans", List.of("recover --confirm"));
+        .advise("if no file is missing, to delete the orphans", List.of("recover --confirm"));
   }
 }
