@@ -27,6 +27,7 @@ import sandstore.proto.ChunkCrossed;
 import sandstore.proto.Failure;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ReleaseRequest;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.data.DataConnectionHandshake;
 import sandstore.wire.data.DataConnectionPool;
@@ -131,8 +132,18 @@ public final class Channels implements AutoCloseable {
     return gate.rules().sites();
   }
 
-  /** Whether the lab may hold a message of any kind. */
+  /** The clock of the timeouts, and of the messages that wait. */
+  public ClusterClock clock() {
+    return gate.clock();
+  }
+
+  /** Whether a message may be held: by a rule, or because the clock is stopped or slow. */
   public boolean hasHolds() {
+    return hasHoldRules() || !clock().state().isNormal();
+  }
+
+  /** Whether there is a hold rule of any kind. */
+  public boolean hasHoldRules() {
     return !gate.holds().rules().isEmpty();
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import sandstore.proto.LinkRule;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -28,7 +29,16 @@ public final class LinkGate {
   private final MessageHolds holds = new MessageHolds();
   final LinkBandwidth bandwidth = new LinkBandwidth(() -> rules.sites());
 
+  private final ClusterClock clock;
+
+  /** Creates a gate on real time. */
   public LinkGate() {
+    this(ClusterClock.REAL);
+  }
+
+  /** Creates a gate whose messages, delays and timeouts follow this clock. */
+  public LinkGate(ClusterClock clock) {
+    this.clock = clock;
     timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("link-delay"));
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
@@ -38,6 +48,10 @@ public final class LinkGate {
     LinkRules before = rules;
     rules = newRules;
     generators.keySet().removeIf(link -> !before.ruleOf(link).equals(newRules.ruleOf(link)));
+  }
+
+  public ClusterClock clock() {
+    return clock;
   }
 
   public LinkRules rules() {
