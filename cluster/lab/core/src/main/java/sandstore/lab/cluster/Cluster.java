@@ -70,6 +70,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
@@ -105,6 +106,8 @@ public final class Cluster implements AutoCloseable {
       StartMode start,
       ElectionMode elections) {}
 
+  private final LabHome home;
+  private final ClusterClock clock;
   private final ClusterStateFile stateFile;
   private final ScheduledExecutorService timer;
   private final EventFeed feed;
@@ -133,12 +136,14 @@ public final class Cluster implements AutoCloseable {
   private Cluster(
       Config config,
       Token token,
+      ClusterClock clock,
       ClusterStateFile stateFile,
       Function<ClusterParts, ClusterMode> modeFactory,
       ViewListeners listeners,
       AtomicLong unknownOutcomes)
       throws IOException {
-    LabHome home = config.home();
+    home = config.home();
+    this.clock = clock;
     NodeEndpoints endpoints = config.endpoints();
     fresh = config.fresh();
     this.stateFile = stateFile;
@@ -206,7 +211,9 @@ public final class Cluster implements AutoCloseable {
           return new LocalMode(
               home, config.endpoints(), spawner, config.start(), config.elections(), parts);
         };
-    return new Cluster(config, token, stateFile, local, listeners, unknownOutcomes).open(progress);
+    ClusterClock clock = LocalClock.create(home);
+    return new Cluster(config, token, clock, stateFile, local, listeners, unknownOutcomes)
+        .open(progress);
   }
 
   /**
@@ -237,6 +244,7 @@ public final class Cluster implements AutoCloseable {
     return new Cluster(
             config,
             file.token(),
+            ClusterClock.REAL,
             stateFile,
             parts -> new JoinedMode(file, parts),
             listeners,
@@ -299,6 +307,11 @@ public final class Cluster implements AutoCloseable {
       s3.clients.apply(config);
     }
     mode.publish(config);
+  }
+
+  /** The clock of the nodes and of the lab's clients. A joined cluster has real time. */
+  public ClusterClock clock() {
+    return clock;
   }
 
   public ClusterSpec spec() {
@@ -540,6 +553,7 @@ public final class Cluster implements AutoCloseable {
    */
   @Override
   public void close() {
+    LocalClock.resume(clock);
     survey.close();
     resources.close();
     clients.close();
@@ -560,6 +574,7 @@ public final class Cluster implements AutoCloseable {
     } finally {
       channels.close();
       timer.shutdownNow();
+      LocalClock.remove(clock, home);
     }
   }
 

@@ -44,6 +44,7 @@ import sandstore.wire.settings.NodeSettings;
  * token               the secret of this home, readable by its owner only
  * door                the port for lab attach, readable by its owner only
  * cluster.properties  what cluster the folders below belong to
+ * cluster.clock       the clock that the lab shares with the running nodes
  * addresses           where the running nodes listen, for client programs
  * serve.properties    the port and the keys of serve, readable by its owner only
  * remote/             the local files of lines that came over the network
@@ -180,6 +181,10 @@ public final class LabHome implements AutoCloseable {
 
   public Path tokenFile() {
     return root.resolve(TOKEN);
+  }
+
+  public Path clockFile() {
+    return root.resolve(NodeSettings.CLOCK_FILE);
   }
 
   Path pidFile() {

@@ -72,6 +72,9 @@ public record NodeSettings(
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String FAULT_CONFIG_FILE = "orders";
 
+  /** The file beside the token with the clock of a cluster that a lab runs. */
+  public static final String CLOCK_FILE = "cluster.clock";
+
   /** Marks the folder of a node that has left the cluster permanently. */
   public static final String RETIRED_FILE = "retired";
 
