@@ -28,6 +28,8 @@ public enum EventImportance {
               : ROUTINE;
       case DISK_SPACE_CHANGED -> event.getDiskSpaceChanged().getFull() ? LOUD : NOTE;
       case NODE_STALLED -> event.getNodeStalled().getPaused() ? ROUTINE : NOTE;
+      case RPC_HELD -> event.getRpcHeld().getForClock() ? ROUTINE : NOTE;
+      case CLOCK_CHANGED -> event.getClockChanged().getReached().isEmpty() ? ROUTINE : NOTE;
       case PEER_ALIVE -> event.getPeerAlive().getAgain() ? NOTE : ROUTINE;
       case LEADER_STEPPED,
           ELECTION_STARTED,
@@ -39,7 +41,6 @@ public enum EventImportance {
           PEER_DEAD,
           NODE_JUDGED,
           NODE_DRAINED,
-          RPC_HELD,
           OPERATION_UNKNOWN,
           EVENTS_LOST ->
           NOTE;

@@ -257,6 +257,11 @@ public final class EventSentence {
           fillTemplate(
               "the S3 server answered more requests: {ok} succeeded[, {refused} were refused]");
 
+      // The cluster's clock
+      case CLOCK_CHANGED -> ClockSentences.changed(event.getClockChanged());
+      case CLOCK_STEPPED -> fillTemplate("one step: {sentence}");
+      case TIMERS_LISTED ->
+          "the lab listed " + count(event.getTimersListed().getTimersCount(), "pending timer");
       // Observation
       case INVARIANT_JUDGED ->
           event.getInvariantJudged().getBroken()

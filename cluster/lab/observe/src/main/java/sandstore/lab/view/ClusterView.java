@@ -46,6 +46,7 @@ import sandstore.wire.settings.TopologyKind;
  * @param invariants the invariants that the lab checks, by name ({@code I5})
  * @param contents the result of the last survey; later events do not change it
  * @param admin the mode of the cluster, and what an operator has left unfinished
+ * @param clock whether the cluster's clock runs, and its pending timers
  */
 public record ClusterView(
     long order,
@@ -65,7 +66,8 @@ public record ClusterView(
     SortedMap<String, InvariantState> invariants,
     SiteState siteState,
     StoreContents contents,
-    AdminState admin) {
+    AdminState admin,
+    ClockView clock) {
 
   /** Before the first event. */
   public static final ClusterView EMPTY =
@@ -87,7 +89,8 @@ public record ClusterView(
           Collections.emptySortedMap(),
           SiteState.NONE,
           StoreContents.NONE,
-          AdminState.getDefaultInstance());
+          AdminState.getDefaultInstance(),
+          ClockView.NORMAL);
 
   /**
    * An invariant that the lab checks.
@@ -326,6 +329,7 @@ public record ClusterView(
         invariants,
         siteState,
         other,
-        admin);
+        admin,
+        clock);
   }
 }

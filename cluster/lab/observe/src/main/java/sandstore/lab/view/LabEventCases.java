@@ -24,6 +24,9 @@ final class LabEventCases {
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
       case ADMIN_STATE -> view.admin = event.getAdminState();
+      case CLOCK_CHANGED -> view.clock = view.clock.after(event.getClockChanged());
+      case CLOCK_STEPPED -> view.clock = view.clock.after(event.getClockStepped());
+      case TIMERS_LISTED -> view.clock = view.clock.after(event.getTimersListed());
       case SITES_SET -> view.sites = view.sites.with(event.getSitesSet());
       case CONTENTS_SURVEYED -> view.contents = view.contents.plus(event.getContentsSurveyed());
       case FAULT_SET -> faultSet(view, event);

@@ -50,6 +50,9 @@ public final class ViewCodec {
     view.nodes().values().forEach(node -> picture.addNodes(of(node)));
     view.invariants().forEach((name, watched) -> picture.addInvariants(of(name, watched)));
     view.elections().forEach(election -> picture.addElections(of(election)));
+    if (!view.clock().changes().isEmpty()) {
+      picture.setClock(view.clock().toProto());
+    }
     view.files().ifPresent(picture::setFiles);
     view.chunks().ifPresent(picture::setChunks);
     view.underReplicated().ifPresent(picture::setUnderReplicated);
@@ -87,7 +90,8 @@ public final class ViewCodec {
             picture.getLag(),
             List.copyOf(picture.getCrossedList())),
         StoreContents.NONE.plus(picture.getContents()),
-        picture.getAdmin());
+        picture.getAdmin(),
+        ClockView.of(picture.getClock()));
   }
 
   private static InvariantPicture of(String name, ClusterView.InvariantState watched) {

@@ -32,6 +32,7 @@ final class ViewDraft {
   SiteState sites;
   StoreContents contents;
   AdminState admin;
+  ClockView clock;
   HeldMessagesView held;
   SortedMap<String, ClusterView.InvariantState> invariants;
 
@@ -52,6 +53,7 @@ final class ViewDraft {
     sites = before.siteState();
     contents = before.contents();
     admin = before.admin();
+    clock = before.clock();
     held = before.heldMessages();
     invariants = before.invariants();
   }
@@ -150,7 +152,8 @@ final class ViewDraft {
         invariants,
         sites,
         contents,
-        admin);
+        admin,
+        clock);
   }
 
   /** Ends the wait for absent nodes when the node that waited no longer leads. */
