@@ -16,6 +16,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.rules.RaftRule;
+import sandstore.wire.NodeId;
 
 /** Nodes say why they decide, and the commands show it. */
 @Tag("slow")
@@ -57,6 +58,11 @@ final class ReasonsTest {
       assertThat(text(lab, "votes", "votes")).contains(refusal);
       assertThat(text(lab, "why leader node3", "why")).contains(refusal);
       awaitRule(lab, RaftRule.HIGHER_TERM, "node1 steps down");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(text(lab, "why term node2", "why"))
+                      .contains("node3 deposed node1, the leader of term 1"));
       lab.ok("heal holds; elect node2; wait leader == 'node2' within 30s");
       assertThat(text(lab, "why leader", "why"))
           .contains("node3 could not have won then: its log ended at entry 2 of term 1")
@@ -106,6 +112,52 @@ final class ReasonsTest {
       lab.ok(
           "up replicated --nodes 2; wait leader == 'node1' within 30s; mkdir /a; isolate node1; wait leaders.size() == 2 within 30s; heal");
       awaitRule(lab, RaftRule.FENCING, "node1 steps down: it was the primary of term");
+    }
+  }
+
+  /** Waits for the held AppendEntries between two nodes, and returns their names, oldest first. */
+  private static List<String> appends(TestLab lab, int from, int to, int count) {
+    return await()
+        .until(
+            () ->
+                lab.view().heldMessages().held().stream()
+                    .filter(
+                        held ->
+                            held.from().equals(NodeId.of(from))
+                                && held.to().equals(NodeId.of(to))
+                                && held.message().getKind().equals("AppendEntries"))
+                    .map(HeldMessagesView.Held::id)
+                    .toList(),
+            names -> names.size() >= count);
+  }
+
+  @Test
+  void queuedAndIgnoredRepliesAreNamedAsJRafts() {
+    try (TestLab lab = new TestLab(home)) {
+      lab.ok("up raft --pace manual; hold reply AppendEntries");
+      for (int i = 1; i <= 4; i++) {
+        lab.ok("mkdir /folder" + i + " &");
+        assertThat(appends(lab, 1, 2, i)).hasSize(i);
+      }
+      appends(lab, 1, 2, 4).forEach(request -> lab.ok("deliver " + request));
+      List<String> replies = appends(lab, 2, 1, 4);
+      for (int early : List.of(3, 1)) {
+        assertThat(text(lab, "deliver " + replies.get(early), "deliver"))
+            .contains("node1 queues the reply of node2", "JRaft's rule");
+      }
+      assertThat(text(lab, "deliver " + replies.get(0), "deliver"))
+          .contains("node1 commits entries 3 to 4", "the reply that JRaft had queued");
+
+      List<String> requests = appends(lab, 1, 3, 4);
+      lab.ok(
+          "deliver %s; deliver %s; deliver %s"
+              .formatted(requests.get(2), requests.get(1), requests.get(0)));
+      List<String> reversed = appends(lab, 3, 1, 3);
+      assertThat(text(lab, "deliver " + reversed.get(2), "deliver"))
+          .contains("does not commit entry 5");
+      assertThat(text(lab, "deliver " + reversed.get(1), "deliver")).contains("goes back");
+      assertThat(text(lab, "deliver " + reversed.get(0), "deliver"))
+          .contains("abandoned request, JRaft's rule");
     }
   }
 }

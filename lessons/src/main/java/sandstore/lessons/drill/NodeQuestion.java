@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.drill;
 
+import static sandstore.rules.RaftRule.ABANDONED_REQUEST;
 import static sandstore.rules.RaftRule.ALL_COMMITTED;
 import static sandstore.rules.RaftRule.COMPACTED_ENTRY;
 import static sandstore.rules.RaftRule.CONFLICTING_ENTRIES;
 import static sandstore.rules.RaftRule.DIFFERENT_ENTRY;
 import static sandstore.rules.RaftRule.ENTRY_OF_EARLIER_TERM;
 import static sandstore.rules.RaftRule.HIGHER_TERM;
+import static sandstore.rules.RaftRule.IGNORED_TERM;
 import static sandstore.rules.RaftRule.KNOWN_ENTRIES;
 import static sandstore.rules.RaftRule.KNOWN_SNAPSHOT;
 import static sandstore.rules.RaftRule.LATE_REPLY;
@@ -21,7 +23,9 @@ import static sandstore.rules.RaftRule.OLDER_LOG;
 import static sandstore.rules.RaftRule.ONE_VOTE_PER_TERM;
 import static sandstore.rules.RaftRule.PRE_VOTE;
 import static sandstore.rules.RaftRule.PRE_VOTE_MAJORITY;
+import static sandstore.rules.RaftRule.PRE_VOTE_TIE;
 import static sandstore.rules.RaftRule.PROBE;
+import static sandstore.rules.RaftRule.QUEUED_REPLY;
 import static sandstore.rules.RaftRule.REPEATED_VOTE;
 import static sandstore.rules.RaftRule.RETRY_EARLIER;
 import static sandstore.rules.RaftRule.STALE_TERM;
@@ -39,6 +43,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import sandstore.rules.PaperRules;
 import sandstore.rules.PeerRole;
 import sandstore.rules.PeerState;
 import sandstore.rules.RaftReply;
@@ -52,15 +57,17 @@ import sandstore.rules.TermLog;
  *
  * @param text Markdown
  * @param choices in the order in which a node makes its checks
+ * @param paperRule the rule that decides in Raft as it was published
  */
-record NodeQuestion(String text, List<Choice> choices) {
+record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
   private static final int SHOWN_ENTRIES = 8;
   private static final Choice OLD_TERM =
       Choice.of("Refuse: the request's term is too old.", STALE_TERM);
   private static final Choice OLD_LOG =
       Choice.of("Refuse: the candidate's log is older than mine.", OLDER_LOG);
   private static final Choice IGNORE =
-      Choice.of("Ignore the reply: it comes too late.", LATE_REPLY);
+      Choice.of(
+          "Ignore the reply: it comes too late.", LATE_REPLY, IGNORED_TERM, ABANDONED_REQUEST);
   private static final Choice FOLLOW =
       Choice.of("Move to a higher term, as a follower.", HIGHER_TERM);
 
@@ -115,7 +122,8 @@ record NodeQuestion(String text, List<Choice> choices) {
           case SNAPSHOT ->
               List.of(
                   OLD_TERM,
-                  Choice.of("Keep my state: my own snapshot is as new.", KNOWN_SNAPSHOT),
+                  Choice.of(
+                      "Keep my state: I already have what the snapshot covers.", KNOWN_SNAPSHOT),
                   Choice.of("Install the snapshot.", NEWER_SNAPSHOT));
           case TIMEOUT_NOW ->
               List.of(
@@ -129,7 +137,8 @@ record NodeQuestion(String text, List<Choice> choices) {
             + " sends you "
             + describe(request)
             + ". What do you do?",
-        choices);
+        choices,
+        PaperRules.onRequest(node, request));
   }
 
   /**
@@ -153,7 +162,8 @@ record NodeQuestion(String text, List<Choice> choices) {
                 preVote ? "Start an election." : "Become the leader.",
                 MAJORITY_OF_VOTES,
                 PRE_VOTE_MAJORITY),
-            Choice.of("Wait for more replies.", TOO_FEW_VOTES, TOO_FEW_PRE_VOTES)));
+            Choice.of("Wait for more replies.", TOO_FEW_VOTES, TOO_FEW_PRE_VOTES, PRE_VOTE_TIE)),
+        PaperRules.onVoteReply(node, reply, counted));
   }
 
   /**
@@ -184,7 +194,9 @@ record NodeQuestion(String text, List<Choice> choices) {
                 ENTRY_OF_EARLIER_TERM,
                 ALL_COMMITTED,
                 PROBE,
-                NEWER_SNAPSHOT)));
+                QUEUED_REPLY,
+                NEWER_SNAPSHOT)),
+        PaperRules.onAppendReply(node, reply, matches));
   }
 
   private static String state(PeerState node, String detail) {
@@ -240,6 +252,9 @@ record NodeQuestion(String text, List<Choice> choices) {
   }
 
   private static String describe(RaftReply reply) {
+    if (reply.isError()) {
+      return reply.sender() + " replies with an error. What do you do?";
+    }
     return "%s replies %s, and its term is %s. What do you do?"
         .formatted(reply.sender(), reply.accepted() ? "yes" : "no", reply.term());
   }

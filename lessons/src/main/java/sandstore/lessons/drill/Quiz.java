@@ -102,40 +102,65 @@ public abstract class Quiz implements SessionExtension {
   /** Prints the decision and then the verdict. Answers of a class are not saved. */
   final void grade(CommandContext context, String letter, String rule, String decision)
       throws IOException {
-    String right = asked.letterOf(rule).orElse("");
+    AnswerKey key = AnswerKey.of(asked, rule);
     String result;
-    if (right.isEmpty()) {
-      result = "None of the choices describes this, so your answer is not counted.";
+    if (!key.counts()) {
+      result =
+          "None of the choices describes this, so your answer is not counted."
+              + (key.paper().isEmpty() ? "" : " The paper's answer is " + open.choice(key.paper()));
     } else if (audience.isPresent()) {
       Map<String, Integer> votes =
           closed.stream().findFirst().flatMap(ClassPoll::result).orElse(Map.of(letter, 1));
       result =
-          "It was "
-              + open.choice(right)
+          solution(key)
               + " "
-              + votes.getOrDefault(right, 0)
+              + votes.entrySet().stream()
+                  .filter(vote -> key.accepts(vote.getKey()))
+                  .mapToInt(Map.Entry::getValue)
+                  .sum()
               + " of "
               + votes.values().stream().mapToInt(Integer::intValue).sum()
-              + " said so.";
+              + (key.differs() ? " said one of these." : " said so.");
     } else {
+      boolean right = key.accepts(letter);
       result =
           "You said "
               + letter
-              + (letter.equals(right) ? ". That is right." : ". It was " + open.choice(right))
+              + (right ? ". That is right." : ".")
+              + (right && !key.differs() ? "" : " " + solution(key))
               + " Your score for "
               + rule
               + ": "
-              + new RuleScores(lab.home()).count(rule, letter.equals(right))
+              + new RuleScores(lab.home()).count(rule, right)
               + ".";
     }
     verdict = Markup.markdown(decision) + ".\n\n" + result;
     List<String> text =
-        new ArrayList<>(barred(letter.equals(right) ? Style.GOOD : Style.WARN, verdict));
+        new ArrayList<>(barred(key.accepts(letter) ? Style.GOOD : Style.WARN, verdict));
     text.add("");
     context.result(
         "verdict",
-        Map.of("answer", letter, "right", right, "rule", rule, "reason", decision),
+        Map.of(
+            "answer",
+            letter,
+            "right",
+            key.accepts(letter) ? letter : key.node(),
+            "paper",
+            key.paper(),
+            "rule",
+            rule,
+            "reason",
+            decision),
         text);
+  }
+
+  private String solution(AnswerKey key) {
+    return key.differs()
+        ? "Two answers count here. The paper's answer is "
+            + open.choice(key.paper())
+            + " This node's answer is "
+            + open.choice(key.node())
+        : "It was " + open.choice(key.node());
   }
 
   private List<String> barred(Style style, String markdown) {

@@ -16,6 +16,14 @@ import sandstore.lab.ClassPoll;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.Learner;
+import sandstore.rules.LogPosition;
+import sandstore.rules.PeerRole;
+import sandstore.rules.PeerState;
+import sandstore.rules.RaftReply;
+import sandstore.rules.RaftRequest;
+import sandstore.rules.RequestKind;
+import sandstore.rules.TermLog;
+import sandstore.rules.VoteRules;
 import sandstore.wire.NodeId;
 
 /** The drill, and questions about the messages of a real cluster. */
@@ -87,5 +95,22 @@ final class DrillTest {
           .containsSubsequence("You are node2, a candidate", "node2 wins term 2", "That is right");
       assertThat(lab.position()).isEmpty();
     }
+  }
+
+  @Test
+  void thePapersAnswerIsRightWhereJRaftIgnoresAHigherTerm() {
+    PeerState leader =
+        new PeerState(
+            "a", PeerRole.LEADER, 2, "a", "a", TermLog.of(List.of()), 0, List.of("a", "b", "c"));
+    RaftReply reply =
+        new RaftReply(
+            new RaftRequest(RequestKind.VOTE, "a", 2, LogPosition.START, List.of()), "c", 3, false);
+    Set<String> votes = Set.of("a", "b");
+    AnswerKey key =
+        AnswerKey.of(
+            NodeQuestion.aboutVote(leader, reply, votes),
+            VoteRules.onReply(leader, reply, votes).rule().id());
+    assertThat(Stream.of("a", "b", "c", "d").filter(key::accepts)).containsExactly("a", "b");
+    assertThat(key.paper()).isEqualTo("b");
   }
 }

@@ -85,9 +85,15 @@ final class AppendRules {
             + request.position()
             + ", and "
             + (own == 0 ? "it has no snapshot of its own" : "its own at entry " + own);
-    return request.position().index() > own
-        ? RaftDecision.yes(RaftRule.NEWER_SNAPSHOT, "installs " + snapshot, compared)
-        : RaftDecision.yes(RaftRule.KNOWN_SNAPSHOT, "does not need " + snapshot, compared);
+    if (request.position().index() <= own) {
+      return RaftDecision.yes(RaftRule.KNOWN_SNAPSHOT, "does not need " + snapshot, compared);
+    }
+    RaftDecision install =
+        RaftDecision.yes(RaftRule.NEWER_SNAPSHOT, "installs " + snapshot, compared);
+    return node.log().has(request.position())
+        ? install.citing(
+            "covered snapshot, JRaft's rule; in the paper, it would keep its state, because its log has that entry")
+        : install;
   }
 
   /** A probe has no entries. It only asks whether the logs match at one position. */

@@ -2,6 +2,7 @@
 package sandstore.rules;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,8 +21,23 @@ public final class CommitRules {
     if (node.role() != PeerRole.LEADER || request.term() != node.term()) {
       return TermRules.lateReply(node, reply);
     }
+    if (reply.isError()) {
+      return TermRules.errorReply(reply);
+    }
     if (reply.term() > node.term()) {
-      return TermRules.higherTerm(node, reply.sender(), reply.term());
+      return request.kind() == RequestKind.SNAPSHOT
+          ? TermRules.ignoredTerm(
+              reply, "it reads no term in the reply to a snapshot, and will try again")
+          : TermRules.higherTerm(node, reply.sender(), reply.term());
+    }
+    if (request.kind() == RequestKind.TIMEOUT_NOW) {
+      return RaftDecision.no(
+          RaftRule.LEADERSHIP_TRANSFER,
+          "remains the leader",
+          reply.sender() + " has started no election");
+    }
+    if (!reply.accepted() && request.kind() == RequestKind.SNAPSHOT) {
+      return TermRules.errorReply(reply);
     }
     if (!reply.accepted()) {
       return RaftDecision.no(
@@ -35,10 +51,21 @@ public final class CommitRules {
           "continues with entry " + (request.lastIndex() + 1) + " for " + reply.sender(),
           "their logs match up to " + request.position());
     }
-    return commit(node, matches);
+    RaftDecision decision = commit(node, matches);
+    return decision.rule() != RaftRule.MAJORITY_OF_COPIES
+            && commit(node, withWholeLog(node, matches)).rule() == RaftRule.MAJORITY_OF_COPIES
+        ? decision.adding("its own disk is still writing").citing("parallel write, thesis 10.2.1")
+        : decision;
   }
 
-  private static RaftDecision commit(PeerState leader, Map<String, Long> matches) {
+  /** In the paper, a leader has an entry on its disk before it sends the entry. */
+  static Map<String, Long> withWholeLog(PeerState leader, Map<String, Long> matches) {
+    Map<String, Long> all = new HashMap<>(matches);
+    all.put(leader.name(), leader.log().lastIndex());
+    return all;
+  }
+
+  static RaftDecision commit(PeerState leader, Map<String, Long> matches) {
     long index = onMajority(leader, matches);
     long next = leader.commitIndex() + 1;
     if (next > leader.log().lastIndex()) {

@@ -7,4 +7,9 @@ package sandstore.rules;
  * @param sender the node that replies
  * @param term that node's term after it has handled the request
  */
-public record RaftReply(RaftRequest request, String sender, long term, boolean accepted) {}
+public record RaftReply(RaftRequest request, String sender, long term, boolean accepted) {
+  /** Whether the sender has answered with an error instead of a decision. An error has no term. */
+  public boolean isError() {
+    return !accepted && term == 0;
+  }
+}

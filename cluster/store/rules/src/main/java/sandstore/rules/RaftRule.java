@@ -27,7 +27,6 @@ public enum RaftRule {
   ENTRY_OF_EARLIER_TERM("Raft 5.4.2"),
   ALL_COMMITTED("Raft 5.3"),
   NEWER_SNAPSHOT("Raft 7"),
-  KNOWN_SNAPSHOT("Raft 7"),
 
   // SOFAJRaft takes these from the thesis.
   PRE_VOTE("pre-vote, thesis 9.6"),
@@ -39,10 +38,19 @@ public enum RaftRule {
 
   // SOFAJRaft adds these.
   PROBE("probe, added by JRaft"),
-  REPEATED_VOTE("repeated vote, added by JRaft"),
+
   UNKNOWN_CANDIDATE("voter check, added by JRaft"),
   COMPACTED_ENTRY("compacted entry, added by JRaft"),
   BUSY("busy node, added by JRaft"),
+  ERROR_REPLY("error reply, added by JRaft"),
+  KNOWN_SNAPSHOT("known snapshot, added by JRaft"),
+  LEADER_CONFLICT("leader conflict, added by JRaft"),
+
+  // With these, SOFAJRaft contradicts Figure 2 of the paper.
+  REPEATED_VOTE("repeated vote, added by JRaft; in the paper, it would refuse the older log"),
+  IGNORED_TERM("ignored term, JRaft's rule; in the paper, it would become a follower in that term"),
+  QUEUED_REPLY("queued reply, JRaft's rule; in the paper, it would handle the reply at once"),
+  ABANDONED_REQUEST("abandoned request, JRaft's rule; in the paper, it would handle the reply"),
 
   // Sandstore adds these.
   PRE_VOTE_TIE("pre-vote tie, added by Sandstore"),

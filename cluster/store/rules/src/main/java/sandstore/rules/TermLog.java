@@ -37,6 +37,11 @@ public record TermLog(LogPosition snapshot, List<LogPosition> termStarts, long l
     return term;
   }
 
+  /** Whether the log has an entry with this index and this term. */
+  boolean has(LogPosition entry) {
+    return termAt(entry.index()) == entry.term();
+  }
+
   /** The last entry. */
   public LogPosition end() {
     return new LogPosition(lastIndex, termAt(lastIndex));

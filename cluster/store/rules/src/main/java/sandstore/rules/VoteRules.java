@@ -59,7 +59,7 @@ public final class VoteRules {
               : "it has heard the leader " + node.heardLeader() + " within the election timeout");
     }
     if (request.term() < node.term()) {
-      return TermRules.staleRequest(node, request, refusal);
+      return TermRules.staleRequest(node, request, refusal).citing(RaftRule.PRE_VOTE.source());
     }
     return request.position().isOlderThan(node.log().end())
         ? RaftDecision.no(
@@ -91,9 +91,10 @@ public final class VoteRules {
             "starts an election at once",
             request.sender() + ", the leader of its term " + node.term() + ", hands over to it")
         : RaftDecision.no(
-            RaftRule.LEADERSHIP_TRANSFER,
-            refusal,
-            "it was not a follower in term " + request.term());
+                RaftRule.LEADERSHIP_TRANSFER,
+                refusal,
+                "it was not a follower in term " + request.term())
+            .citing("transfer check, added by JRaft");
   }
 
   /**
@@ -109,6 +110,9 @@ public final class VoteRules {
             : node.role() == PeerRole.CANDIDATE && reply.request().term() == node.term();
     if (!stillAsks) {
       return TermRules.lateReply(node, reply);
+    }
+    if (reply.isError()) {
+      return TermRules.errorReply(reply);
     }
     if (reply.term() > node.term()) {
       return TermRules.higherTerm(node, reply.sender(), reply.term());

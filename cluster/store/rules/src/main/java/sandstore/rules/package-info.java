@@ -12,7 +12,8 @@
  * <p>These functions do not run the store: SOFAJRaft does. A node calls them to explain what
  * SOFAJRaft has done, and reports no reason if the two disagree. Therefore the checks are in the
  * order in which SOFAJRaft makes them. {@code RaftRule} names the source of each rule, so you can
- * see what was added to the paper.
+ * see what was added to the paper. {@code ReplyOrderRules} is entirely SOFAJRaft's, and {@code
+ * PaperRules} says what the paper would do instead.
  *
  * <p>Left out: timers, reads, and the two majorities that a change of the voters needs.
  */

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rules on the logs of the paper's Figures 7 and 8. */
 final class RulesTest {
@@ -89,6 +90,8 @@ final class RulesTest {
     "b, 4, 4, true, TOO_FEW_VOTES",
     "c, 4, 4, false, TOO_FEW_VOTES",
     "c, 3, 3, true, LATE_REPLY",
+    "c, 3, 5, false, IGNORED_TERM",
+    "c, 4, 0, false, ERROR_REPLY",
     "c, 4, 5, false, HIGHER_TERM"
   })
   void aCandidateCountsEachVoterOfItsTermOnce(
@@ -127,5 +130,43 @@ final class RulesTest {
     assertThat(vote(RequestKind.VOTE, 3, "1111").decisionOf(compacted).sentence("a"))
         .isEqualTo(
             "a refuses to vote for b, whose log is older: its own log ends at entry 3 of term 2, and b's at entry 4 of term 1 (Raft 5.4.1)");
+  }
+
+  @ParameterizedTest
+  @EnumSource(RequestKind.class)
+  void aReplyThatThePaperTreatsDifferentlyDoesNotCiteThePaper(RequestKind kind) {
+    for (PeerRole role : PeerRole.values()) {
+      PeerState node = node(role, 4, "a", "1");
+      for (long asked = 3; asked <= 4; asked++) {
+        for (long answered = asked; answered <= 5; answered++) {
+          RaftReply reply = new RaftReply(vote(kind, asked, "1"), "c", answered, false);
+          RaftDecision real =
+              kind.isElection()
+                  ? VoteRules.onReply(node, reply, Set.of("a"))
+                  : CommitRules.onReply(node, reply, Map.of());
+          RaftRule paper =
+              kind.isElection()
+                  ? PaperRules.onVoteReply(node, reply, Set.of("a"))
+                  : PaperRules.onAppendReply(node, reply, Map.of());
+          assertThat(paper == RaftRule.HIGHER_TERM).isEqualTo(answered == 5);
+          assertThat(real)
+              .as("%s gets %s", role, reply)
+              .matches(
+                  decision -> decision.rule() == paper || !decision.source().startsWith("Raft"));
+        }
+      }
+    }
+  }
+
+  @Test
+  void aQueuedReplyWithAHigherTermDeposesTheLeaderInItsTurn() {
+    RaftReply yes = new RaftReply(append(4, "1", "4"), "b", 4, true);
+    RaftReply no = new RaftReply(append(4, "14", "4"), "b", 5, false);
+    List<RaftReply> batch = ReplyOrderRules.batch(yes, List.of(no, yes));
+    assertThat(batch).containsExactly(yes, no);
+    assertThat(
+            ReplyOrderRules.onBatch(node(PeerRole.LEADER, 4, "a", "144"), batch, Map.of())
+                .sentence("a"))
+        .contains("a steps down", "JRaft had queued");
   }
 }

@@ -2,6 +2,7 @@
 package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,10 @@ import sandstore.proto.Event.KindCase;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
-/** Explains a node's term, and why it stays the same while the node is cut off. */
+/**
+ * Explains a node's term, which node deposed the leader before it, and why the term stays the same
+ * while the node is cut off.
+ */
 @AutoService(Question.class)
 public final class TermQuestion implements Question {
   @Override
@@ -48,18 +52,18 @@ public final class TermQuestion implements Question {
     }
     Optional<LabEvent> began = story.citeNewest(EventStory.by(id, Event::hasTermAdvanced));
     story.citeRefusedPreVotes(id.name()::equals);
+    List<String> details = new ArrayList<>(DeposedLeaders.before(story, node));
     String state = id + " is in term " + node.term();
     if (!isInMinority(node, view) || node.leads() || !usesPreVote(node, view)) {
       story.citeNewest(
           e -> e.hasElectionStarted() && e.getElectionStarted().getTerm() == node.term());
-      boolean dropped = began.isEmpty() && story.hasDropped(KindCase.TERM_ADVANCED);
+      if (began.isEmpty() && story.hasDropped(KindCase.TERM_ADVANCED)) {
+        details.add("the lab has dropped the events of the start of this term");
+      }
       return story
           .answer(
               state + ", the highest that it has " + (node.alive() ? "seen" : "seen while it ran"))
-          .withDetails(
-              dropped
-                  ? List.of("the lab has dropped the events of the start of this term")
-                  : List.of());
+          .withDetails(details);
     }
     view.voters()
         .forEach(
@@ -72,14 +76,14 @@ public final class TermQuestion implements Question {
             timeline.last(),
             EventStory.by(id, Event::hasPreVoteStarted))
         .ifPresent(story::cite);
-    return story
-        .answer(state + ", and pre-vote keeps it there")
-        .withDetails(
-            List.of(
-                "before it begins a new term, it asks whether a majority would vote for it",
-                "it reaches %s of %s voters, itself included; %s are needed"
-                    .formatted(
-                        QuorumState.reachedBy(id, view), view.voters().size(), view.majority())));
+    details.addAll(
+        0,
+        List.of(
+            "before it begins a new term, it asks whether a majority would vote for it",
+            "it reaches %s of %s voters, itself included; %s are needed"
+                .formatted(
+                    QuorumState.reachedBy(id, view), view.voters().size(), view.majority())));
+    return story.answer(state + ", and pre-vote keeps it there").withDetails(details);
   }
 
   /** Whether the node is a running voter that reaches no majority. */

@@ -17,10 +17,12 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkStored;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
+import sandstore.proto.LeaderStepped;
 import sandstore.proto.ReplicaCorrupt;
 import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
+import sandstore.proto.RuleApplied;
 import sandstore.wire.GoldenFile;
 
 /** Answers and their chains, for timelines built event by event. */
@@ -358,5 +360,31 @@ class WhyTest {
           .as(words)
           .isInstanceOf(UsageException.class);
     }
+  }
+
+  @Test
+  void theTermNamesTheCandidateThatDeposedTheLeaderAndTheMessenger() {
+    List<Event> events =
+        eventsOf(
+            trace ->
+                trace
+                    .up("raft", 3)
+                    .wins(1, 1, 2, 3)
+                    .campaigns(3, 2)
+                    .term(2, 2)
+                    .node(
+                        1,
+                        Event.newBuilder().setLeaderStepped(LeaderStepped.newBuilder().setTerm(1)))
+                    .term(1, 2)
+                    .node(
+                        1,
+                        Event.newBuilder()
+                            .setRuleApplied(
+                                RuleApplied.newBuilder().setPeer("node2").setStepsDown(true)))
+                    .wins(2, 3, 1));
+    assertThat(ask(new TermQuestion(), "node2", events).details())
+        .containsExactly(
+            "node3 deposed node1, the leader of term 1, with its election for term 2; node1 learned that term from node2");
+    assertThat(ask(new TermQuestion(), "", eventsOf(WhyTest::aLeaderIsKilled)).details()).isEmpty();
   }
 }

@@ -139,7 +139,14 @@ final class PeerClient implements RpcClient {
         var unused =
             sender
                 .send(append)
-                .whenComplete((reply, error) -> deliver(own, callback, reply, error));
+                .whenComplete(
+                    (reply, error) -> {
+                      if (own.replies().isHandling()) {
+                        callback.complete(reply, error);
+                      } else {
+                        deliver(own, callback, reply, error);
+                      }
+                    });
         return;
       }
     }

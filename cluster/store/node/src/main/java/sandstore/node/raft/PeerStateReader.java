@@ -24,10 +24,15 @@ record PeerStateReader(
   /**
    * The state of one moment.
    *
+   * @param leader the leader of its term, however long it has been silent; empty if not known
    * @param changesVoters whether the node needs two majorities, which the rules do not explain
    */
   record Observed(
-      PeerState state, Set<String> votes, Set<String> preVotes, boolean changesVoters) {}
+      PeerState state,
+      String leader,
+      Set<String> votes,
+      Set<String> preVotes,
+      boolean changesVoters) {}
 
   /**
    * Whether the request continues the log in the current term. It does not wait for the node's
@@ -65,6 +70,7 @@ record PeerStateReader(
               Peers.names(inputs.configuration().listPeers()));
       return new Observed(
           state,
+          Peers.name(view.leader()),
           Set.copyOf(Peers.names(inputs.granted(false))),
           Set.copyOf(Peers.names(inputs.granted(true))),
           !inputs.configuration().isStable());

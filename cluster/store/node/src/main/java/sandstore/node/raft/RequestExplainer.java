@@ -82,7 +82,7 @@ final class RequestExplainer {
     }
     Runnable explained =
         () -> {
-          PeerState before = reader.read().state();
+          PeerStateReader.Observed before = reader.read();
           handler.accept(reply -> report(reader, before, request, id, reply));
         };
     if (request.kind() == RequestKind.SNAPSHOT) {
@@ -95,7 +95,12 @@ final class RequestExplainer {
   }
 
   private void report(
-      PeerStateReader reader, PeerState before, RaftRequest request, long id, Message message) {
+      PeerStateReader reader,
+      PeerStateReader.Observed observed,
+      RaftRequest request,
+      long id,
+      Message message) {
+    PeerState before = observed.state();
     RaftReply reply = RuleMessages.reply(request, self, message);
     RuleApplied.Builder event =
         RuleMessages.event(request, request.sender()).setId(id).setAccepted(reply.accepted());
@@ -107,6 +112,11 @@ final class RequestExplainer {
               RaftRule.BUSY,
               "asks " + request.sender() + " to try again",
               "it is busy with a snapshot or with earlier entries"));
+    } else if (isLeaderConflict(observed, reply)) {
+      events.ruleApplied(
+          event.setStepsDown(before.role() == PeerRole.LEADER),
+          self,
+          TermRules.leaderConflict(request, observed.leader()));
     } else if (!isConfirmed(decision, before, reply, reader)) {
       if (request.kind() != RequestKind.HEARTBEAT) {
         events.stateMoved(event);
@@ -129,6 +139,16 @@ final class RequestExplainer {
         events.ruleApplied(event, self, decision);
       }
     }
+  }
+
+  private static boolean isLeaderConflict(PeerStateReader.Observed before, RaftReply reply) {
+    RaftRequest request = reply.request();
+    return !request.kind().isElection()
+        && request.kind() != RequestKind.TIMEOUT_NOW
+        && request.term() == before.state().term()
+        && reply.term() == request.term() + 1
+        && !before.leader().isEmpty()
+        && !before.leader().equals(request.sender());
   }
 
   private boolean isConfirmed(

@@ -16,13 +16,16 @@ import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
 import static com.alipay.sofa.jraft.core.PrivateMembers.read;
 
 import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.ThreadId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the private values of a JRaft node that its decisions depend on. It changes nothing. */
 public final class DecisionInputs {
@@ -81,5 +84,14 @@ public final class DecisionInputs {
       }
     }
     return granted;
+  }
+
+  /**
+   * The leader's queue for this follower; null if it has none. The caller must not hold the lock.
+   */
+  public @Nullable ReplyQueue replyQueue(PeerId follower) {
+    ThreadId id =
+        ((ReplicatorGroup) read(PrivateMembers.REPLICATORS, node)).getReplicator(follower);
+    return id == null ? null : ReplyQueue.of(id);
   }
 }

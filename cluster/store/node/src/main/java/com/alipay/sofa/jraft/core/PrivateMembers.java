@@ -40,6 +40,10 @@ final class PrivateMembers {
   static final Field GRANTED = field(Ballot.UnfoundPeerId.class, "found");
   static final Method HEARS_LEADER = method(NodeImpl.class, "isCurrentLeaderValid");
 
+  static final Field REPLICATOR_RESETS = field(Replicator.class, "version");
+  static final Field AWAITED_REPLY = field(Replicator.class, "requiredNextSeq");
+  static final Field QUEUED_REPLIES = field(Replicator.class, "pendingResponses");
+
   private PrivateMembers() {}
 
   static Field field(Class<?> of, String name) {
