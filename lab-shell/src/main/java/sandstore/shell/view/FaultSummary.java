@@ -71,12 +71,13 @@ public final class FaultSummary {
     }
   }
 
-  /** Held messages; if there are none yet, that a rule holds them. */
+  /** Held messages; if there are none yet, that a rule holds them. The clock is no fault. */
   private static void held(StringJoiner words, HeldMessagesView messages) {
-    if (messages.held().isEmpty() && !messages.rules().isEmpty()) {
+    long held = messages.held().stream().filter(one -> !one.message().getForClock()).count();
+    if (held > 0) {
+      words.add(held + " held");
+    } else if (!messages.rules().isEmpty()) {
       words.add("holding messages");
-    } else if (!messages.held().isEmpty()) {
-      words.add(messages.held().size() + " held");
     }
   }
 

@@ -51,20 +51,22 @@ public record Moment(
     return new Moment(timeline.viewAt(at), timeline, at, nanos, false);
   }
 
-  /** Milliseconds since that time. */
+  /** Milliseconds of the cluster's clock since that time of the lab. */
   public long ageMillis(long nanos) {
-    return (nowNanos - nanos) / NANOS_A_MILLI;
+    return view.clock().elapsedNanos(nanos, nowNanos) / NANOS_A_MILLI;
   }
 
   /**
-   * Visits at most {@code limit} events from the newest to older ones, up to this age, while {@code
-   * more} returns true.
+   * Visits at most {@code limit} events from the newest to older ones, up to this age on the
+   * cluster's clock, while {@code more} returns true.
    */
   public void back(long millis, int limit, Predicate<LabEvent> more) {
-    long oldest = nowNanos - millis * NANOS_A_MILLI;
+    long oldest = view.clock().clusterNanos(nowNanos) - millis * NANOS_A_MILLI;
     for (long i = order; i >= timeline.first() && i > order - limit; i--) {
       Optional<LabEvent> event = timeline.event(i);
-      if (event.isEmpty() || event.get().receivedNanos() < oldest || !more.test(event.get())) {
+      if (event.isEmpty()
+          || view.clock().clusterNanos(event.get().receivedNanos()) < oldest
+          || !more.test(event.get())) {
         return;
       }
     }

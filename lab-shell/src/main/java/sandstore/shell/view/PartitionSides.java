@@ -72,4 +72,11 @@ public final class PartitionSides {
         && to.isNode()
         && sides.stream().noneMatch(side -> side.contains(from) && side.contains(to));
   }
+
+  /** All nodes, those of one side and of one site together. */
+  public static List<NodeId> order(ClusterView view) {
+    return of(view).stream()
+        .flatMap(side -> view.nodesBySite().stream().filter(side::contains))
+        .toList();
+  }
 }

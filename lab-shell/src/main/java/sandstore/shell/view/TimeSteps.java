@@ -43,14 +43,15 @@ public final class TimeSteps {
           CHUNK_TRASHED,
           REPLICA_CORRUPT,
           REPAIR_DONE,
-          RPC_HELD,
-          RPC_RELEASED,
+          CLOCK_STEPPED,
           OPERATION_INVOKED,
           OPERATION_OK,
           OPERATION_FAILED,
           OPERATION_UNKNOWN,
           NOTE_ADDED ->
           true;
+      case RPC_HELD -> !event.getRpcHeld().getRoutine();
+      case RPC_RELEASED -> !event.getRpcReleased().getMessage().getRoutine();
       case RULE_APPLIED -> Decisions.isTurningPoint(event);
       default -> isMark(event);
     };

@@ -41,6 +41,8 @@ public record ViewOptions(
     COMMANDING,
     /** The command of an action waits for a yes. */
     CONFIRMING,
+    /** The menu of the breakpoints is open. */
+    CHOOSING,
     /** The command of an action is to run now. */
     ACTING,
     LEAVING
@@ -68,6 +70,11 @@ public record ViewOptions(
 
   public boolean frozen() {
     return frozenAt > 0;
+  }
+
+  /** Whether the view shows a cluster as it is now, and not its past or a recording. */
+  public boolean showsPresent() {
+    return !frozen() && !has(Flag.REPLAY);
   }
 
   public boolean help() {

@@ -17,7 +17,8 @@
  *   <li>{@code events}, {@code storage}, {@code network}: the views. A new one goes into the
  *       package of its subject, with {@code @AutoService(View.class)}; {@code ViewCatalog} finds
  *       it.
- *   <li>{@code combined}: the first view, which uses the rows of those three
+ *   <li>{@code action}: what keys and clicks can do, here and on the web page
+ *   <li>{@code combined}: the first view, which uses the rows of the other views
  *   <li>{@code screen}: bars, help, and a lesson around a view
  *   <li>{@code terminal}: the loop on a real terminal
  *   <li>{@code command}, {@code bench}: commands and measurements

@@ -43,12 +43,12 @@ final class CombinedViewTest {
     "no,isolate node1; mkdir /dir1 --at node1 &",
     "lx,cut node1 <-> node2",
     "ls,slow node1 <-> node2 200ms",
-    "lh,heal node1 <-> node2",
     "md,deliver node1.3",
     "mx,drop node1.3",
     "mu,dup node1.3",
     "N,step",
-    "H,heal holds"
+    "R,heal holds",
+    "H,clock stop"
   })
   void anActionIsACommand(String keys, String command) {
     ViewOptions options = press(Stories.held(), keys);

@@ -20,6 +20,7 @@ import sandstore.shell.view.Selection;
 import sandstore.shell.view.TimeSteps;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
+import sandstore.shell.view.action.LabAction;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.events.EventList;
@@ -33,10 +34,17 @@ record ActionPane(PictureContent content) {
   static final int ROWS = 4;
   private static final int REACH = 5_000;
 
+  /** The columns that a useful timeline needs. */
+  private static final int TIMELINE = 23;
+
   void draw(Canvas canvas) {
-    canvas.row(0, '─', Ink.FRAME);
-    int x = buttons(canvas.rows(0, 1), TouchAction.general(content));
-    TimelineBar.draw(canvas.part(x, 0, canvas.width() - x, 1), content.moment(), content.options());
+    OfferedActions offered = content.actions();
+    boolean normal = content.view().clock().isNormal();
+    int x = ControlBar.draw(canvas.rows(0, 1), offered, offered.general(), normal ? TIMELINE : 0);
+    if (normal || canvas.width() - x >= TIMELINE) {
+      TimelineBar.draw(
+          canvas.part(x, 0, canvas.width() - x, 1), content.moment(), content.options());
+    }
     if (content.options().mode() == Mode.CONFIRMING) {
       canvas.text(
           1, 1, "This destroys data. If no intact copy is left, the file is lost.", Ink.BAD);
@@ -54,13 +62,18 @@ record ActionPane(PictureContent content) {
     if (content.selection() != null) {
       paragraph(text.rows(0, notice.isEmpty() ? 2 : 1), details(), Ink.PLAIN);
       paragraph(text.rows(1, 1), notice, Ink.ACCENT);
+    } else if (!normal
+        && !content.options().frozen()
+        && Canvas.wrap(notice, canvas.width() - 2).size() > text.height()) {
+      paragraph(canvas.rows(1, ROWS - 1), notice, Ink.ACCENT); // a step matters more than the hints
+      return;
     } else {
       paragraph(text, notice, Ink.ACCENT);
     }
     actions(canvas.rows(3, 1));
   }
 
-  private static void paragraph(Canvas canvas, String text, Ink ink) {
+  static void paragraph(Canvas canvas, String text, Ink ink) {
     List<String> lines = Canvas.wrap(Style.sanitize(text), canvas.width() - 2);
     for (int y = 0; y < Math.min(lines.size(), canvas.height()); y++) {
       canvas.fitted(
@@ -74,7 +87,9 @@ record ActionPane(PictureContent content) {
 
   private String notice() {
     if (!content.options().frozen()) {
-      return content.options().interaction().notice();
+      return content.selection() instanceof Selection.OfHeld
+          ? content.options().interaction().notice()
+          : ClockPane.news(content.moment(), content.options());
     }
     return content
         .moment()
@@ -99,7 +114,7 @@ record ActionPane(PictureContent content) {
   }
 
   private void actions(Canvas line) {
-    List<TouchAction> actions = TouchAction.onSelection(content);
+    List<LabAction> actions = content.actions().onSelection();
     if (!actions.isEmpty()) {
       buttons(line, actions);
       return;
@@ -107,8 +122,8 @@ record ActionPane(PictureContent content) {
     int x = 1;
     List<String> keys =
         content.options().frozen()
-            ? List.of(", back", ". forward", "< previous mark", "> next mark", "S slow motion")
-            : List.of("n node", "l link", "m message", "e entry", "c chunk", ", back");
+            ? List.of(", back", ". forward", "< previous mark", "> next mark", "S replay")
+            : List.of("n node", "l link", "m message", "e entry", "c chunk", ", past");
     if (!content.options().frozen()) {
       x =
           line.text(
@@ -121,18 +136,22 @@ record ActionPane(PictureContent content) {
       x = line.button(x, 0, key.substring(0, 1), key.substring(2), KeyPress.of(key.charAt(0))) + 2;
     }
     if (content.options().frozen()) {
-      line.button(x, 0, "space", "resume", KeyPress.of(' '));
+      line.button(
+          x,
+          0,
+          "space",
+          content.options().has(Flag.REPLAY) ? "play" : "back to now",
+          KeyPress.of(' '));
     } else if (!content.options().has(Flag.REPLAY)) {
       line.button(x, 0, ":", "command", KeyPress.of(':'));
     }
   }
 
-  private static int buttons(Canvas line, List<TouchAction> actions) {
+  private static void buttons(Canvas line, List<LabAction> actions) {
     int x = 0;
-    for (TouchAction action : actions) {
-      x = line.button(x, 0, " " + action.key(), action.label() + " ", KeyPress.of(action.key()));
+    for (LabAction action : actions) {
+      x = ControlBar.button(line, x, action.key(), action.label());
     }
-    return x;
   }
 
   private String details() {
@@ -218,7 +237,7 @@ record ActionPane(PictureContent content) {
             () ->
                 selection instanceof Selection.OfMessage message
                     ? sentence(message.order())
-                    : "This message is no longer held.");
+                    : "This message is no longer on its way.");
   }
 
   private String details(NodeView node) {

@@ -129,7 +129,7 @@ final class ClientStory {
           Canvas.fitPath(scene.operation, 24) + " → acknowledged → lost: no log has its entry now");
     }
     boolean ended = request == null ? hasEnded() : request.hasRequestServed();
-    return ended && nowNanos - endNanos > NEWS_NANOS
+    return ended && view.clock().elapsedNanos(endNanos, nowNanos) > NEWS_NANOS
         ? new Scene(scene.operation, scene.stage, Ink.DIM, -1, "earlier: " + scene.steps)
         : scene;
   }

@@ -4,12 +4,15 @@ package sandstore.shell.view.combined;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
+import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.reply.Style;
+import sandstore.lab.step.NextSteps;
 import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -18,6 +21,7 @@ import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.events.RecentEvents;
+import sandstore.shell.view.network.MessageRows;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.shell.view.storage.EntryRows;
 
@@ -49,6 +53,9 @@ public final class CombinedView implements View {
         new LegendEntry("!", "below a node: it has a fault; select it to see which"),
         new LegendEntry("║", "a partition: no message passes in either direction"),
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
+        new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
+        new LegendEntry("▸", "the next step of a stopped clock; the key N takes it"),
+        new LegendEntry("in 80 ms", "a timer of this node; a dim one will change nothing"),
         new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
@@ -63,12 +70,15 @@ public final class CombinedView implements View {
       return options;
     }
     PictureContent content = PictureContent.at(moment, options);
-    return Stream.concat(
-            TouchAction.onSelection(content).stream(), TouchAction.general(content).stream())
-        .filter(action -> key.is(action.key()))
-        .findFirst()
-        .map(action -> options.run(action.command().get(), action.destroys()))
-        .orElseGet(() -> options.select(new SelectionKeys(content).after(key)));
+    OfferedActions actions = content.actions();
+    return actions
+        .press(actions.onSelection(), key)
+        .or(() -> actions.press(actions.general(), key))
+        .orElseGet(
+            () -> {
+              Selection next = new SelectionKeys(content).after(key);
+              return Objects.equals(next, options.selection()) ? options : actions.select(next);
+            });
   }
 
   @Override
@@ -105,6 +115,12 @@ public final class CombinedView implements View {
   public List<String> describe(Moment moment) {
     List<String> lines =
         new ArrayList<>(List.of(StateSentence.of(moment.view(), HealthHeadlines.at(moment)) + "."));
+    if (!moment.view().clock().isNormal()) {
+      NextSteps next = NextSteps.of(moment.view(), moment.nowNanos());
+      lines.add(ClockSentences.state(moment.view().clock()) + ".");
+      MessageRows.inFlight(moment).forEach(row -> lines.add(row.sentence() + "."));
+      next.timers().forEach(timer -> lines.add("Timer: " + timer.line() + "."));
+    }
     List<EntryRow> entries = EntryRows.at(moment);
     VisibleEntries.choose(entries, ROOMY, null)
         .forEach(row -> lines.add(Style.sanitize(row.describe())));

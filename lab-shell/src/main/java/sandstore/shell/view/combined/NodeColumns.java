@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
-import com.google.common.base.Joiner;
 import com.google.common.primitives.Ints;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.view.ClusterView;
 import sandstore.shell.view.PartitionSides;
+import sandstore.shell.view.action.LabActions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
@@ -30,19 +30,12 @@ public final class NodeColumns {
 
   public NodeColumns(ClusterView view, int screenWidth) {
     sides = PartitionSides.of(view);
-    nodes = order(view);
+    nodes = PartitionSides.order(view);
     int count = Math.max(1, nodes.size());
     width =
         Ints.constrainToRange(
             (screenWidth - Math.max(MIN_LABEL, screenWidth / 4)) / count, 2, MAX_COLUMN);
     label = Math.min(MAX_LABEL, screenWidth - count * width);
-  }
-
-  /** The nodes from left to right. */
-  static List<NodeId> order(ClusterView view) {
-    return PartitionSides.of(view).stream()
-        .flatMap(side -> view.nodesBySite().stream().filter(side::contains))
-        .toList();
   }
 
   int left(NodeId node) {
@@ -54,18 +47,9 @@ public final class NodeColumns {
     return nodes.contains(node) ? left(node) + (width - 2) / 2 : label - 1;
   }
 
-  /** The command that cuts these nodes off from the others; empty if a side would have no node. */
-  static Optional<String> partition(List<NodeId> all, List<NodeId> side) {
-    List<NodeId> others = all.stream().filter(node -> !side.contains(node)).toList();
-    return side.isEmpty() || others.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "partition " + Joiner.on(',').join(side) + " | " + Joiner.on(',').join(others));
-  }
-
   /** The command that cuts the network at this column of the screen. */
   public Optional<String> cutAt(int x) {
-    return partition(nodes, nodes.stream().filter(node -> middle(node) < x).toList());
+    return LabActions.partition(nodes, nodes.stream().filter(node -> middle(node) < x).toList());
   }
 
   /** The command that cuts off two nodes and those between them. */
@@ -74,7 +58,7 @@ public final class NodeColumns {
     int b = nodes.indexOf(other);
     return a < 0 || b < 0 || a == b
         ? Optional.empty()
-        : partition(nodes, nodes.subList(Math.min(a, b), Math.max(a, b) + 1));
+        : LabActions.partition(nodes, nodes.subList(Math.min(a, b), Math.max(a, b) + 1));
   }
 
   /** Draws a wall between two sides. It covers lines, but no text. */

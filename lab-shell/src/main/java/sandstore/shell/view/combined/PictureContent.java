@@ -28,7 +28,7 @@ import sandstore.wire.NodeId;
 /**
  * What the first view has to show at one moment.
  *
- * @param messages the held ones in their order, and the recent ones
+ * @param messages the held ones in their order, and at normal speed the recent ones
  */
 record PictureContent(
     Moment moment,
@@ -41,11 +41,24 @@ record PictureContent(
       new ViewMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
+    List<EntryRow> entries = EntryRows.at(moment);
+    return new PictureContent(
+        moment,
+        options,
+        moment.view().clock().isNormal()
+            ? messages(moment, options, entries)
+            : MessageRows.inFlight(moment),
+        entries,
+        ChunkRows.at(moment),
+        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())));
+  }
+
+  private static List<MessageRow> messages(
+      Moment moment, ViewOptions options, List<EntryRow> entries) {
     List<MessageRow> held =
         options.has(ViewOptions.Flag.IN_MEMORY)
             ? MessageRows.heldWithTerms(moment.view())
             : MessageRows.held(moment.view());
-    List<EntryRow> entries = EntryRows.at(moment);
     List<MessageRow> recent =
         MessageRows.recent(
             moment,
@@ -58,15 +71,13 @@ record PictureContent(
                                 && !row.byUser()
                                 && !row.diverges()
                                 && !row.operation().isEmpty()));
-    return new PictureContent(
-        moment,
-        options,
-        held.isEmpty()
-            ? recent
-            : Stream.concat(held.stream(), Lists.reverse(recent).stream()).toList(),
-        entries,
-        ChunkRows.at(moment),
-        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())));
+    return held.isEmpty()
+        ? recent
+        : Stream.concat(held.stream(), Lists.reverse(recent).stream()).toList();
+  }
+
+  OfferedActions actions() {
+    return new OfferedActions(moment, options);
   }
 
   ClusterView view() {

@@ -28,6 +28,9 @@ record RowSections(PictureContent content, NodeColumns columns) {
   /** With so many rows, each hop of a chain has its own arrow. */
   private static final int HOPS = 3;
 
+  /** The most rows for what can happen next. */
+  private static final int MAX_NEXT = 12;
+
   /** The heights do not depend on the contents, so nothing moves away under the mouse. */
   void draw(Canvas canvas) {
     SidePanel.Focus focus = content.options().interaction().focus();
@@ -45,14 +48,22 @@ record RowSections(PictureContent content, NodeColumns columns) {
           case MESSAGES, LOGS -> small;
           default -> (rows - messages) / 2;
         };
+    if (content.view().clock().isNormal()) {
+      messages(
+          section(
+              canvas.rows(0, messages),
+              "Messages",
+              "without heartbeats",
+              messages > HOPS + 2,
+              focus == SidePanel.Focus.MESSAGES));
+    } else {
+      if (focus != SidePanel.Focus.CHUNKS) {
+        messages = Math.min(MAX_NEXT, (rows + 1) / 2);
+        chunks = headings ? (rows - messages) / 3 : 0;
+      }
+      next(canvas.rows(0, messages), focus == SidePanel.Focus.MESSAGES);
+    }
     int logs = rows - messages - chunks;
-    messages(
-        section(
-            canvas.rows(0, messages),
-            "Messages",
-            "without heartbeats",
-            messages > HOPS + 2,
-            focus == SidePanel.Focus.MESSAGES));
     logs(
         section(
             canvas.rows(messages, logs),
@@ -130,6 +141,23 @@ record RowSections(PictureContent content, NodeColumns columns) {
             true,
             false));
     logs(section(canvas.rows(messages, logs), "Logs", logLegend(logs - 1), true, false));
+  }
+
+  /** The client's progress and the faulty links stand above the list, if it has room. */
+  private void next(Canvas canvas, boolean focused) {
+    int y = 0;
+    int spare =
+        Math.max(
+            content.selection() instanceof Selection.OfLink ? 1 : 0, (canvas.height() - 4) / 2);
+    for (MessageRow link : Iterables.limit(content.links(), spare)) {
+      arrow(canvas.rows(y++, 1), link);
+    }
+    if (y < spare) {
+      canvas.fitted(1, y++, content.client().steps(), canvas.width() - 1, content.client().ink());
+    }
+    NextRows next = new NextRows(content, columns);
+    Canvas list = canvas.rows(y, canvas.height() - y);
+    next.draw(section(list, next.title(), next.note(list.height() - 1), true, focused));
   }
 
   private void messages(Canvas canvas) {

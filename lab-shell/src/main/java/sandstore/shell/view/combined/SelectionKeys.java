@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.network.MessageRow;
 import sandstore.shell.view.storage.ChunkRow;
@@ -24,7 +25,7 @@ record SelectionKeys(PictureContent content) {
 
   /** The selection after a key. */
   @Nullable Selection after(KeyPress key) {
-    List<NodeId> nodes = NodeColumns.order(content.view());
+    List<NodeId> nodes = PartitionSides.order(content.view());
     NodeId node =
         content.selection() instanceof Selection.OfNode chosen
             ? chosen.node()

@@ -47,7 +47,7 @@ final class TimelineBar {
     while (span <= end - begin) {
       span *= 2;
     }
-    int left = line.text(0, 0, " time ", Ink.DIM);
+    int left = line.text(0, 0, " past ", Ink.DIM);
     Canvas bar = line.part(left, 0, line.width() - left, 1);
     long cell = span / Math.max(1, bar.width()) + 1;
     for (int x = 0; x <= (end - begin) / cell; x++) {

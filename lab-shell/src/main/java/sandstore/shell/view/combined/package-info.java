@@ -8,8 +8,9 @@
  * clean slanted lines.
  *
  * <p>{@code PictureContent} is what one moment has to show. {@code SelectionKeys} moves the
- * selection. {@code TouchAction} turns a selection into ordinary command lines. Nothing here runs a
- * command: the terminal does that.
+ * selection. {@code OfferedActions} finds the actions on it. While the clock is stopped or slow,
+ * {@code NextRows} replaces the recent messages. Nothing here runs a command: the terminal does
+ * that.
  */
 @NullMarked
 package sandstore.shell.view.combined;

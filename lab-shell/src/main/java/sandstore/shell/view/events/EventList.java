@@ -4,6 +4,7 @@ import java.util.Locale;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.proto.Event;
+import sandstore.proto.HeldFate;
 import sandstore.proto.InvariantJudged;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Ink;
@@ -27,12 +28,15 @@ public final class EventList {
           NODE_STATE,
           CONTENTS_SURVEYED,
           ADMIN_STATE,
+          TIMERS_LISTED,
           ORDERS_OBEYED,
           CHUNK_VERIFIED,
           RPC_DROPPED,
           RPC_FAILED,
           RPC_RELEASED ->
           true;
+      case RPC_HELD -> e.getRpcHeld().getForClock();
+      case CLOCK_CHANGED -> e.getClockChanged().hasLimitNanos();
       default -> false;
     };
   }
@@ -53,8 +57,11 @@ public final class EventList {
           NOTE_ADDED,
           BYTES_FLIPPED,
           OPERATION_FAILED,
-          RPC_RELEASED ->
+          CLOCK_STEPPED ->
           true;
+      case RPC_RELEASED ->
+          !e.getRpcReleased().getMessage().getForClock()
+              || e.getRpcReleased().getFate() == HeldFate.DROPPED;
       default -> EventImportance.of(e) != EventImportance.ROUTINE;
     };
   }

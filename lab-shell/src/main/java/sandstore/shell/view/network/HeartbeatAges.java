@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
@@ -13,6 +14,7 @@ import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
 
 /**
  * How long ago each follower last heard from a leader, and how long it will wait. Older recordings
@@ -29,10 +31,13 @@ public final class HeartbeatAges {
       new ViewMemory<>(HashMap::new, HeartbeatAges::noteTimeout);
 
   private final Map<String, Long> millis = new HashMap<>();
+  private final Map<String, Long> remaining = new HashMap<>();
 
   private final Map<String, Long> timeouts;
+  private final boolean fullSpeed;
 
-  private HeartbeatAges(Map<String, Long> timeouts) {
+  private HeartbeatAges(Map<String, Long> timeouts, boolean fullSpeed) {
+    this.fullSpeed = fullSpeed;
     this.timeouts = Map.copyOf(timeouts);
   }
 
@@ -50,7 +55,8 @@ public final class HeartbeatAges {
   }
 
   public static HeartbeatAges in(Moment moment) {
-    HeartbeatAges ages = REPORTED.read(moment, HeartbeatAges::new);
+    HeartbeatAges ages =
+        REPORTED.read(moment, all -> new HeartbeatAges(all, moment.view().clock().isNormal()));
     Set<String> waiting = new HashSet<>();
     Map<String, String> primaryOf = new HashMap<>();
     long timeout = 1000;
@@ -77,7 +83,21 @@ public final class HeartbeatAges {
           }
           return !waiting.isEmpty();
         });
+    if (moment.view().clock().isStopped()) {
+      ages.readTimers(moment);
+    }
     return ages;
+  }
+
+  /** The timers of a stopped clock are exact, whereas events reach the lab a little late. */
+  private void readTimers(Moment moment) {
+    ClockView clock = moment.view().clock();
+    long now = clock.clusterNanos(moment.nowNanos());
+    timeouts.forEach(
+        (node, timeout) ->
+            clock
+                .electionDueNanos(new NodeId(node))
+                .ifPresent(due -> remaining.put(node, Math.max(0, due - now) / 1_000_000)));
   }
 
   /**
@@ -137,9 +157,10 @@ public final class HeartbeatAges {
     }
     int length =
         (int) Math.min(width, Math.round(width * own / (LONGEST * node.electionTimeoutMillis())));
-    long age = ageMillis(node).orElse(own);
+    Long left = remaining.get(node.id().name());
+    long age = left == null ? ageMillis(node).orElse(own) : own - left;
     // The usual gap between two heartbeats would make the bar flicker.
-    long filled = age < node.electionTimeoutMillis() / 3 ? 0 : length * age / own;
+    long filled = fullSpeed && age < node.electionTimeoutMillis() / 3 ? 0 : length * age / own;
     for (int i = 0; i < length; i++) {
       canvas.put(
           x + i,

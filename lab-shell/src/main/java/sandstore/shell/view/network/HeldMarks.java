@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.HeldMessageSentences;
-import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.NodeRing.Place;
@@ -24,17 +24,19 @@ final class HeldMarks {
   /** The places on a link that a mark tries: 0 is the sender, and 1 the receiver. */
   private static final double[] WAYS = {0.3, 0.4, 0.5, 0.6};
 
+  /** The share of its link that a mark travels in slow motion. */
+  private static final double FLIGHT = 0.45;
+
   /** If the link has no room, the mark tries these rows beside it. */
   private static final int[] ROWS = {0, 1, -1, 2, -2};
 
   private HeldMarks() {}
 
-  static void draw(
-      Canvas canvas, LabelLayer labels, HeldMessagesView messages, Map<NodeId, Place> places) {
+  static void draw(Canvas canvas, LabelLayer labels, Moment moment, Map<NodeId, Place> places) {
     List<Place> written = new ArrayList<>();
     Map<Link, List<Held>> byLink = new LinkedHashMap<>();
     List<Held> elsewhere = new ArrayList<>();
-    for (Held held : messages.held()) {
+    for (Held held : moment.view().heldMessages().held()) {
       if (places.containsKey(held.from()) && places.containsKey(held.to())) {
         byLink.computeIfAbsent(new Link(held.from(), held.to()), l -> new ArrayList<>()).add(held);
       } else {
@@ -52,6 +54,7 @@ final class HeldMarks {
                     from,
                     to,
                     words,
+                    FLIGHT * MessageFlight.way(moment.view(), all.get(0), moment.nowNanos()),
                     place ->
                         place.y() >= 0
                             && place.y() < canvas.height()
@@ -75,10 +78,11 @@ final class HeldMarks {
 
   /** The free place nearest to the sender. Empty in a full picture. */
   private static Optional<Place> freePlace(
-      Place from, Place to, String words, Predicate<Place> free) {
+      Place from, Place to, String words, double flown, Predicate<Place> free) {
     for (int rows : ROWS) {
       for (double way : WAYS) {
-        Place place = labelPlace(from, to, words, way).moved(0, rows);
+        Place place =
+            labelPlace(from, to, words, Math.min(WAYS[0] + FLIGHT, way + flown)).moved(0, rows);
         if (free.test(place)) {
           return Optional.of(place);
         }

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -18,6 +20,7 @@ import java.util.stream.LongStream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.step.NextSteps;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.proto.ChunkSent;
@@ -64,6 +67,39 @@ public final class MessageRows {
                   : detail.getGranted() || detail.getSuccess() ? " yes" : " no")
               + ", held";
         });
+  }
+
+  /**
+   * The messages that wait for a stopped clock or travel in slow motion, in the order of the steps.
+   * Those that are no step, such as heartbeats that change nothing, come last.
+   */
+  public static List<MessageRow> inFlight(Moment moment) {
+    Set<Held> all = new LinkedHashSet<>(NextSteps.of(moment.view(), moment.nowNanos()).messages());
+    all.addAll(moment.view().heldMessages().held());
+    return all.stream().map(MessageRows::ofFlight).toList();
+  }
+
+  private static MessageRow ofFlight(Held held) {
+    RpcHeld message = held.message();
+    return new MessageRow(
+        new Selection.OfHeld(held.id()),
+        message.getReply() ? replyLabel(message) : label(message.getKind(), message.getDetail()),
+        message.getRoutine() ? Ink.DIM : Ink.WARN,
+        held.from(),
+        Map.of(held.to(), ""),
+        held.id() + " is on its way: " + HeldMessageSentences.message(message) + compared(message));
+  }
+
+  private static String replyLabel(RpcHeld reply) {
+    RpcDetail detail = reply.getDetail();
+    String vote = detail.getGranted() ? "yes" : "no";
+    return switch (detail.getTerm() == 0 ? "" : reply.getKind()) {
+      case "RequestVote" -> "vote: " + vote;
+      case "PreVote" -> "pre-vote: " + vote;
+      case "AppendEntries", "Replicate" ->
+          "append: " + (detail.getSuccess() ? "accepted" : "refused");
+      default -> reply.getKind() + " reply";
+    };
   }
 
   private static List<MessageRow> held(ClusterView view, Function<RpcHeld, String> arrow) {

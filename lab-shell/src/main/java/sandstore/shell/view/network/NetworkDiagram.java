@@ -54,7 +54,7 @@ final class NetworkDiagram {
     links();
     calls(routine);
     places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
-    HeldMarks.draw(canvas, labels, view.heldMessages(), places);
+    HeldMarks.draw(canvas, labels, moment, places);
     labels.draw(canvas);
   }
 

@@ -8,6 +8,8 @@ import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.combined.ClockPane;
+import sandstore.shell.view.combined.OfferedActions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Ink;
@@ -51,10 +53,16 @@ public final class Frame {
       drawEmpty(body, moment.live() || options.frozen());
     } else if (body.width() > 0) {
       // If z swaps view and lesson, it does not swap the panes of the view.
-      view.draw(body, moment, either ? options.with(Flag.SWAPPED, false) : options);
+      view.draw(
+          ClockPane.draw(body, moment, options),
+          moment,
+          either ? options.with(Flag.SWAPPED, false) : options);
     }
     if (options.help()) {
       ViewHelp.draw(whole, view, options.mode() == ViewOptions.Mode.LEGEND);
+    }
+    if (options.mode() == ViewOptions.Mode.CHOOSING) {
+      BreakpointMenu.draw(whole, new OfferedActions(moment, options).breakpoints());
     }
     if (below == 0) {
       bottom(canvas.part(0, height - 1, width, 1), view, options);
@@ -89,8 +97,7 @@ public final class Frame {
       bar.text(x + 2, 0, "Enter keeps it, Esc shows all", Ink.BAR);
       return;
     }
-    // In a bar that is reversed itself, a reversed name would not stand out.
-    Ink current = options.theme().look(Ink.BAR).reverse() ? Ink.STRONG : Ink.CURSOR;
+    Ink current = StatusBar.highlight(options);
     boolean wide = bar.width() >= ALL_NAMES;
     for (View view : ViewCatalog.ALL) {
       boolean here = view.equals(shown);
@@ -101,8 +108,7 @@ public final class Frame {
       bar.part(begin, 0, x - begin, 1)
           .onClick(KeyPress.of(Character.forDigit(view.info().number(), 10)));
     }
-    String keys =
-        ": command  space " + (options.frozen() ? "live" : "freeze") + "  ? help  q leave";
+    String keys = ": command  space " + (options.frozen() ? "now" : "past") + "  ? help  q leave";
     if (x + keys.length() >= bar.width()) {
       keys = wide ? "? help  q leave" : "? q leave";
     }

@@ -11,6 +11,8 @@ import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
+import sandstore.shell.view.action.ClockActions;
+import sandstore.shell.view.combined.OfferedActions;
 
 /** What each key does. A pure function from the old options to the new ones. */
 public final class KeyActions {
@@ -25,11 +27,18 @@ public final class KeyActions {
     if (options.mode() == Mode.CONFIRMING) {
       return options.with(key.is('y') ? Mode.ACTING : Mode.LOOKING);
     }
+    OfferedActions offered = new OfferedActions(moment, options);
+    if (options.mode() == Mode.CHOOSING) {
+      return offered.press(offered.breakpoints(), key).orElse(options.with(Mode.LOOKING));
+    }
     if (options.mode() == Mode.FILTERING) {
       return filter(options, key);
     }
     if (options.help()) {
       return options.with(key.is('?') && options.mode() == Mode.LEGEND ? Mode.KEYS : Mode.LOOKING);
+    }
+    if (key.is(ClockActions.MENU_KEY) && !offered.breakpoints().isEmpty()) {
+      return options.with(Mode.CHOOSING);
     }
     ViewOptions after =
         switch (key.key()) {
@@ -42,11 +51,19 @@ public final class KeyActions {
               options.frozen() && !options.view().equals(ViewCatalog.FIRST)
                   ? step(options, moment, key.is(Key.LEFT) ? -1 : 1, event -> true)
                   : inView(options, key, moment);
-          case CHARACTER -> character(options, key.character(), moment);
+          case CHARACTER ->
+              offered
+                  .press(offered.controls(), key)
+                  .orElseGet(() -> character(options, key.character(), moment));
           default -> inView(options, key, moment);
         };
     // If the view does not use Enter, Enter opens the command line, like the colon.
     return key.is(Key.ENTER) && after.equals(options) ? options.with(Mode.COMMANDING) : after;
+  }
+
+  /** The options after a click on an object. */
+  public static ViewOptions select(ViewOptions options, Selection selection, Moment moment) {
+    return new OfferedActions(moment, options.with(Mode.LOOKING)).select(selection);
   }
 
   private static ViewOptions inView(ViewOptions options, KeyPress key, Moment moment) {

@@ -12,6 +12,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.shell.view.ClockLabel;
 import sandstore.shell.view.FaultSummary;
 import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.Moment;
@@ -40,15 +41,34 @@ final class StatusBar {
 
   static void draw(Canvas bar, Moment moment, ViewOptions options) {
     bar.row(0, ' ', Ink.BAR);
-    String state = state(moment, options);
-    int end = bar.width() - state.length() - GAP;
+    String clock = clock(moment, options);
+    String state = state(moment, options, !clock.isEmpty());
+    int right = bar.width() - Math.max(1, clock.length());
+    int end = right - state.length() - 1;
     int x = 1;
     for (BarField field : fields(moment, options, end - x)) {
       if (x < end) {
         x = bar.text(x, 0, Canvas.fit(field.text, end - x), field.ink) + GAP;
       }
     }
-    bar.textTo(bar.width() - 1, 0, state, options.frozen() ? Ink.BAR_WARN : Ink.BAR_STRONG);
+    bar.textTo(right, 0, state, options.frozen() ? Ink.BAR_WARN : Ink.BAR_STRONG);
+    bar.text(right, 0, clock, highlight(options));
+  }
+
+  /** In a bar that is reversed itself, reversed text would not stand out. */
+  static Ink highlight(ViewOptions options) {
+    return options.theme().look(Ink.BAR).reverse() ? Ink.STRONG : Ink.CURSOR;
+  }
+
+  /** The clock as it is now, also while the user looks at the past of a running cluster. */
+  private static String clock(Moment moment, ViewOptions options) {
+    EventTimeline timeline = moment.timeline();
+    ClusterView view =
+        options.frozen() && !options.has(Flag.REPLAY)
+            ? timeline.viewAt(timeline.last())
+            : moment.view();
+    String label = ClockLabel.of(view.clock());
+    return label.isEmpty() ? "" : " " + label + " ";
   }
 
   private static List<BarField> fields(Moment moment, ViewOptions options, int room) {
@@ -132,17 +152,17 @@ final class StatusBar {
     return new BarField(calm ? "no faults" : "", Ink.BAR);
   }
 
-  private static String state(Moment moment, ViewOptions options) {
+  private static String state(Moment moment, ViewOptions options, boolean showsClock) {
     String as = options.as().isEmpty() ? "" : "as " + options.as() + "  ";
     if (options.has(Flag.IN_MEMORY)) {
       return "in memory ";
     }
     if (!options.frozen()) {
-      return as + (moment.live() ? "● live " : played(moment));
+      return as + (!moment.live() ? played(moment) : showsClock ? "" : "● live ");
     }
     long behind = moment.timeline().last() - moment.order();
     String later = behind > 0 ? "/" + (moment.order() + behind) : "";
-    return as + "frozen: event " + moment.order() + later + " ";
+    return as + "◂ past: event " + moment.order() + later + " ";
   }
 
   private static String played(Moment moment) {

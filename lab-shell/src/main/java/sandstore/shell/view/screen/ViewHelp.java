@@ -19,16 +19,18 @@ public final class ViewHelp {
 
   public static final List<LegendEntry> KEYS =
       List.of(
-          new LegendEntry("Tab", "the next view"),
-          new LegendEntry("z", "the lesson or the other pane, if only one fits"),
+          new LegendEntry("Tab z", "the next view; the lesson or other pane, if only one fits"),
           new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
-          new LegendEntry("space", "freezes the picture; the cluster keeps running"),
-          new LegendEntry(", .", "one step back, forward; < > to a fault or a new leader"),
-          new LegendEntry("S", "slow motion, step by step; , and . set its direction"),
+          new LegendEntry("H N", "the cluster's clock: stop it or let it run; the next step"),
+          new LegendEntry(
+              "- + U", "the clock: slower; faster; run until an election, a commit, .."),
+          new LegendEntry(
+              "space End", "the past: stay at this moment, as the cluster runs; back to now"),
+          new LegendEntry(", .", "the past: back, forward; < > to a fault or a new leader"),
+          new LegendEntry("S", "replays the past; , and . set the direction"),
+          new LegendEntry("w", "replays the last election or fault, with explanations"),
           new LegendEntry("M", "mouse off or on; with Shift, the mouse selects text"),
-          new LegendEntry("w", "walks through the last election or fault, step by step"),
-          new LegendEntry("End", "returns to the live picture"),
           new LegendEntry("/ b T", "filter events or files; heartbeats too; another theme"),
           new LegendEntry("q Esc", "leaves; Ctrl-Z suspends the lab"));
 

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import sandstore.lab.eventtext.ClockSentences;
+import sandstore.lab.step.NextSteps;
+import sandstore.lab.step.NextSteps.Timer;
+import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.network.MessageFlight;
+import sandstore.shell.view.network.MessageRow;
+import sandstore.wire.NodeId;
+
+/**
+ * Draws what can happen next while the clock is stopped or slow: each message at its place between
+ * sender and receiver, and then the timers.
+ */
+record NextRows(PictureContent content, NodeColumns columns) {
+  /** These kinds of timers show their remaining time in the column of each node. */
+  private static final Map<String, String> IN_COLUMNS =
+      Map.of("election", "election timeout", "heartbeat", "next heartbeat");
+
+  String title() {
+    return content.view().clock().isSlow()
+        ? "Messages in flight"
+        : content.options().showsPresent() ? "What can happen next" : "What could happen next";
+  }
+
+  /** How to use a list of so many rows, and what does not fit into it. */
+  String note(int rows) {
+    int hidden = content.messages().size() - rows;
+    String more = hidden > 0 ? hidden + " more" : "";
+    if (!content.options().showsPresent()) {
+      return more;
+    }
+    String hint;
+    if (content.view().clock().isSlow()) {
+      hint = "m or a click catches one";
+    } else if (content.selection() instanceof Selection.OfHeld) {
+      hint = "↑ ↓ pick another";
+    } else if (steps().isIdle()) {
+      hint = "only heartbeats; try f, or a fault";
+    } else {
+      hint =
+          steps().messages().isEmpty()
+              ? "N runs the clock to ▸"
+              : "N delivers ▸, m picks a message";
+    }
+    return more.isEmpty() ? hint : more + "; " + hint;
+  }
+
+  private NextSteps steps() {
+    return NextSteps.of(content.view(), content.moment().nowNanos());
+  }
+
+  void draw(Canvas canvas) {
+    NextSteps steps = steps();
+    List<MessageRow> messages = content.messages();
+    boolean stopped = content.view().clock().isStopped();
+    int chosen = Iterables.indexOf(messages, row -> row.id().equals(content.selection()));
+    int first = Math.max(0, chosen - canvas.height() + 1);
+    int y = 0;
+    for (MessageRow row : Iterables.limit(Iterables.skip(messages, first), canvas.height())) {
+      Canvas line = canvas.rows(y++, 1);
+      if (row.id() instanceof Selection.OfHeld id) {
+        content.view().heldMessages().held(id.id()).ifPresent(held -> message(line, row, held));
+      }
+    }
+    // In slow motion, messages come and go all the time. The timers keep their place below them.
+    Map<String, List<Timer>> kinds = stopped ? new LinkedHashMap<>() : new TreeMap<>();
+    steps.timers().stream()
+        .filter(timer -> stopped || IN_COLUMNS.containsKey(timer.kind()))
+        .forEach(
+            timer -> kinds.computeIfAbsent(timer.kind(), kind -> new ArrayList<>()).add(timer));
+    y = stopped ? y : Math.max(y, canvas.height() - kinds.size());
+    if (stopped && !steps.isIdle()) {
+      canvas.put(0, steps.messages().isEmpty() ? y : -first, '▸', Ink.TITLE);
+    }
+    for (List<Timer> timers : kinds.values()) {
+      timers(canvas.rows(y++, 1), timers);
+    }
+  }
+
+  private void message(Canvas line, MessageRow row, Held held) {
+    boolean chosen = row.id().equals(content.selection());
+    line.onClick(row.id());
+    line.fitted(1, 0, row.label(), columns.label - 3, chosen ? Ink.CURSOR : row.ink());
+    int from = columns.middle(held.from());
+    int to = columns.middle(held.to());
+    int toward = to < from ? -1 : 1;
+    int cells = Math.abs(to - from);
+    double way = MessageFlight.way(content.view(), held, content.moment().nowNanos());
+    int place = 1 + (int) Math.round(way * Math.max(0, cells - 2));
+    for (int i = 1; i < cells; i++) {
+      line.put(from + toward * i, 0, i < place ? '━' : '┄', row.ink());
+    }
+    line.put(from, 0, '●', row.ink());
+    line.put(to, 0, to < from ? '◀' : '▶', row.ink());
+    line.put(
+        from + toward * place,
+        0,
+        MessageFlight.travels(content.view(), held) ? '■' : '‖',
+        chosen ? Ink.CURSOR : row.ink());
+  }
+
+  /** Draws the timers of one kind. The first of them is the one that matters most. */
+  private void timers(Canvas line, List<Timer> timers) {
+    Timer first = timers.get(0);
+    String label = IN_COLUMNS.get(first.kind());
+    Ink ink = first.routine() ? Ink.DIM : Ink.PLAIN;
+    if (label == null || columns.width < "in 999 ms ".length()) {
+      String more = timers.size() > 1 ? " (and " + (timers.size() - 1) + " similar)" : "";
+      line.fitted(1, 0, first.line() + more, line.width() - 1, ink);
+      return;
+    }
+    line.text(1, 0, label, ink);
+    Set<NodeId> open = new HashSet<>(columns.nodes);
+    for (Timer timer : timers) {
+      if (open.remove(timer.node())) {
+        String time = "in " + ClockSentences.duration(timer.remainingNanos());
+        Canvas cell = line.part(columns.left(timer.node()), 0, columns.width - 1, 1);
+        cell.onClick(new Selection.OfNode(timer.node()));
+        cell.text(
+            Math.max(0, (cell.width() - time.length()) / 2),
+            0,
+            time,
+            timer.routine() ? Ink.DIM : timer.equals(first) ? Ink.STRONG : Ink.PLAIN);
+      }
+    }
+  }
+}
