@@ -8,6 +8,8 @@ import com.google.common.collect.Multiset;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.model.ModelRun;
@@ -23,24 +25,26 @@ final class ReferenceModelTest {
 
   @Test
   void fourThousandOperationsGiveNoDifference() throws InterruptedException {
-    compare(4_000);
+    compare(1, 4_000);
   }
 
-  @Test
+  /** In blocks, so that shards can divide them. */
+  @RepeatedTest(20)
   @Tag("prove")
-  void aMillionOperationsGiveNoDifference() throws InterruptedException {
-    compare(1_000_000);
+  void aMillionOperationsGiveNoDifference(RepetitionInfo block) throws InterruptedException {
+    int operations = 1_000_000 / block.getTotalRepetitions();
+    compare(1 + (block.getCurrentRepetition() - 1) * operations / ModelSequence.LENGTH, operations);
   }
 
-  private static void compare(int operations) throws InterruptedException {
+  private static void compare(int firstSeed, int operations) throws InterruptedException {
     Multiset<ModelStep.Kind> accepted = HashMultiset.create();
-    int seeds = operations / ModelSequence.LENGTH;
+    int lastSeed = firstSeed - 1 + operations / ModelSequence.LENGTH;
     BooleanSupplier aKindIsRare =
         () ->
             Stream.of(ModelStep.Kind.values())
                 .anyMatch(kind -> accepted.count(kind) <= operations / 1000);
-    for (int seed = 1;
-        seed <= seeds || (seed <= seeds + SPARE_SEEDS && aKindIsRare.getAsBoolean());
+    for (int seed = firstSeed;
+        seed <= lastSeed || (seed <= lastSeed + SPARE_SEEDS && aKindIsRare.getAsBoolean());
         seed++) {
       ModelSequence sequence = ModelSequence.of(seed, NodeSettings.NEWEST_FORMAT);
       if (sequence.difference(step -> accepted.add(step.kind())).isPresent()) {

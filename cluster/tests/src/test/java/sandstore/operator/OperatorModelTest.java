@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.operator.OperatorPlan;
@@ -42,10 +44,13 @@ final class OperatorModelTest {
     assertThat(done.elementSet()).containsExactlyInAnyOrder(Kind.values());
   }
 
-  @Test
+  /** In blocks, so that shards can divide them. */
+  @RepeatedTest(40)
   @Tag("prove")
-  void tenThousandSeedsBreakNoRule() throws InterruptedException {
-    assertThat(check(Long.getLong("seed", 1), Integer.getInteger("seeds", 10_000))).isNotEmpty();
+  void tenThousandSeedsBreakNoRule(RepetitionInfo block) throws InterruptedException {
+    int seeds = Math.max(1, Integer.getInteger("seeds", 10_000) / block.getTotalRepetitions());
+    long first = Long.getLong("seed", 1) + (block.getCurrentRepetition() - 1L) * seeds;
+    assertThat(check(first, seeds)).isNotEmpty();
   }
 
   @Test
