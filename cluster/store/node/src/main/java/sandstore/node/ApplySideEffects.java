@@ -23,6 +23,7 @@ import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -31,6 +32,7 @@ import sandstore.wire.transport.PeriodicTask;
  * chunks to the trash that no file version needs any more. A chunk is garbage only after the entry
  * that marks it was applied here.
  */
+@RealTime("it only batches work of the disk; the trash ages by the cluster's clock")
 final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ApplySideEffects.class);
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -10,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.proto.NodeState;
 import sandstore.wire.Channels;
-import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
@@ -25,10 +23,10 @@ final class LeaderReturn implements AutoCloseable {
   private final Channels channels;
   private final LongSupplier chosenTerm;
   private final HomeVoters voters = new HomeVoters();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("leader-return"));
+  private final ClockScheduler thread;
 
   LeaderReturn(NodeMetadata metadata, Channels channels, LongSupplier chosenTerm) {
+    this.thread = channels.clock().newScheduler("leader-return");
     this.metadata = metadata;
     this.channels = channels;
     this.chosenTerm = chosenTerm;
@@ -47,7 +45,7 @@ final class LeaderReturn implements AutoCloseable {
         NodeState.Builder state =
             NodeState.newBuilder().addAllMembers(metadata.membership().members());
         journal.describe(state);
-        voters.observe(state.build(), System.nanoTime());
+        voters.observe(state.build(), channels.clock().nanos());
         voters
             .successor(channels.self(), channels.sites(), chosenTerm.getAsLong())
             .ifPresent(journal.group().orElseThrow()::transfer);

@@ -24,6 +24,7 @@ import sandstore.node.membership.StallDetector;
 import sandstore.node.metrics.CallMeter;
 import sandstore.node.metrics.Metrics;
 import sandstore.node.metrics.NodeHealth;
+import sandstore.node.observe.Breakpoints;
 import sandstore.node.observe.EventPublisher;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.EventTextLog;
@@ -51,6 +52,7 @@ import sandstore.wire.HeldRpc;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
@@ -68,7 +70,8 @@ public final class Node implements AutoCloseable {
   private final long pid;
   private final OpenParts parts;
   private final NodeDisk nodeDisk;
-  private final NodeClock clock = new NodeClock();
+  private final ClusterClock clock;
+  private final NodeClock wallClock = new NodeClock();
   private final EventPublisher publisher;
   private final NodeNetwork network;
   private final ActiveFaultConfig faults;
@@ -120,13 +123,16 @@ public final class Node implements AutoCloseable {
     settings.listenAddress().check(); // refuses an unprotected address before any file is touched
     Tls tls = Tls.of(settings.listenAddress().credentials());
     nodeDisk = NodeDisk.open(settings, runtime.disk(), parts);
+    clock = parts.add(operator.openClock(settings));
+    var breakpoints = new Breakpoints(clock, settings.node());
     RingFile ring =
         parts.addOutput(
             RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
     publisher =
-        parts.addOutput(new EventPublisher(settings.node(), nodeDisk.incarnation(), ring, clock));
-    EventReporter reporter = new EventTextLog(publisher);
-    network = NodeNetwork.open(settings, tls, reporter, parts);
+        parts.addOutput(
+            new EventPublisher(settings.node(), nodeDisk.incarnation(), ring, wallClock));
+    EventReporter reporter = breakpoints.observing(new EventTextLog(publisher));
+    network = NodeNetwork.open(settings, tls, clock, reporter, parts);
     faults =
         new ActiveFaultConfig(
             settings.node(),
@@ -134,15 +140,20 @@ public final class Node implements AutoCloseable {
             network.channels(),
             nodeDisk.faultyDisk(),
             nodeDisk.disk(),
-            clock,
+            wallClock,
             reporter);
     operator.configure(faults, nodeDisk.faultConfig());
-    differences = new ReplicaDifferences(settings.node());
+    differences = new ReplicaDifferences(settings.node(), clock);
     health =
         new NodeHealth(
-            runtime.disk(), settings.folder(), ChunkStore.RESERVED_BYTES + settings.chunkSize());
+            runtime.disk(),
+            settings.folder(),
+            ChunkStore.RESERVED_BYTES + settings.chunkSize(),
+            clock);
     EventReporter storageReporter = health.observing(differences.observing(reporter));
-    chunks = ChunkStore.open(nodeDisk.disk(), settings.folder().resolve("chunks"), storageReporter);
+    chunks =
+        ChunkStore.open(
+            nodeDisk.disk(), settings.folder().resolve("chunks"), storageReporter, clock::nanos);
     metadata =
         NodeMetadata.open(
             settings,
@@ -156,7 +167,7 @@ public final class Node implements AutoCloseable {
               runtime.fatal().run();
             },
             parts);
-    slowWriters = new SlowNodeTracker(reporter, network.channels()::sites);
+    slowWriters = new SlowNodeTracker(reporter, network.channels()::sites, clock);
     placement = PlacementPolicy.named(settings.placement());
     copies = new ClusterCopies(settings.replicas(), settings.minReplicas(), faults::copies);
     scheduler =
@@ -168,7 +179,7 @@ public final class Node implements AutoCloseable {
             chunks,
             differences,
             network.channels(),
-            health.observing(publisher),
+            breakpoints.observing(health.observing(publisher)),
             faults::repair,
             copies);
   }
@@ -191,7 +202,7 @@ public final class Node implements AutoCloseable {
     parts.add(scheduler).start(() -> health.checkDisk(logged));
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
-      parts.add(new ReplicaRegistration(settings.node(), metadata)).start();
+      parts.add(new ReplicaRegistration(settings.node(), metadata, clock)).start();
       if (!network.channels().sites().isEmpty()) {
         parts.add(new LeaderReturn(metadata, network.channels(), faults::chosenTerm)).start();
       }
@@ -206,13 +217,13 @@ public final class Node implements AutoCloseable {
     UnsafeJournal journal = metadata.journal();
     Membership membership = metadata.membership();
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
-    ReadLease lease = new ReadLease(clock, settings.electionTimeout());
+    ReadLease lease = new ReadLease(wallClock, settings.electionTimeout());
     faults.listen(rule -> switchOffChecks(rule, fencing, lease));
     faults.listen(rule -> metadata.setStarting(faults.isStarting()));
     faults.listen(rule -> chunks.limitWrites(rule.getDiskLimit()));
 
     NamespaceAccess access =
-        new NamespaceAccess(self, journal, clock, faults::format, channels::sites);
+        new NamespaceAccess(self, journal, wallClock, faults::format, channels::sites);
     CallMeter meter = new CallMeter();
     List<BindableService> services =
         List.of(
@@ -238,7 +249,7 @@ public final class Node implements AutoCloseable {
             new ClusterEndpoint(settings, membership, journal),
             new MemberEndpoint(access, membership, scheduler),
             new FaultEndpoint(
-                sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
+                sent -> operator.obey(faults, sent), journal, network.linkGate().holds(), clock),
             new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
             new AdminEndpoint(
                 new Metrics(

@@ -55,7 +55,8 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
     parts.add(membership);
     parts.add(effects);
     var context =
-        new JournalContext(settings, disk.disk(), reporter, effects, fatal, disk.incarnation());
+        new JournalContext(
+            settings, disk.disk(), reporter, effects, fatal, disk.incarnation(), channels.clock());
     Journal created = topology.journal(context, channels, membership);
     obey(created, ActiveFaultConfig.ruleFor(disk.faultConfig(), settings.node()));
     created.suspendElectionTimers(disk.faultConfig().getStarting());

@@ -12,6 +12,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -28,11 +29,12 @@ record NodeNetwork(
     PeerActivity peerActivity,
     RpcTap rpcTap,
     Channels channels) {
-  static NodeNetwork open(NodeSettings settings, Tls tls, EventReporter reporter, OpenParts parts)
+  static NodeNetwork open(
+      NodeSettings settings, Tls tls, ClusterClock clock, EventReporter reporter, OpenParts parts)
       throws IOException {
     byte[] tokenFile = new SystemDisk().readAll(settings.tokenFile());
     Token token = new Token(new String(tokenFile, StandardCharsets.US_ASCII).strip());
-    LinkGate linkGate = new LinkGate();
+    LinkGate linkGate = new LinkGate(clock);
     PeerActivity peerActivity = new PeerActivity();
     RpcReporter rpcReporter =
         parts.add(new RpcReporter(reporter, Topology.named(settings.topology()).describer()));

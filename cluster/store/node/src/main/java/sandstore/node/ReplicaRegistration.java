@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +18,9 @@ import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.proto.Registration;
 import sandstore.wire.NodeId;
-import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
@@ -37,8 +37,7 @@ final class ReplicaRegistration implements AutoCloseable {
   private final Journal journal;
   private final Membership membership;
   private final OwnState ownHeartbeat;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("registrar"));
+  private final ClockScheduler thread;
   private volatile RegisteredReplicas registeredReplicas = RegisteredReplicas.NOTHING;
 
   // used only on the thread
@@ -48,7 +47,8 @@ final class ReplicaRegistration implements AutoCloseable {
   /** The last heartbeat of a node, and the index that it had acknowledged to this leader. */
   private record Observation(HeartbeatRequest heartbeat, long acknowledged) {}
 
-  ReplicaRegistration(NodeId self, NodeMetadata metadata) {
+  ReplicaRegistration(NodeId self, NodeMetadata metadata, ClusterClock clock) {
+    this.thread = clock.newScheduler("registrar");
     this.self = self;
     this.journal = metadata.journal();
     this.membership = metadata.membership();
@@ -61,6 +61,7 @@ final class ReplicaRegistration implements AutoCloseable {
             thread, this::register, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  @RealTime("log entries carry the time of day")
   private void register() {
     try {
       if (!journal.leads()) {

@@ -13,6 +13,7 @@ import sandstore.proto.PlanUploadResponse;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** What a leader does for a client, without gRPC: the real plan, verification and proposal. */
 public record MemoryEndpoints(UploadPlanner planner, RepairPeers peers) {
@@ -33,7 +34,9 @@ public record MemoryEndpoints(UploadPlanner planner, RepairPeers peers) {
             .join();
     var deduplication =
         new Deduplication(
-            planner.access(), new ContentVerification(peers, planner::abilities, minimum));
+            planner.access(),
+            new ContentVerification(peers, planner::abilities, minimum),
+            ClusterClock.REAL);
     requireSuccess(
         deduplication.propose(inNewSession(Operation.newBuilder().setCommitFile(verified))));
   }

@@ -25,6 +25,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * The chunks on one node's disk. Thread-safe: any number of writers and readers can work at the
@@ -79,10 +80,11 @@ public final class ChunkStore {
    * @param folder only for this store; created if it does not exist
    */
   public static ChunkStore open(Disk disk, Path folder, EventReporter reporter) throws IOException {
-    return open(disk, folder, reporter, System::nanoTime);
+    return open(disk, folder, reporter, ClusterClock.REAL::nanos);
   }
 
-  static ChunkStore open(Disk disk, Path folder, EventReporter reporter, LongSupplier nanos)
+  /** Opens a store whose trash ages by this monotonic clock, in nanoseconds. */
+  public static ChunkStore open(Disk disk, Path folder, EventReporter reporter, LongSupplier nanos)
       throws IOException {
     ChunkFiles files = new ChunkFiles(disk, folder);
     files.clearTemporaries();

@@ -6,11 +6,13 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.RealTime;
 
 /**
  * The queue of a disk that stores only so many chunks a second ({@code disk NODE limit N}). It
  * serves writes in order, and does not know whether their clients still wait. Thread-safe.
  */
+@RealTime("a disk finishes its work during a stop")
 final class WriteQueue {
   private static final int MAX_WAITING = 30;
 

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.clock.RealTime;
 
 /**
  * A disk with faults that the lab sets: it is full, slow, or fails. The fault can change at any
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The error messages are those of the operating system, so callers handle them in the same way.
  */
+@RealTime("a disk finishes its work during a stop")
 public final class FaultyDisk extends ForwardingDisk {
   /** Free bytes of a disk that is not full. */
   public static final long NO_LIMIT = Long.MAX_VALUE;

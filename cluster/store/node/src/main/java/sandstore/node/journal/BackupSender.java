@@ -10,7 +10,6 @@ import sandstore.wire.NodeId;
 
 /** The primary's thread for one backup: sends what that backup lacks, one request at a time. */
 final class BackupSender implements AutoCloseable {
-  private static final long RETRY_MILLIS = 50;
 
   private final PrimaryBackupJournal journal;
   private final Channels channels;
@@ -34,7 +33,7 @@ final class BackupSender implements AutoCloseable {
       while (!closed) {
         ReplicateRequest request = journal.awaitWork(backup);
         if (!send(request)) {
-          journal.pause(RETRY_MILLIS);
+          journal.pause();
         }
       }
     } catch (IOException e) {

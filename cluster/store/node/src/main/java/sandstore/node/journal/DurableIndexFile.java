@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Records which entries of a log are durable. A log that has fewer entries is damaged.
@@ -19,6 +20,7 @@ import sandstore.wire.checksum.Crc32c;
  * slot that is being forced, so a torn write leaves a valid slot. A background thread forces the
  * file.
  */
+@RealTime("a disk finishes its work during a stop")
 final class DurableIndexFile implements Closeable {
   /**
    * @param generation segments of other generations are obsolete

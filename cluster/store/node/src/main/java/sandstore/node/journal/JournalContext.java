@@ -3,7 +3,9 @@ package sandstore.node.journal;
 import java.util.function.Consumer;
 import sandstore.node.disk.Disk;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.observe.Breakpoints;
 import sandstore.node.observe.EventReporter;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -21,7 +23,23 @@ public record JournalContext(
     EventReporter reporter,
     Consumer<Namespace.Effect> effects,
     Runnable fatal,
-    long incarnation) {
+    long incarnation,
+    ClusterClock clock) {
+  /** Creates a context on real time. */
+  public JournalContext(
+      NodeSettings settings,
+      Disk disk,
+      EventReporter reporter,
+      Consumer<Namespace.Effect> effects,
+      Runnable fatal,
+      long incarnation) {
+    this(settings, disk, reporter, effects, fatal, incarnation, ClusterClock.REAL);
+  }
+
+  public Breakpoints breakpoints() {
+    return new Breakpoints(clock, settings.node());
+  }
+
   public JournalEvents events() {
     return new JournalEvents(reporter);
   }

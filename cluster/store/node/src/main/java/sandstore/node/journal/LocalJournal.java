@@ -23,6 +23,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -175,6 +176,7 @@ public final class LocalJournal implements Journal {
       outcomes.add(new Outcome(step.result(), index, TERM));
       effects.addAll(step.effects());
     }
+    context.breakpoints().committed(namespace.lastIndex());
     applied = namespace;
     effects.forEach(context.effects());
     events.applied(namespace);
@@ -255,6 +257,7 @@ public final class LocalJournal implements Journal {
 
   /** Finishes the current batch, and refuses the waiting operations. */
   @Override
+  @RealTime("a node must be able to end during a stop")
   public void close() {
     queue.close(Failure.Code.UNREACHABLE, self + " is stopping");
     try {

@@ -6,8 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,8 +25,9 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.settings.NodeSettings;
-import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
@@ -64,8 +64,7 @@ public final class PrimaryBackupJournal implements Journal {
   private final JournalEvents events;
   private final FencingReporter fencing;
   private final List<BackupSender> senders = new ArrayList<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("primary-backup"));
+  private final ClockScheduler timer;
 
   // All below is guarded by this object's monitor.
   private @Nullable ReplicaState replica; // set by start()
@@ -75,6 +74,7 @@ public final class PrimaryBackupJournal implements Journal {
 
   public PrimaryBackupJournal(JournalContext context, Channels channels, Membership membership) {
     this.context = context;
+    this.timer = context.clock().newScheduler("primary-backup");
     this.settings = context.settings();
     this.channels = channels;
     this.membership = membership;
@@ -88,9 +88,16 @@ public final class PrimaryBackupJournal implements Journal {
     for (NodeId peer : settings.others()) {
       senders.add(new BackupSender(this, channels, peer, settings.electionTimeout().toMillis()));
     }
-    var unused =
+    Future<?> ticks =
         PeriodicTask.withFixedDelay(
             timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    context.clock().addTimers(() -> takeover(ClockScheduler.dueNanos(ticks)));
+  }
+
+  private synchronized List<NamedTimer> takeover(long nextTickNanos) {
+    return !closed && leading == null && replica().decideFailover().takesOver()
+        ? List.of(new NamedTimer(NamedTimer.Kind.ELECTION, "", nextTickNanos))
+        : List.of();
   }
 
   private ReplicaState replica() {
@@ -194,8 +201,10 @@ public final class PrimaryBackupJournal implements Journal {
     }
   }
 
-  synchronized void pause(long millis) throws InterruptedException {
-    wait(millis);
+  /** Blocks until the next tick, or until something else has changed. */
+  @SuppressWarnings("WaitNotInLoop") // an early retry does no harm
+  synchronized void pause() throws InterruptedException {
+    wait();
   }
 
   synchronized void answered(NodeId backup, ReplicateRequest request, ReplicateResponse response)

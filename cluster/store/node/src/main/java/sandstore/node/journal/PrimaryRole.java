@@ -157,6 +157,9 @@ final class PrimaryRole {
             .mapToLong(progress::match)
             .toArray();
     long upTo = AckRule.acknowledgedUpTo(replica.log().lastIndex(), onBackups);
+    if (upTo > needed()) {
+      replica.breakpoints().committed(upTo);
+    }
     commitIndex = Math.max(commitIndex, upTo);
     replica.log().applyUpTo(upTo, this::acknowledge);
   }

@@ -1,22 +1,24 @@
 package sandstore.node.journal;
 
-import com.google.common.base.Stopwatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.membership.Membership;
+import sandstore.node.observe.Breakpoints;
 import sandstore.proto.Failure;
 import sandstore.proto.Health;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.Role;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -30,7 +32,9 @@ final class ReplicaState implements Closeable {
   private final JournalEvents events;
   private final ViewNumberFile viewFile;
   private final AppliedLog log;
-  private final Stopwatch ownerBehind = Stopwatch.createUnstarted();
+  private final ClusterClock clock;
+  private final Breakpoints breakpoints;
+  private OptionalLong ownerBehindSince = OptionalLong.empty();
   private @Nullable NodeId primary;
   private boolean inSync;
   private long highestSeen;
@@ -44,6 +48,8 @@ final class ReplicaState implements Closeable {
   ReplicaState(JournalContext context, Membership membership) throws IOException {
     this.settings = context.settings();
     this.membership = membership;
+    this.clock = context.clock();
+    this.breakpoints = context.breakpoints();
     this.events = context.events();
     Disk disk = context.disk();
     Path folder = settings.folder().resolve("journal");
@@ -66,6 +72,10 @@ final class ReplicaState implements Closeable {
 
   List<NodeId> others() {
     return settings.others();
+  }
+
+  Breakpoints breakpoints() {
+    return breakpoints;
   }
 
   AppliedLog log() {
@@ -221,11 +231,12 @@ final class ReplicaState implements Closeable {
   private boolean hasOwnerLostItsView() {
     HeartbeatState owner = stateOf(ownerOf(view()));
     if (!inSync || owner == null || owner.inSyncReplicas().view() >= view()) {
-      ownerBehind.reset();
-    } else if (!ownerBehind.isRunning()) {
-      ownerBehind.start();
+      ownerBehindSince = OptionalLong.empty();
+      return false;
     }
-    return ownerBehind.elapsed().compareTo(settings.suspicionTimeout().multipliedBy(2)) > 0;
+    long now = clock.nanos();
+    ownerBehindSince = OptionalLong.of(ownerBehindSince.orElse(now));
+    return now - ownerBehindSince.getAsLong() > 2 * settings.suspicionTimeout().toNanos();
   }
 
   /** Starts a new view with this node as its primary. */
@@ -233,7 +244,7 @@ final class ReplicaState implements Closeable {
     long newView = viewFile.nextFor(self(), highestSeen);
     enter(new InSyncReplicas(newView, 1, decision.inSync()));
     highestSeen = newView;
-    ownerBehind.reset();
+    ownerBehindSince = OptionalLong.empty();
     primary = self();
     inSync = true;
     events.termAdvanced(newView);

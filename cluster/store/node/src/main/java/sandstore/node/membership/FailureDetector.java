@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import sandstore.proto.Health;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.NamedTimer;
 
 /**
  * Derives each peer's health from how long it has been silent. A peer that was never heard is not
@@ -86,6 +88,22 @@ final class FailureDetector {
           }
         });
     return changes;
+  }
+
+  /** When each peer's health gets worse if it stays silent. */
+  List<NamedTimer> timeouts() {
+    List<NamedTimer> timers = new ArrayList<>();
+    peers.forEach(
+        (id, peer) -> {
+          boolean alive = peer.health == Health.ALIVE;
+          long due =
+              Math.max(peer.heardMillis, countsFromMillis) + (alive ? suspectMillis : deadMillis);
+          if (peer.health != Health.DEAD) {
+            var kind = alive ? NamedTimer.Kind.SUSPICION : NamedTimer.Kind.DEATH;
+            timers.add(new NamedTimer(kind, id.name(), TimeUnit.MILLISECONDS.toNanos(due)));
+          }
+        });
+    return timers;
   }
 
   private static List<Change> become(NodeId id, Peer peer, Health health, long silent) {

@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -32,8 +31,9 @@ import sandstore.proto.Member;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.settings.NodeSettings;
-import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
 /** Sends and receives heartbeats, and reports changes in the health of peers. */
@@ -80,8 +80,7 @@ public final class Membership implements AutoCloseable {
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile BiConsumer<NodeId, String> refused = (peer, objection) -> {};
   private volatile Consumer<HeartbeatRequest> heard = state -> {};
-  private final ScheduledExecutorService beat =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("membership"));
+  private final ClockScheduler beat;
 
   /** Creates it without starting it. {@code self} supplies this node's state for each heartbeat. */
   public Membership(
@@ -93,6 +92,7 @@ public final class Membership implements AutoCloseable {
       HeartbeatSchedule schedule) {
     this.settings = settings;
     this.channels = channels;
+    this.beat = channels.clock().newScheduler("membership");
     this.events = events;
     this.self = self;
     long timeout = settings.suspicionTimeout().toMillis();
@@ -147,13 +147,27 @@ public final class Membership implements AutoCloseable {
     synchronized (detector) {
       detector.begin(now() + firstMillis);
     }
-    var unused =
+    Future<?> beats =
         PeriodicTask.atFixedRate(
             beat, this::beat, firstMillis, intervalMillis, TimeUnit.MILLISECONDS);
+    channels.clock().addTimers(() -> timers(ClockScheduler.dueNanos(beats)));
   }
 
-  private static long now() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  /**
+   * The detector runs with the heartbeats, so a peer's health changes at the first beat after its
+   * timeout.
+   */
+  private List<NamedTimer> timers(long nextBeatNanos) {
+    long interval = TimeUnit.MILLISECONDS.toNanos(intervalMillis);
+    synchronized (detector) {
+      return detector.timeouts().stream()
+          .map(timer -> timer.atNextCheck(nextBeatNanos, interval))
+          .toList();
+    }
+  }
+
+  private long now() {
+    return channels.clock().millis();
   }
 
   private void beat() {

@@ -1,7 +1,6 @@
 package sandstore.node.membership;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
@@ -11,6 +10,7 @@ import sandstore.proto.NodeJudged;
 import sandstore.proto.Waited;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
@@ -22,20 +22,23 @@ public final class SlowNodeTracker {
 
   private static final long PLAN_MILLIS = 100;
 
+  private final ClusterClock clock;
   private final EventReporter events;
   private final Supplier<SiteMap> sites;
   private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
-  private long judgedMillis = now() - PLAN_MILLIS;
+  private long judgedMillis;
 
-  public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites) {
+  public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites, ClusterClock clock) {
+    this.clock = clock;
+    this.judgedMillis = clock.millis() - PLAN_MILLIS;
     this.sites = sites;
     this.events = events;
   }
 
   /** Records the report, and returns the nodes that are slow now. */
   public synchronized LatencyVerdict reported(LatencyReport report) {
-    long now = now();
+    long now = clock.millis();
     for (Waited w : report.getWaitedList()) {
       NodeId node = new NodeId(w.getNode());
       if (node.isNode()
@@ -51,9 +54,9 @@ public final class SlowNodeTracker {
 
   /** Evaluates the samples, and returns the slow nodes, sorted. */
   public synchronized List<NodeId> slow() {
-    judgedMillis = now();
+    judgedMillis = clock.millis();
     detector.allowDistance(1000L * sites.get().longestRttMillis());
-    List<SlowNodeDetector.Change> changes = detector.judge(now());
+    List<SlowNodeDetector.Change> changes = detector.judge(clock.millis());
     known = detector.slow();
     changes.forEach(this::reportChange);
     return known;
@@ -61,7 +64,7 @@ public final class SlowNodeTracker {
 
   /** Like {@link #slow}, but under load many plans share one evaluation. Each report causes one. */
   public synchronized List<NodeId> slowForPlan() {
-    return now() - judgedMillis < PLAN_MILLIS ? known : slow();
+    return clock.millis() - judgedMillis < PLAN_MILLIS ? known : slow();
   }
 
   /**
@@ -75,9 +78,5 @@ public final class SlowNodeTracker {
     var judged = NodeJudged.newBuilder().setPeer(change.node().name()).setSlow(change.slow());
     judged.setP99Micros(change.p99Micros()).setLimitMicros(change.limitMicros());
     events.report(Event.newBuilder().setNodeJudged(judged));
-  }
-
-  private static long now() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 }

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -17,6 +18,7 @@ import sandstore.wire.transport.PeriodicTask;
  * Reports that this process did not run, from a timer that fires late. For its peers, a stalled
  * node looks dead. Only the timer's thread calls it.
  */
+@RealTime("a stall is a fault of the machine")
 public final class StallDetector {
   private static final Path SCHEDULER_STATISTICS = Path.of("/proc/thread-self/schedstat");
 

@@ -15,8 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import sandstore.proto.DataFrame;
 import sandstore.proto.WriteFrame;
+import sandstore.wire.clock.RealTime;
 
 /** Counts the calls that this node serves, by method. */
+@RealTime("metrics measure the machine")
 public final class CallMeter implements ServerInterceptor {
   private final Map<String, CallCounts> byMethod = new ConcurrentHashMap<>();
 

@@ -12,8 +12,10 @@ import sandstore.proto.MetricTag;
 import sandstore.proto.MetricsResponse;
 import sandstore.proto.NodeState;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.RealTime;
 
 /** The metrics of this node, for the command {@code metrics}. Thread-safe. */
+@RealTime("metrics measure the machine")
 public record Metrics(
     NodeId self,
     CallMeter meter,

@@ -11,6 +11,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.DiskSpaceChanged;
 import sandstore.proto.Event;
 import sandstore.proto.ReplicationCounted;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * What an operator must know about a node: a full disk, the reason for a halt, and endangered
@@ -20,6 +21,7 @@ public final class NodeHealth {
   /** A leader repeats its count every second. An older count is from a former leadership. */
   private static final long COUNT_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private final ClusterClock clock;
   private final Disk disk;
   private final Path folder;
   private final long neededBytes;
@@ -34,7 +36,8 @@ public final class NodeHealth {
    * @param disk the real disk, without injected faults
    * @param neededBytes the disk counts as full if it has less free space
    */
-  public NodeHealth(Disk disk, Path folder, long neededBytes) {
+  public NodeHealth(Disk disk, Path folder, long neededBytes, ClusterClock clock) {
+    this.clock = clock;
     this.disk = disk;
     this.folder = folder;
     this.neededBytes = neededBytes;
@@ -49,7 +52,7 @@ public final class NodeHealth {
             lastFailure =
                 event.getQuarantined().getWhat() + ": " + event.getQuarantined().getReason();
         case REPLICATION_COUNTED -> {
-          countedNanos = System.nanoTime();
+          countedNanos = clock.nanos();
           count = Optional.of(event.getReplicationCounted());
         }
         default -> {}
@@ -86,6 +89,6 @@ public final class NodeHealth {
 
   /** Empty unless this node leads. */
   Optional<ReplicationCounted> replication() {
-    return count.filter(unused -> System.nanoTime() - countedNanos < COUNT_LIFETIME_NANOS);
+    return count.filter(unused -> clock.nanos() - countedNanos < COUNT_LIFETIME_NANOS);
   }
 }

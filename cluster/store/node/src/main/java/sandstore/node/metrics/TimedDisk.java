@@ -6,9 +6,11 @@ import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.node.disk.ForwardingDisk;
 import sandstore.node.disk.ForwardingFile;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DurationHistogram;
 
 /** Measures how long each fsync of a file takes. */
+@RealTime("metrics measure the machine")
 public final class TimedDisk extends ForwardingDisk {
   final DurationHistogram fsyncs = new DurationHistogram();
 

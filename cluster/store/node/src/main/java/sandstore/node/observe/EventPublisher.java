@@ -10,6 +10,7 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.events.EventLogFile;
 import sandstore.wire.events.IdleEvents;
 
@@ -29,6 +30,7 @@ import sandstore.wire.events.IdleEvents;
  * moment, so checks that look for this skip marked events. While the node is quiet, the state is
  * exact; {@link #capture} tries a few times to get an exact one.
  */
+@RealTime("events must reach the lab during a stop")
 public final class EventPublisher implements EventReporter, Closeable {
   /** The maximum number of events in the queue of one subscriber. */
   static final int QUEUE = 8192;

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.Failures;
 import sandstore.wire.events.IdleEvents;
 import sandstore.wire.transport.DaemonThreads;
@@ -26,6 +27,7 @@ import sandstore.wire.transport.DaemonThreads;
  *
  * <p>The lab can ask to defer {@link IdleEvents}. They then wait in the queue, and wake no thread.
  */
+@RealTime("events must reach the lab during a stop")
 final class EventSubscriber implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(EventSubscriber.class);
 

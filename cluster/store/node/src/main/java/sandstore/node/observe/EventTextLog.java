@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import sandstore.proto.Event;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Writes each event as a line into the node's log. The name of the logger is the subject of the
@@ -17,6 +18,7 @@ import sandstore.proto.Event;
  * sessions}; trace for {@code calls}. Under load it writes only some lines about files and copied
  * chunks, with the number of skipped ones. Thread-safe.
  */
+@RealTime("events must reach the lab during a stop")
 public final class EventTextLog implements EventReporter {
   private static final int FILE_LINES_PER_SECOND = 50;
   private static final String PREFIX = "sandstore.story.";

@@ -18,6 +18,7 @@ import sandstore.proto.RpcSent;
 import sandstore.proto.WriteResult;
 import sandstore.wire.HeldRpc;
 import sandstore.wire.RpcTap;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
@@ -29,6 +30,7 @@ import sandstore.wire.transport.DaemonThreads;
  * <p>If it has reported that an RPC was sent, it also reports the end, so that no finished RPC
  * seems to be in flight. Of a stream of replies it reports the first, and counts the others.
  */
+@RealTime("events must reach the lab during a stop")
 public final class RpcReporter implements RpcTap, Closeable {
   private static final long FLUSH_MILLIS = 200;
   private static final int MAX_IN_FLIGHT = 10_000;

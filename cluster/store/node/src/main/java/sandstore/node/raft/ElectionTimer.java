@@ -65,18 +65,23 @@ final class ElectionTimer {
    * @return true once for each election that the node must start
    */
   boolean hasExpired(long nowMillis, long lastContactMillis, boolean leaderKnown) {
-    if (starting && (leaderKnown || nowMillis > startupEnd)) {
-      starting = false;
-      reset(lastContactMillis);
-    } else if (lastContactMillis > lastContact) {
-      reset(lastContactMillis);
-    }
+    update(nowMillis, lastContactMillis, leaderKnown);
     if (nowMillis < due) {
       return false;
     }
     due = nowMillis + randomized(retried ? timeout() : timeout() / SHORT_WAIT_DIVISOR);
     retried = true;
     return true;
+  }
+
+  /** Brings {@link #dueMillis} up to date. The arguments are those of {@link #hasExpired}. */
+  void update(long nowMillis, long lastContactMillis, boolean leaderKnown) {
+    if (starting && (leaderKnown || nowMillis > startupEnd)) {
+      starting = false;
+      reset(lastContactMillis);
+    } else if (lastContactMillis > lastContact) {
+      reset(lastContactMillis);
+    }
   }
 
   /** Delays the timer, because this node granted a pre-vote at that time. */

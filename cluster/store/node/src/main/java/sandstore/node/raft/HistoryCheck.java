@@ -267,8 +267,8 @@ final class HistoryCheck {
               var unused =
                   answer.thenAcceptAsync(said -> judge(peer, said, known.get(peer)), executor);
             });
-    CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
-        .execute(() -> asking.set(false));
+    var unusedTimer =
+        channels.clock().schedule(() -> asking.set(false), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void judge(NodeId peer, VouchResponse answer, @Nullable Suspect suspect) {

@@ -15,12 +15,14 @@ import org.slf4j.LoggerFactory;
 import sandstore.node.disk.Disk;
 import sandstore.proto.SavedHistory;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.clock.RealTime;
 
 /**
  * The file {@code history}: what a node knows of its own log and of its peers' starts. No request
  * waits for it, so it may be a moment behind. A node that lacks it detects less, and Raft itself
  * does not need it. So no failure here stops the node. Thread-safe.
  */
+@RealTime("a disk finishes its work during a stop")
 final class HistoryFile {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
 

@@ -3,11 +3,13 @@ package sandstore.node.raft;
 import sandstore.node.journal.JournalEvents;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Reports the commit index and the applied index. The first change after a pause is reported at
  * once. Later changes are reported every 50 ms, because a higher index implies the lower ones.
  */
+@RealTime("events must reach the lab during a stop")
 final class LogProgressReporter {
   private static final long PAUSE_NANOS = 50_000_000;
 

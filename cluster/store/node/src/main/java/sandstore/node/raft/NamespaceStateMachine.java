@@ -44,6 +44,7 @@ final class NamespaceStateMachine extends StateMachineAdapter {
   private final LogProgressReporter progress;
   private final FailStop failStop;
   private final Executor executor;
+  private final Runnable onCommit;
   private volatile State state = new State(Namespace.EMPTY, 0);
 
   NamespaceStateMachine(
@@ -52,7 +53,9 @@ final class NamespaceStateMachine extends StateMachineAdapter {
       RoleReporter roles,
       LogProgressReporter progress,
       FailStop failStop,
-      Executor executor) {
+      Executor executor,
+      Runnable onCommit) {
+    this.onCommit = onCommit;
     this.reporter = reporter;
     this.effects = effects;
     this.roles = roles;
@@ -67,6 +70,7 @@ final class NamespaceStateMachine extends StateMachineAdapter {
 
   @Override
   public void onApply(Iterator entries) {
+    onCommit.run();
     while (entries.hasNext()) {
       ByteBuffer data = entries.getData();
       if (entries.getIndex() > state.index()
@@ -184,7 +188,9 @@ final class NamespaceStateMachine extends StateMachineAdapter {
   }
 
   @Override
-  public void onConfigurationCommitted(Configuration configuration) {}
+  public void onConfigurationCommitted(Configuration configuration) {
+    onCommit.run();
+  }
 
   @Override
   public void onError(RaftException e) {

@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Batches concurrent operations for the log. JRaft writes, forces and sends a batch at once, and
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
  *
  * @param <T> an operation
  */
+@RealTime("batching must continue during a stop")
 final class ProposalBatcher<T> {
   /** Batching begins at this number of operations in flight. */
   private static final int MIN_BATCH = 4;

@@ -38,6 +38,8 @@ import sandstore.proto.Operation;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.events.IdleEvents;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
@@ -86,6 +88,7 @@ public final class RaftJournal implements Journal {
   private volatile @Nullable RaftMember lastMember;
 
   private volatile @Nullable ReadIndex readIndex;
+  private volatile @Nullable CommitBreakpoint commits;
 
   /** Answers in place of this journal, after its peers have made the node leave Raft. */
   private volatile @Nullable QuarantinedJournal quarantined;
@@ -97,6 +100,7 @@ public final class RaftJournal implements Journal {
     this(context, channels, SnapshotPolicy.DEFAULT);
   }
 
+  @RealTime("polls and batches must continue during a stop")
   RaftJournal(JournalContext context, Channels channels, SnapshotPolicy policy) {
     this.context = context;
     this.settings = context.settings();
@@ -104,7 +108,7 @@ public final class RaftJournal implements Journal {
     this.self = Peers.of(settings.node(), settings.generation());
     EventReporter reporter = this::report;
     this.failStop = new FailStop(reporter, context.fatal());
-    this.roles = new RoleReporter(self, reporter);
+    this.roles = new RoleReporter(self, context.clock(), reporter);
     this.replication = new ReplicationProgress(reporter);
     this.progress = new LogProgressReporter(reporter);
     var pool = (ThreadPoolExecutor) Executors.newCachedThreadPool(new DaemonThreads("raft"));
@@ -115,9 +119,12 @@ public final class RaftJournal implements Journal {
     this.ticks = new ActivityPoll(timer, TICK_MILLIS, TICKS_AFTER_ACTIVITY, tick);
     this.batcher = new ProposalBatcher<>(timer, this::append);
     this.machine =
-        new NamespaceStateMachine(reporter, context.effects(), roles, progress, failStop, executor);
+        new NamespaceStateMachine(
+            reporter, context.effects(), roles, progress, failStop, executor, this::checkCommit);
     Runnable onPreVote = () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted);
-    var listener = new RaftMessageListener(roles, replication, onPreVote, ticks::wake);
+    var listener =
+        new RaftMessageListener(
+            roles, replication, onPreVote, ticks::wake, this::checkCommit, context.clock());
     long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
     JournalEvents events = new JournalEvents(reporter);
     var requests =
@@ -164,6 +171,18 @@ public final class RaftJournal implements Journal {
   private @Nullable PeerStateReader stateReader() {
     RaftMember m = member;
     return m == null ? null : m.stateReader();
+  }
+
+  private void checkCommit() {
+    CommitBreakpoint breakpoint = commits;
+    if (breakpoint != null) {
+      breakpoint.check();
+    }
+  }
+
+  private List<NamedTimer> pendingTimers() {
+    RaftMember m = member;
+    return m == null ? List.of() : m.pendingTimers();
   }
 
   private boolean canAppendAtOnce(AppendEntriesRequest request) {
@@ -214,18 +233,22 @@ public final class RaftJournal implements Journal {
     options.setServiceFactory(files);
     // JRaft only checks that the address is known. It stays, because clusters in one JVM share it.
     NodeManager.getInstance().addAddress(self.getEndpoint());
+    var timers = new RaftTimers(settings, context.clock());
     boolean joined = false;
     try {
-      joined = node.init(options);
+      joined = ClockTimerFactory.init(timers, () -> node.init(options));
     } finally {
       if (!joined) {
+        timers.shutdown();
         files.log().close();
       }
     }
     if (!joined) {
       throw new IOException("raft did not start; the node's log file says why");
     }
-    var electionTimeout = settings.electionTimeout();
+    options.stretchTimeouts(context.clock());
+    commits = new CommitBreakpoint(node, context.breakpoints());
+    context.clock().addTimers(this::pendingTimers);
     RaftMember started =
         new RaftMember(
             node,
@@ -236,10 +259,11 @@ public final class RaftJournal implements Journal {
             progress,
             policy,
             history,
-            electionTimeout,
+            timers,
             settings.elections());
     readIndex =
         new ReadIndex(
+            context.clock(),
             answer -> node.readIndex(NO_CONTEXT, answer),
             () -> node.getLeaderId() != null,
             EventLoops.SHARED, // it gets the reads and the replies, so no other thread must wake

@@ -11,12 +11,14 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,8 +35,12 @@ import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.settings.ElectionMode;
+import sandstore.wire.settings.NodeSettings;
 
 /**
  * A running Raft peer: JRaft's node and its files. {@link #tick} polls the state for which JRaft
@@ -73,10 +79,13 @@ final class RaftMember {
   private boolean inGrace; // guarded by this
   private long graceEndMillis; // guarded by this
 
-  private long snapshotTriedAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS; // ticks only
+  private long snapshotTriedAt; // ticks only
   private boolean oddTick; // ticks only
 
-  private final ElectionTimer electionTimer;
+  private final RaftTimers timers;
+  private final ClusterClock clock;
+  private final RaftNodeOptions options;
+  private final ElectionTimer electionTimer; // guards itself
   private final long pollMillis;
   private final ElectionMode elections;
   private volatile List<String> learners = List.of();
@@ -91,14 +100,19 @@ final class RaftMember {
       LogProgressReporter progress,
       SnapshotPolicy policy,
       HistoryCheck check,
-      Duration electionTimeout,
+      RaftTimers timers,
       ElectionMode elections) {
+    this.timers = timers;
+    this.clock = timers.clock();
+    this.options = (RaftNodeOptions) node.getOptions();
+    Duration electionTimeout = Duration.ofMillis(options.electionMillis());
+    this.snapshotTriedAt = clock.nanos() - SNAPSHOT_PAUSE_NANOS;
     this.elections = elections;
     this.check = check;
     this.self = node.getNodeId().getPeerId();
     this.id = Peers.node(self.getEndpoint());
     this.node = node;
-    this.internals = new NodeInternals(node);
+    this.internals = new NodeInternals(node, options.electionMillis());
     this.files = files;
     this.log = new LogReader(internals, files.log());
     this.stateReader =
@@ -110,7 +124,7 @@ final class RaftMember {
     this.policy = policy;
     this.electionTimer =
         new ElectionTimer(
-            electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
+            electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), clock.millis());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
     internals.suspendStepDownTimer(elections == ElectionMode.ON_COMMAND);
@@ -124,7 +138,7 @@ final class RaftMember {
     }
     timersSuspended = suspended;
     inGrace = !suspended;
-    graceEndMillis = Utils.monotonicMs() + GRACE_MILLIS;
+    graceEndMillis = clock.millis() + GRACE_MILLIS;
     internals.suspendVoteTimer(suspended);
     internals.suspendStepDownTimer(true);
   }
@@ -137,7 +151,7 @@ final class RaftMember {
   }
 
   private synchronized void endGraceIfDue() {
-    if (Utils.monotonicMs() >= graceEndMillis) {
+    if (clock.millis() >= graceEndMillis) {
       endGrace();
     }
   }
@@ -203,40 +217,99 @@ final class RaftMember {
   }
 
   /** Starts an election whenever the election timer expires. Repeats until the shutdown. */
-  void watchLeader(ScheduledExecutorService timer) {
+  void watchLeader(Executor thread) {
+    long next = clock.millis() + pollMillis;
     tick();
     endGraceIfDue();
-    long next = pollMillis;
     try {
       if (internals.isFollower()) {
-        electionTimer.onTerm(internals.view().term(), Utils.monotonicMs());
         campaignIfDue();
-        roles.setTimeout(electionTimer.ownTimeoutMillis());
-        next = Math.max(1, electionTimer.dueMillis() - Utils.monotonicMs());
+        synchronized (electionTimer) {
+          roles.setTimeout(electionTimer.ownTimeoutMillis());
+          next = Math.min(next, electionTimer.dueMillis());
+        }
       }
     } catch (RuntimeException e) {
       if (!stopped) {
         LOG.warn("failed to start an election", e);
       }
     }
-    if (!stopped && !timer.isShutdown()) {
-      long delay = Math.min(next, pollMillis);
-      var unused = timer.schedule(() -> watchLeader(timer), delay, TimeUnit.MILLISECONDS);
+    if (!stopped) {
+      timers.runAt(next, () -> thread.execute(() -> watchLeader(thread)));
     }
+  }
+
+  /** The timers of this node's role. Takes no lock of JRaft, so a blocked disk cannot delay it. */
+  List<NamedTimer> pendingTimers() {
+    List<NamedTimer> pending = new ArrayList<>();
+    if (internals.isFollower()
+        && mayCampaign()
+        && options.electionMillis() < NodeSettings.NEVER.toMillis()) {
+      synchronized (electionTimer) {
+        electionTimer.onPreVoteGranted(grantedAt);
+        electionTimer.update(
+            clock.millis(), inClusterTime(internals.lastContactMillis()), internals.knowsLeader());
+        pending.add(timer(NamedTimer.Kind.ELECTION, electionTimer.dueMillis()));
+      }
+    }
+    timers
+        .vote
+        .dueNanos()
+        .ifPresent(due -> pending.add(new NamedTimer(NamedTimer.Kind.VOTE, "", due)));
+    if (node.isLeader(false)) {
+      timers
+          .heartbeatDueNanos()
+          .ifPresent(due -> pending.add(new NamedTimer(NamedTimer.Kind.HEARTBEAT, "", due)));
+      stepDownTimer().ifPresent(pending::add);
+    }
+    return pending;
+  }
+
+  /** JRaft checks its majority twice in each election timeout. */
+  private Optional<NamedTimer> stepDownTimer() {
+    OptionalLong nextCheck = timers.stepDown.dueNanos();
+    OptionalLong contact = internals.majorityContactMillis();
+    if (nextCheck.isEmpty() || contact.isEmpty()) {
+      return Optional.empty();
+    }
+    long leaseEnd = inClusterTime(contact.getAsLong()) + options.leaseMillis();
+    long period = TimeUnit.MILLISECONDS.toNanos(options.electionMillis()) / 2;
+    return Optional.of(
+        timer(NamedTimer.Kind.STEP_DOWN, leaseEnd).atNextCheck(nextCheck.getAsLong(), period));
+  }
+
+  private static NamedTimer timer(NamedTimer.Kind kind, long dueMillis) {
+    return new NamedTimer(kind, "", TimeUnit.MILLISECONDS.toNanos(dueMillis));
+  }
+
+  /** Converts one of JRaft's time stamps. */
+  private long inClusterTime(long realMillis) {
+    return TimeUnit.NANOSECONDS.toMillis(
+        clock.clusterNanosAt(TimeUnit.MILLISECONDS.toNanos(realMillis)));
   }
 
   /** Delays this node's own election, so that the other candidate can win. */
   void preVoteGranted() {
-    grantedAt = Utils.monotonicMs();
+    grantedAt = clock.millis();
+  }
+
+  private boolean mayCampaign() {
+    return elections == ElectionMode.AUTOMATIC && !timersSuspended && internals.isVoter();
   }
 
   private void campaignIfDue() {
-    electionTimer.onPreVoteGranted(grantedAt);
-    if (electionTimer.hasExpired(
-            Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
-        && elections == ElectionMode.AUTOMATIC
-        && !timersSuspended
-        && internals.view().configuration().getPeers().contains(self)) {
+    NodeInternals.View view = internals.view();
+    boolean expired;
+    synchronized (electionTimer) {
+      electionTimer.onTerm(view.term(), clock.millis());
+      electionTimer.onPreVoteGranted(grantedAt);
+      expired =
+          electionTimer.hasExpired(
+              clock.millis(),
+              inClusterTime(internals.lastContactMillis()),
+              !view.leader().isEmpty());
+    }
+    if (expired && mayCampaign()) {
       if (skipsPreVote) {
         var unused = internals.elect();
       } else {
@@ -254,7 +327,7 @@ final class RaftMember {
   private void snapshotIfDue(long applied) {
     SnapshotFile newest = files.snapshots().newest();
     long entries = applied - (newest == null ? 0 : newest.index());
-    long now = System.nanoTime();
+    long now = clock.nanos();
     long bytes = files.logStorage().bytesSinceSnapshot();
     long lastBytes = newest == null ? 0 : newest.bytes();
     boolean due = policy.due(entries, bytes, machine.state().namespace().files(), lastBytes);
@@ -282,6 +355,7 @@ final class RaftMember {
    * after the client gets its answer, so this method may have to wait. After a start, it waits for
    * the replay of the whole log.
    */
+  @RealTime("it waits for the state machine, which never stops")
   private void saveUpTo(long atLeast, long retryMillis, CompletableFuture<Long> done) {
     long applied = node.getLastAppliedLogIndex();
     long saved = files.snapshots().index();

@@ -9,6 +9,8 @@ import com.google.protobuf.Message;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Derives roles and replication progress from Raft's messages, because JRaft's callbacks report too
@@ -19,18 +21,25 @@ final class RaftMessageListener {
   private final ReplicationProgress replication;
   private final Runnable preVoteGranted;
   private final Runnable onActivity;
+  private final Runnable beforeAppend;
+  private final ClusterClock clock;
   private final PreVoteTie tie = new PreVoteTie();
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
   /**
    * @param preVoteGranted runs when this node grants a pre-vote
    * @param onActivity runs for each request and reply, except for heartbeats
+   * @param beforeAppend runs before this node sends an AppendEntries
    */
   RaftMessageListener(
       RoleReporter roles,
       ReplicationProgress replication,
       Runnable preVoteGranted,
-      Runnable onActivity) {
+      Runnable onActivity,
+      Runnable beforeAppend,
+      ClusterClock clock) {
+    this.beforeAppend = beforeAppend;
+    this.clock = clock;
     this.onActivity = onActivity;
     this.roles = roles;
     this.replication = replication;
@@ -41,6 +50,7 @@ final class RaftMessageListener {
     if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
       roles.preVoteSent(to, vote.getTerm());
     } else if (request instanceof AppendEntriesRequest append) {
+      beforeAppend.run();
       roles.onLeading(append.getTerm());
     }
   }
@@ -59,12 +69,13 @@ final class RaftMessageListener {
     }
   }
 
+  @RealTime("the time of a fetch only orders it after a request")
   void onRequest(NodeId from, Message request) {
     noteActivity(request);
     if (request instanceof AppendEntriesRequest append) {
       roles.onLeaderContact(from, append.getTerm());
     } else if (request instanceof RequestVoteRequest vote) {
-      tie.onRequest(vote, System.nanoTime());
+      tie.onRequest(vote, clock.nanos());
     } else if (request instanceof GetFileRequest) {
       fetchedAt.put(from, System.nanoTime());
     }
@@ -74,7 +85,7 @@ final class RaftMessageListener {
   Message afterTieBreak(Message request, Message reply) {
     return request instanceof RequestVoteRequest vote
             && reply instanceof RequestVoteResponse answer
-            && tie.givesWay(vote, System.nanoTime())
+            && tie.givesWay(vote, clock.nanos())
         ? answer.toBuilder().setGranted(false).build()
         : reply;
   }

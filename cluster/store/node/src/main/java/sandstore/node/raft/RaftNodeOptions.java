@@ -6,9 +6,19 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
+import com.google.common.primitives.Ints;
+import java.util.concurrent.TimeUnit;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
 
-/** JRaft's options for this store, and the connections of this node. */
+/**
+ * JRaft's options for this store, and the connections of this node.
+ *
+ * <p>JRaft stamps each contact with real time, and offers no way to change that. But it reads its
+ * timeouts from here for each comparison. So they are stretched by the time that the cluster's
+ * clock has lost meanwhile. After a stop, a leader still has its majority, and a follower still
+ * refuses pre-votes. A timeout never becomes shorter, so lease reads remain safe.
+ */
 final class RaftNodeOptions extends NodeOptions {
   private static final int DISRUPTOR_SLOTS = 1024; // four rings; JRaft's default is 16 times that
   private static final int PRIORITY_OFF = new PeerId().getPriority();
@@ -17,6 +27,7 @@ final class RaftNodeOptions extends NodeOptions {
   private static final int SNAPSHOT_MILLIS = 2 * (int) TransferLimits.MAX_TIMEOUT.toMillis();
 
   private final RaftConnections connections;
+  private volatile ClusterClock clock = ClusterClock.REAL;
 
   private RaftNodeOptions(RaftConnections connections) {
     this.connections = connections;
@@ -24,6 +35,36 @@ final class RaftNodeOptions extends NodeOptions {
 
   RaftConnections connections() {
     return connections;
+  }
+
+  /** Call it after {@code init}, which copies the timeouts into JRaft's timers. */
+  void stretchTimeouts(ClusterClock by) {
+    clock = by;
+  }
+
+  @Override
+  public int getElectionTimeoutMs() {
+    return stretched(electionMillis());
+  }
+
+  @Override
+  public int getLeaderLeaseTimeoutMs() {
+    return stretched(leaseMillis());
+  }
+
+  /** The election timeout in cluster time. */
+  int electionMillis() {
+    return super.getElectionTimeoutMs();
+  }
+
+  /** How long a leader counts a silent follower for its majority, in cluster time. */
+  int leaseMillis() {
+    return super.getLeaderLeaseTimeoutMs();
+  }
+
+  private int stretched(int millis) {
+    long realNanos = clock.realDurationOfLast(TimeUnit.MILLISECONDS.toNanos(millis));
+    return Math.max(millis, Ints.saturatedCast(TimeUnit.NANOSECONDS.toMillis(realNanos)));
   }
 
   static RaftNodeOptions of(NodeSettings settings, RaftConnections connections) {
@@ -39,14 +80,6 @@ final class RaftNodeOptions extends NodeOptions {
     o.setSnapshotIntervalSecs(0); // by size of the log, not by time
     o.setDisableCli(true);
     o.setElectionPriority(PRIORITY_OFF);
-
-    // Four timer wheels that tick every millisecond would cost an idle node 1 % of a core or more.
-    // The shared timers are plain scheduled executors.
-    o.setSharedElectionTimer(true);
-    o.setSharedVoteTimer(true);
-    o.setSharedStepDownTimer(true);
-    o.setSharedSnapshotTimer(true);
-    o.setTimerPoolSize(2);
 
     o.setRpcConnectTimeoutMs(connections.timeoutMillis());
     o.setRpcDefaultTimeout(connections.timeoutMillis()); // a lost message blocks a replicator

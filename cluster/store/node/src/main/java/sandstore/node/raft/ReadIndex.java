@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal.Reading;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Linearizable reads by ReadIndex (Ongaro's thesis, section 6.4). The leader records its commit
@@ -48,6 +50,7 @@ final class ReadIndex {
   private static final long NO_TIMEOUT = -1;
 
   private final Consumer<ReadIndexClosure> node;
+  private final ClusterClock clock;
   private final BooleanSupplier leaderKnown;
   private final ScheduledExecutorService timer;
   private final Executor executor;
@@ -72,12 +75,14 @@ final class ReadIndex {
    * @param read returns a state that includes the given index
    */
   ReadIndex(
+      ClusterClock clock,
       Consumer<ReadIndexClosure> node,
       BooleanSupplier leaderKnown,
       ScheduledExecutorService timer,
       Executor executor,
       long timeoutMillis,
       LongFunction<Reading> read) {
+    this.clock = clock;
     this.node = node;
     this.leaderKnown = leaderKnown;
     this.timer = timer;
@@ -87,7 +92,7 @@ final class ReadIndex {
   }
 
   CompletableFuture<Reading> begin() {
-    Waiter waiter = new Waiter(new CompletableFuture<>(), System.nanoTime() + timeoutNanos);
+    Waiter waiter = new Waiter(new CompletableFuture<>(), clock.nanos() + timeoutNanos);
     Round next;
     synchronized (this) {
       waiting.add(waiter);
@@ -135,10 +140,28 @@ final class ReadIndex {
     }
 
     void start() {
-      startedNanos = System.nanoTime();
-      long left = waiters.get(0).deadlineNanos() - System.nanoTime();
-      timeout = timer.schedule(this::expire, left, TimeUnit.NANOSECONDS);
+      startedNanos = clock.nanos();
+      expireAt(waiters.get(0).deadlineNanos());
       run();
+    }
+
+    /** The timer runs on real time, so it is early if the cluster's clock has lost time. */
+    private void expireAt(long dueNanos) {
+      Runnable check =
+          () -> {
+            if (clock.nanos() >= dueNanos) {
+              expire();
+            } else if (isCurrent()) {
+              expireAt(dueNanos);
+            }
+          };
+      timeout = timer.schedule(check, clock.realWaitNanos(dueNanos), TimeUnit.NANOSECONDS);
+    }
+
+    private boolean isCurrent() {
+      synchronized (ReadIndex.this) {
+        return current == this;
+      }
     }
 
     private void run() {
@@ -171,7 +194,8 @@ final class ReadIndex {
         fail(Failure.Code.NO_LEADER, "this node knows of no leader");
         return;
       }
-      var unused = timer.schedule(this::retry, pauseMillis, TimeUnit.MILLISECONDS);
+      var unused =
+          clock.schedule(() -> timer.execute(this::retry), pauseMillis, TimeUnit.MILLISECONDS);
       pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
     }
 
@@ -189,7 +213,7 @@ final class ReadIndex {
 
     /** Fails the reads that are past their deadline. The others move to the next round. */
     private void expire() {
-      long now = System.nanoTime();
+      long now = clock.nanos();
       List<Waiter> remaining = new ArrayList<>();
       List<Waiter> expired = new ArrayList<>();
       synchronized (ReadIndex.this) {
@@ -218,6 +242,7 @@ final class ReadIndex {
     }
 
     /** Ends this round, and starts or schedules the next. False if it has already ended. */
+    @RealTime("batching must continue during a stop")
     private boolean end(List<Waiter> notServed, int served) {
       Round next;
       synchronized (ReadIndex.this) {
@@ -230,7 +255,7 @@ final class ReadIndex {
           current = null;
           expected = readers;
           next = null;
-          long delay = Math.min(MAX_WAIT_NANOS, WAIT_ROUNDS * (System.nanoTime() - startedNanos));
+          long delay = Math.min(MAX_WAIT_NANOS, WAIT_ROUNDS * (clock.nanos() - startedNanos));
           gathering = timer.schedule(ReadIndex.this::flush, delay, TimeUnit.NANOSECONDS);
         } else {
           next = nextRound();

@@ -14,6 +14,7 @@ import sandstore.proto.VouchRequest;
 import sandstore.proto.VouchResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -30,12 +31,15 @@ final class RejoinCheck {
   private RejoinCheck() {}
 
   /** Returns the first answer with an objection, or null if no peer objected in time. */
+  @RealTime("a node must be able to start while the clock is stopped")
   static @Nullable VouchResponse ask(
       Channels channels, NodeSettings settings, VouchRequest request) {
     long millis = Math.min(settings.suspicionTimeout().toMillis(), MAX_TIMEOUT_MILLIS);
-    return askEach(channels, settings.others(), request, Duration.ofMillis(millis))
-        .values()
-        .stream()
+    var answers = askEach(channels, settings.others(), request, Duration.ofMillis(millis)).values();
+    for (CompletableFuture<VouchResponse> answer : answers) {
+      var unused = answer.orTimeout(millis, TimeUnit.MILLISECONDS);
+    }
+    return answers.stream()
         .map(answer -> answer.exceptionally(silence -> VouchResponse.getDefaultInstance()).join())
         .filter(answer -> !answer.getObjection().isEmpty())
         .findFirst()

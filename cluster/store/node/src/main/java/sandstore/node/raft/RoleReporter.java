@@ -16,6 +16,7 @@ import sandstore.proto.PreVoteStarted;
 import sandstore.proto.Role;
 import sandstore.proto.RuleApplied;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * Reports this node's role. The meta storage sees the node vote for itself, the transport sees the
@@ -31,6 +32,7 @@ final class RoleReporter {
   private record Observation(Role role, long term, String leader) {}
 
   private final PeerId self;
+  private final ClusterClock clock;
   private final JournalEvents events;
   private final Set<NodeId> asked = new HashSet<>(); // in the pre-vote that runs
   private Role role = Role.ROLE_UNKNOWN;
@@ -41,12 +43,15 @@ final class RoleReporter {
   private long appliedTerm; // the newest in which it has applied its first entry as the leader
   private boolean forced;
   private @Nullable Observation mismatch; // JRaft's state at the last poll, if it differed
-  private long lastContact = System.nanoTime();
-  private long resetReportedAt = lastContact - RESET_SAMPLE_NANOS;
+  private long lastContact;
+  private long resetReportedAt;
   private String resetReportedBy = "";
   private long timeoutMillis;
 
-  RoleReporter(PeerId self, EventReporter reporter) {
+  RoleReporter(PeerId self, ClusterClock clock, EventReporter reporter) {
+    this.clock = clock;
+    this.lastContact = clock.nanos();
+    this.resetReportedAt = lastContact - RESET_SAMPLE_NANOS;
     this.self = self;
     this.events = new JournalEvents(reporter);
   }
@@ -148,7 +153,7 @@ final class RoleReporter {
 
   /** Reports a reset of the election timer, at most once a second for the same leader. */
   synchronized void onLeaderContact(NodeId from, long itsTerm) {
-    lastContact = System.nanoTime();
+    lastContact = clock.nanos();
     if (!from.name().equals(resetReportedBy)
         || lastContact - resetReportedAt >= RESET_SAMPLE_NANOS) {
       resetReportedBy = from.name();
@@ -165,7 +170,7 @@ final class RoleReporter {
 
   /** The time since the last request of a leader; 0 on the leader. */
   synchronized long silentMillis() {
-    return role == Role.LEADER ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastContact);
+    return role == Role.LEADER ? 0 : TimeUnit.NANOSECONDS.toMillis(clock.nanos() - lastContact);
   }
 
   /**

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -40,8 +41,9 @@ final class SnapshotCopy extends SnapshotCopier {
   private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
   private static final long PAUSE_MILLIS = 200;
   private static final int MAX_PIECE_BYTES = 512 << 10;
-  private static final Executor KEEP_ALIVE = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+  private static final long KEEP_ALIVE_SECONDS = 2;
 
+  private final ClusterClock clock;
   private final Snapshots snapshots;
   private final String uri;
   private final RaftClientService peers;
@@ -51,7 +53,13 @@ final class SnapshotCopy extends SnapshotCopier {
   private boolean installing; // guarded by this
   private volatile boolean verifying;
 
-  SnapshotCopy(Snapshots snapshots, String uri, RaftClientService peers, Executor executor) {
+  SnapshotCopy(
+      Snapshots snapshots,
+      String uri,
+      RaftClientService peers,
+      Executor executor,
+      ClusterClock clock) {
+    this.clock = clock;
     this.snapshots = snapshots;
     this.uri = uri;
     this.peers = peers;
@@ -168,9 +176,9 @@ final class SnapshotCopy extends SnapshotCopier {
   /** Retries until the piece arrives. The link may be slow, lossy, or cut for a short time. */
   private GetFileResponse get(Source source, long at, TransferLimits limits)
       throws CopyFailedException, InterruptedException {
-    long began = System.nanoTime();
+    long began = clock.nanos();
     while (true) {
-      long asked = System.nanoTime();
+      long asked = clock.nanos();
       Answer answer = requestPiece(source, at, limits.bytes(), limits.timeout());
       await(CompletableFuture.anyOf(answer.status, cancelled), Long.MAX_VALUE);
       if (cancelled.isDone()) {
@@ -178,13 +186,13 @@ final class SnapshotCopy extends SnapshotCopier {
       }
       Status status = answer.status.join();
       if (status.isOk()) {
-        Duration took = Duration.ofNanos(System.nanoTime() - asked);
+        Duration took = Duration.ofNanos(clock.nanos() - asked);
         limits.arrived(answer.getResponse().getData().size(), took);
         return answer.getResponse();
       }
       boolean timedOut = status.getRaftError() == RaftError.ETIMEDOUT;
       boolean unreachable = status.getRaftError() == RaftError.EINTERNAL;
-      if (!(timedOut || unreachable) || System.nanoTime() - began > MAX_SILENCE.toNanos()) {
+      if (!(timedOut || unreachable) || clock.nanos() - began > MAX_SILENCE.toNanos()) {
         throw new CopyFailedException(String.valueOf(status.getErrorMsg()));
       }
       if (timedOut) {
@@ -195,9 +203,9 @@ final class SnapshotCopy extends SnapshotCopier {
     }
   }
 
-  private static void await(CompletableFuture<?> future, long millis) throws InterruptedException {
+  private void await(CompletableFuture<?> future, long millis) throws InterruptedException {
     try {
-      future.get(millis, TimeUnit.MILLISECONDS);
+      clock.get(future, millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       // waited long enough
     } catch (ExecutionException e) {
@@ -236,7 +244,8 @@ final class SnapshotCopy extends SnapshotCopier {
   private void keepAlive(Source source, long end) {
     if (verifying) {
       var unused = requestPiece(source, end, 1, TransferLimits.MAX_TIMEOUT);
-      KEEP_ALIVE.execute(() -> keepAlive(source, end));
+      var unusedTimer =
+          clock.schedule(() -> keepAlive(source, end), KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
     }
   }
 

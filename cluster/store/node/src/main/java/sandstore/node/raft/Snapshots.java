@@ -21,6 +21,7 @@ import sandstore.node.journal.LocaleDigits;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.metadata.Namespace;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -226,7 +227,10 @@ final class Snapshots implements SnapshotStorage {
 
   @Override
   public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
-    SnapshotCopy copy = new SnapshotCopy(this, uri, options.getRaftClientService(), executor);
+    ClusterClock clock =
+        ((RaftNodeOptions) options.getNodeOptions()).connections().channels().clock();
+    SnapshotCopy copy =
+        new SnapshotCopy(this, uri, options.getRaftClientService(), executor, clock);
     copy.start();
     return copy;
   }

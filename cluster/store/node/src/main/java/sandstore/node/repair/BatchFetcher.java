@@ -45,12 +45,12 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
    *     the node reports them as unlisted
    */
   List<ChunkId> fetch(List<FetchRequest> batch) {
-    long end = System.nanoTime() + TIME_LIMIT.toNanos();
+    long end = channels.clock().nanos() + TIME_LIMIT.toNanos();
     List<ChunkId> stored = new ArrayList<>();
     var bySource = Multimaps.index(batch, request -> new NodeId(request.getFrom(0)));
     for (NodeId source : bySource.keySet()) {
       for (List<FetchRequest> group : Lists.partition(bySource.get(source), GROUP_CHUNKS)) {
-        if (System.nanoTime() - end < 0) {
+        if (channels.clock().nanos() - end < 0) {
           stored.addAll(write(read(source, Lists.transform(group, FetchRequest::getChunk))));
         }
       }

@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
@@ -36,6 +37,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
 
@@ -150,6 +152,11 @@ final class RepairLeader {
     drainProgress.clear();
     reporters.clear();
     leadsSinceNanos = OptionalLong.empty();
+  }
+
+  /** See {@link GracePeriodReporter#timer}. */
+  @Nullable NamedTimer graceTimer() {
+    return gracePeriod.timer();
   }
 
   private long graceNanos() {

@@ -3,8 +3,6 @@ package sandstore.node.repair;
 import com.google.common.collect.SetMultimap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -33,9 +31,12 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.ActivityPoll;
-import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
@@ -58,10 +59,9 @@ public final class RepairScheduler implements AutoCloseable {
   private final Membership membership;
 
   private final Supplier<RepairSettings> repairSettings;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("upkeep"));
-  private final ActivityPoll ticks =
-      new ActivityPoll(thread, EVERY_MILLIS, TICKS_AFTER_ACTIVITY, this::tick);
+  private final ClockScheduler thread;
+  private final ActivityPoll ticks;
+  private final ClusterClock clock;
   private final ReplicaReporter replicaReporter;
   private final Scrubber scrubber;
   private final LeaderProposals proposals;
@@ -69,13 +69,14 @@ public final class RepairScheduler implements AutoCloseable {
   private final GarbageCollector garbageCollector;
 
   private final AtomicBoolean tickRequested = new AtomicBoolean();
-  private long scrubbedNanos = System.nanoTime();
-  private long collectedNanos = System.nanoTime();
+  private long scrubbedNanos;
+  private long collectedNanos;
 
   /**
    * @param repairSettings the current settings; read at every tick
    * @param copies read at every tick
    */
+  @RealTime("log entries carry the time of day")
   public RepairScheduler(
       NodeSettings settings,
       Journal journal,
@@ -93,13 +94,17 @@ public final class RepairScheduler implements AutoCloseable {
     this.membership = membership;
 
     this.repairSettings = repairSettings;
+    clock = channels.clock();
+    thread = clock.newScheduler("upkeep");
+    ticks = new ActivityPoll(thread, EVERY_MILLIS, TICKS_AFTER_ACTIVITY, this::tick);
+    scrubbedNanos = clock.nanos();
+    collectedNanos = scrubbedNanos;
     RepairCalls calls = new RepairCalls(channels);
     replicaReporter =
         new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
     scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
     proposals = new LeaderProposals(journal, System::currentTimeMillis, channels::sites, thread);
-    var inputs =
-        new RepairLeader.Inputs(membership::members, copies, repairSettings, System::nanoTime);
+    var inputs = new RepairLeader.Inputs(membership::members, copies, repairSettings, clock::nanos);
     leader =
         new RepairLeader(inputs, calls, proposals, placement, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, proposals);
@@ -120,7 +125,17 @@ public final class RepairScheduler implements AutoCloseable {
             IDLE_EVERY_MILLIS,
             IDLE_EVERY_MILLIS,
             TimeUnit.MILLISECONDS);
+    clock.addTimers(this::timers);
     wake();
+  }
+
+  /** The leader repairs at its first tick after the grace period. */
+  private List<NamedTimer> timers() {
+    NamedTimer grace = leader.graceTimer();
+    long nextTick = thread.nextDueNanos().orElseGet(clock::nanos);
+    return grace == null
+        ? List.of()
+        : List.of(grace.atNextCheck(nextTick, TimeUnit.MILLISECONDS.toNanos(EVERY_MILLIS)));
   }
 
   /** Something has happened on this node, so there may be work. */
@@ -138,7 +153,7 @@ public final class RepairScheduler implements AutoCloseable {
   private void tick() {
     tickRequested.set(false);
     try {
-      long nowNanos = System.nanoTime();
+      long nowNanos = clock.nanos();
       replicaReporter.tick(nowNanos);
       scrubIfDue(nowNanos);
       scrubber.retryReadErrors(nowNanos);

@@ -15,6 +15,7 @@ import sandstore.proto.Event;
 import sandstore.proto.ReportRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * The differences between the replicas on this node's disk and the namespace. The chunk store
@@ -33,6 +34,7 @@ import sandstore.wire.chunk.ChunkKey;
  */
 public final class ReplicaDifferences {
   private final NodeId self;
+  private final ClusterClock clock;
   // These collections are linked, because they can hold all chunks for a moment after a start.
   // A plain hash table never shrinks, so each later sweep would visit all its empty buckets.
   private final Set<ChunkKey> faulty = new LinkedHashSet<>();
@@ -50,7 +52,8 @@ public final class ReplicaDifferences {
 
   private final AtomicBoolean allUnknown = new AtomicBoolean(true);
 
-  public ReplicaDifferences(NodeId self) {
+  public ReplicaDifferences(NodeId self, ClusterClock clock) {
+    this.clock = clock;
     this.self = self;
   }
 
@@ -76,7 +79,7 @@ public final class ReplicaDifferences {
 
   private synchronized void stored(ChunkKey chunk) {
     compareAgain(chunk);
-    uploadNanos.put(chunk.upload(), System.nanoTime());
+    uploadNanos.put(chunk.upload(), clock.nanos());
   }
 
   /** The node has a file of the chunk. The next sweep looks for it in the namespace. */
@@ -225,7 +228,7 @@ public final class ReplicaDifferences {
 
   /** Unclaimed chunks whose upload has stored nothing for at least this time, sorted. */
   public synchronized List<ChunkKey> orphans(long inactiveNanos) {
-    long now = System.nanoTime();
+    long now = clock.nanos();
     return unclaimed.stream()
         .filter(c -> now - uploadNanos.getOrDefault(c.upload(), now) >= inactiveNanos)
         .sorted()

@@ -23,6 +23,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.TokenBucket;
 
@@ -53,7 +54,7 @@ final class Scrubber {
   private final EventReporter reporter;
   private final AtomicBoolean running = new AtomicBoolean();
   private final AtomicBoolean retrying = new AtomicBoolean();
-  private long retriedNanos = System.nanoTime();
+  private long retriedNanos;
   private volatile boolean closed;
 
   Scrubber(
@@ -69,6 +70,7 @@ final class Scrubber {
     this.journal = journal;
     this.differences = differences;
     this.reporter = reporter;
+    this.retriedNanos = channels.clock().nanos();
   }
 
   /**
@@ -143,6 +145,7 @@ final class Scrubber {
     }
   }
 
+  @RealTime("a scrub that has begun is work of the disk")
   private void scrub(Namespace namespace, BeginResponse all, long bytesPerSecond, boolean parity)
       throws InterruptedException {
     TaskProgress progress = new TaskProgress("scrub", this::reportProgress);

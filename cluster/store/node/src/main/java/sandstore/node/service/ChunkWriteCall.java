@@ -119,7 +119,7 @@ final class ChunkWriteCall implements StreamObserver<WriteFrame> {
     IncomingChunk chunk;
     try {
       ReplicaChain rest = ReplicaChain.open(channels, next, header, CallDeadline.current());
-      chunk = new IncomingChunk(replica, rest);
+      chunk = new IncomingChunk(replica, rest, channels.clock());
     } catch (RuntimeException e) {
       replica.discard();
       throw e;

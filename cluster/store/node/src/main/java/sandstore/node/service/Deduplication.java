@@ -18,6 +18,7 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * The leader's part of deduplication: before it proposes a commit, it looks for an equal file with
@@ -33,11 +34,13 @@ final class Deduplication {
   /** An upload has chunks of its own, so its client need not wait longer for a verification. */
   private static final long UPLOAD_WAIT_SECONDS = 7;
 
+  private final ClusterClock clock;
   private final NamespaceAccess access;
   private final ContentVerification verification;
   private final Map<List<?>, CompletableFuture<?>> firstCommits = new ConcurrentHashMap<>();
 
-  Deduplication(NamespaceAccess access, ContentVerification verification) {
+  Deduplication(NamespaceAccess access, ContentVerification verification, ClusterClock clock) {
+    this.clock = clock;
     this.access = access;
     this.verification = verification;
   }
@@ -77,7 +80,7 @@ final class Deduplication {
     tried.add(id);
     CompletableFuture<Boolean> sound = verification.isSound(next.get(), required(commit));
     if (!commit.getOnlyShared()) {
-      var unused = sound.orTimeout(UPLOAD_WAIT_SECONDS, TimeUnit.SECONDS);
+      var unused = clock.orTimeout(sound, UPLOAD_WAIT_SECONDS, TimeUnit.SECONDS);
     }
     return sound
         .handle((shares, late) -> Optional.ofNullable(shares)) // empty after a timeout

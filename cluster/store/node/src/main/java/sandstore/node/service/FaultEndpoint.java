@@ -10,16 +10,23 @@ import sandstore.proto.ObeyResponse;
 import sandstore.proto.Orders;
 import sandstore.proto.ReleaseRequest;
 import sandstore.proto.ReleaseResponse;
+import sandstore.proto.TimersListed;
+import sandstore.proto.TimersRequest;
 import sandstore.wire.MessageHolds;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
 
 /** The gRPC service by which the lab sets faults, releases held messages and starts elections. */
 public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
   private final ToLongFunction<Orders> faults;
   private final Journal journal;
   private final MessageHolds holds;
+  private final ClusterClock clock;
 
   /** Creates it. {@code faults} applies a configuration, and returns the active version. */
-  public FaultEndpoint(ToLongFunction<Orders> faults, Journal journal, MessageHolds holds) {
+  public FaultEndpoint(
+      ToLongFunction<Orders> faults, Journal journal, MessageHolds holds, ClusterClock clock) {
+    this.clock = clock;
     this.faults = faults;
     this.journal = journal;
     this.holds = holds;
@@ -40,6 +47,23 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
     var ids = request.getHeldList();
     var held = request.getCopy() ? holds.copy(ids) : holds.release(ids, request.getFate());
     return ReleaseResponse.newBuilder().addAllHeld(held).build();
+  }
+
+  @Override
+  public void timers(TimersRequest request, StreamObserver<TimersListed> to) {
+    UnaryReply.with(to, this::pendingTimers);
+  }
+
+  private TimersListed pendingTimers() {
+    TimersListed.Builder list = TimersListed.newBuilder();
+    for (NamedTimer timer : clock.timers()) {
+      list.addTimersBuilder()
+          .setKind(timer.kind().name())
+          .setPeer(timer.peer())
+          .setDetail(timer.detail())
+          .setDueNanos(timer.dueNanos());
+    }
+    return list.build();
   }
 
   @Override

@@ -85,7 +85,9 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(
-            access, new ContentVerification(peers, planner::abilities, planner.copies()::minimum));
+            access,
+            new ContentVerification(peers, planner::abilities, planner.copies()::minimum),
+            channels.clock());
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import sandstore.proto.DataFrame;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.WriteResult;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * One link of chain replication. This node stores each frame of a chunk, and passes it to the next
@@ -23,12 +24,14 @@ import sandstore.proto.WriteResult;
 final class IncomingChunk {
   private final LocalReplica replica;
   private final ReplicaChain rest;
+  private final ClusterClock clock;
   private long received;
 
   /**
    * @param rest the nodes after this one; it is empty at the end of the chain
    */
-  IncomingChunk(LocalReplica replica, ReplicaChain rest) {
+  IncomingChunk(LocalReplica replica, ReplicaChain rest, ClusterClock clock) {
+    this.clock = clock;
     this.replica = replica;
     this.rest = rest;
   }
@@ -63,9 +66,9 @@ final class IncomingChunk {
   WriteResult finish() throws InterruptedException {
     rest.finish(); // first, so that all nodes force their replicas at the same time
     int crc32c = replica.finish();
-    long durable = System.nanoTime();
+    long durable = clock.nanos();
     WriteResult later = rest.result();
-    long waited = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - durable);
+    long waited = TimeUnit.NANOSECONDS.toMicros(clock.nanos() - durable);
     ReplicaOutcome own = replica.outcome().setRestMicros(waited).build();
     return result(own, later.getReplicasList(), replica.hasFailed() ? later.getCrc32C() : crc32c);
   }

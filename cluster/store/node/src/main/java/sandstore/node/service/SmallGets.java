@@ -15,6 +15,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.EventLoops;
 
 /**
@@ -23,6 +24,7 @@ import sandstore.wire.transport.EventLoops;
  *
  * @param readers may block
  */
+@RealTime("it waits only for the disk")
 record SmallGets(NodeId self, ChunkStore store, Executor readers) {
   /** A slow disk must not delay the manifest, because the client can read from another node. */
   private static final long DISK_MILLIS = 100;

@@ -106,7 +106,7 @@ record SmallPuts(
             .setLength(data.size())
             .addAllNext(others)
             .build();
-    long began = System.nanoTime();
+    long began = channels.clock().nanos();
     ReplicaChain rest =
         ReplicaChain.open(channels, others.stream().map(NodeId::new).toList(), header, null);
     try {
@@ -117,11 +117,11 @@ record SmallPuts(
       }
       LocalReplica replica = new LocalReplica(self, store, header, caller);
       try {
-        IncomingChunk chunk = new IncomingChunk(replica, rest);
+        IncomingChunk chunk = new IncomingChunk(replica, rest, channels.clock());
         chunk.accept(data.asReadOnlyByteBuffer(), crc32c);
         replica.flush(data.asReadOnlyByteBuffer());
         WriteResult.Builder result = chunk.finish().toBuilder();
-        long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began);
+        long micros = TimeUnit.NANOSECONDS.toMicros(channels.clock().nanos() - began);
         result
             .getReplicasBuilder(0)
             .setWaitedMicros(Math.max(1, micros - result.getReplicas(0).getRestMicros()));

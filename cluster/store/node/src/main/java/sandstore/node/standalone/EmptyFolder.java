@@ -25,6 +25,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.Failures;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.file.KeptChunks;
@@ -38,6 +39,7 @@ import sandstore.wire.standalone.Hellos;
  * The state of a node whose folder is empty. It may have voted before it lost its data, so it takes
  * no part in Raft. It waits for {@code init}, or for a leader that admits it as a new member.
  */
+@RealTime("a node without a lab has no other clock")
 final class EmptyFolder {
 
   private final Path data;

@@ -12,9 +12,11 @@ import sandstore.proto.InitRequest;
 import sandstore.proto.InitResponse;
 import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.server.ClientRights;
 
 /** The gRPC service by which peers, labs and clients learn about this node. */
+@RealTime("a node without a lab has no other clock")
 final class HelloEndpoint extends StandaloneServiceGrpc.StandaloneServiceImplBase {
   private final Supplier<HelloResponse.Builder> state;
   private final PeerBook peers;

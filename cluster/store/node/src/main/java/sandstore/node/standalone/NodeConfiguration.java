@@ -18,6 +18,7 @@ import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.proto.Address;
 import sandstore.proto.HelloResponse;
 import sandstore.proto.Orders;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -28,6 +29,7 @@ import sandstore.wire.settings.NodeSettings;
  * the run folder has the faults, and is as old as their last renewal. So a node that restarts has
  * them before it opens a socket, unless their lease is over.
  */
+@RealTime("a node without a lab has no other clock")
 final class NodeConfiguration {
   private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.log.LogFile;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.standalone.ClusterFile;
@@ -21,6 +22,7 @@ import sandstore.wire.standalone.ResolvedAddresses;
  * <p>Exit statuses: 2 if the node refused to start, with the reason on standard error; 3 if it
  * could break a guarantee by continuing.
  */
+@RealTime("a node without a lab has no other clock")
 public final class StandaloneMain {
   private static final int REFUSED = 2;
   private static final int FAIL_STOP = 3;

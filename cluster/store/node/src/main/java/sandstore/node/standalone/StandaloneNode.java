@@ -38,6 +38,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.file.DurableFiles;
 import sandstore.wire.file.KeptChunks;
 import sandstore.wire.member.JoinProtocol;
@@ -54,6 +55,7 @@ import sandstore.wire.transport.DaemonThreads;
  * {@code run}, which the script {@code node.sh} shares. The file {@code run/ready} exists while the
  * node is a member, hears the leader, and has applied what that had committed a round ago.
  */
+@RealTime("a node without a lab has no other clock")
 public final class StandaloneNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneNode.class);
   private static final Duration ROUND = Duration.ofSeconds(1);

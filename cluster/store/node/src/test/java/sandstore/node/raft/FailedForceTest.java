@@ -18,6 +18,7 @@ import sandstore.node.disk.FailingDisk;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** The guarantee "failed force", for the files of Raft. */
 class FailedForceTest {
@@ -52,10 +53,11 @@ class FailedForceTest {
         new NamespaceStateMachine(
             SILENT,
             effect -> {},
-            new RoleReporter(SELF, SILENT),
+            new RoleReporter(SELF, ClusterClock.REAL, SILENT),
             new LogProgressReporter(SILENT),
             failStop,
-            Runnable::run);
+            Runnable::run,
+            () -> {});
     try {
       SnapshotFile old =
           files.snapshots().write(SnapshotsTest.meta(Namespace.EMPTY), Namespace.EMPTY);

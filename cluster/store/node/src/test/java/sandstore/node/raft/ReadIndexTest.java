@@ -24,6 +24,7 @@ import sandstore.node.journal.Journal.Reading;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.ClusterClock;
 
 /** Who shares a round with whom. */
 class ReadIndexTest {
@@ -44,6 +45,7 @@ class ReadIndexTest {
 
   private ReadIndex reads(long timeoutMillis, ScheduledExecutorService timer) {
     return new ReadIndex(
+        ClusterClock.REAL,
         asked::add,
         () -> true,
         timer,
@@ -173,6 +175,7 @@ class ReadIndexTest {
   void aStoppingNodeRefusesDefinitely() {
     ReadIndex readIndex =
         new ReadIndex(
+            ClusterClock.REAL,
             answer -> {
               throw new IllegalStateException("stopping");
             },

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** The events about a node's role, as traces. */
 class RoleReporterTest {
@@ -22,7 +23,8 @@ class RoleReporterTest {
   private static final NodeId THIRD = NodeId.of(3);
 
   private final List<String> reported = new ArrayList<>();
-  private final RoleReporter roles = new RoleReporter(Peers.of(SELF), this::record);
+  private final RoleReporter roles =
+      new RoleReporter(Peers.of(SELF), ClusterClock.REAL, this::record);
 
   private void record(Event.Builder e) {
     reported.add(
@@ -119,7 +121,8 @@ class RoleReporterTest {
   void noEventQuotesALogLineOfJRaft() {
     for (RaftError code : RaftError.values()) {
       List<Event> events = new ArrayList<>();
-      RoleReporter reporter = new RoleReporter(Peers.of(SELF), event -> events.add(event.build()));
+      RoleReporter reporter =
+          new RoleReporter(Peers.of(SELF), ClusterClock.REAL, event -> events.add(event.build()));
       Status status = new Status(code, "Leader receives higher term heartbeat_response from peer");
       reporter.onLeading(1);
       reporter.onLeaderStop(status);

@@ -26,6 +26,7 @@ import sandstore.node.disk.CrashDisk;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.metadata.Namespace;
+import sandstore.wire.clock.ClusterClock;
 
 /** A follower copies a leader's snapshot over a link that is slow, breaks, or is given up. */
 final class SnapshotCopyTest {
@@ -59,7 +60,7 @@ final class SnapshotCopyTest {
 
   private SnapshotCopy copy(Snapshots leader, Link link) {
     String uri = ((SavedSnapshot) leader.open()).generateURIForCopy();
-    SnapshotCopy copy = new SnapshotCopy(follower, uri, service(link), ASIDE);
+    SnapshotCopy copy = new SnapshotCopy(follower, uri, service(link), ASIDE, ClusterClock.REAL);
     copy.start();
     return copy;
   }

@@ -15,6 +15,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClusterClock;
 
 /** Chunks that cannot be repaired hold up no others. */
 final class FailedCopiesTest {
@@ -68,7 +69,7 @@ final class FailedCopiesTest {
 
   @Test
   void aFullReportLeavesOutOtherChunksEachTime() {
-    ReplicaDifferences differences = new ReplicaDifferences(NodeId.of(1));
+    ReplicaDifferences differences = new ReplicaDifferences(NodeId.of(1), ClusterClock.REAL);
     differences.damaged(ONE);
     differences.damaged(TWO);
 

@@ -19,6 +19,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClusterClock;
 
 final class GarbageDisposalTest {
   private static final ChunkKey CHUNK = ChunkKey.parse("0123456789abcdef-0-0");
@@ -26,7 +27,8 @@ final class GarbageDisposalTest {
   private static final int LENGTH = 10;
 
   private final FailingDisk disk = new FailingDisk();
-  private final ReplicaDifferences differences = new ReplicaDifferences(NodeId.of(1));
+  private final ReplicaDifferences differences =
+      new ReplicaDifferences(NodeId.of(1), ClusterClock.REAL);
   private final ChunkStore chunks;
   private final GarbageDisposal disposal;
 

@@ -11,13 +11,15 @@ import sandstore.proto.Event;
 import sandstore.proto.VoteCast;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.clock.ClusterClock;
 
 /** What is on the disk and not in the namespace, or the other way round. */
 final class ReplicaDifferencesTest {
   private static final NodeId SELF = NodeId.of(1);
   private static final ChunkKey CHUNK = ChunkKey.parse("0123456789abcdef-0-0");
 
-  private final ReplicaDifferences replicaDifferences = new ReplicaDifferences(SELF);
+  private final ReplicaDifferences replicaDifferences =
+      new ReplicaDifferences(SELF, ClusterClock.REAL);
 
   private List<?> orphans() {
     return replicaDifferences.orphans(0);
@@ -38,7 +40,7 @@ final class ReplicaDifferencesTest {
 
   @Test
   void aRaftEventDoesNotWaitForASweep() throws Exception {
-    var locked = new ReplicaDifferences(NodeId.of(1));
+    var locked = new ReplicaDifferences(NodeId.of(1), ClusterClock.REAL);
     var vote = Event.newBuilder().setVoteCast(VoteCast.getDefaultInstance());
     var reporter = locked.observing(event -> {});
 

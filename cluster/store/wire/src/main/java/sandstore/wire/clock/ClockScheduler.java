@@ -3,9 +3,11 @@ package sandstore.wire.clock;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableScheduledFuture;
@@ -34,6 +36,18 @@ public final class ClockScheduler extends ScheduledThreadPoolExecutor {
 
   public ClusterClock clock() {
     return clock;
+  }
+
+  /** The cluster time at which a task of any such scheduler runs next. */
+  public static long dueNanos(Future<?> scheduled) {
+    return ((Task<?>) scheduled).due;
+  }
+
+  /** The due time of the first task that waits. */
+  public OptionalLong nextDueNanos() {
+    return getQueue().peek() instanceof Task<?> first
+        ? OptionalLong.of(first.due)
+        : OptionalLong.empty();
   }
 
   /** Runs a task when {@link ClusterClock#nanos} reaches a time. */

@@ -155,6 +155,14 @@ public final class ClusterClock implements AutoCloseable {
         : state.realNanos() + (clusterNanos - state.clusterNanos());
   }
 
+  /**
+   * How much real time the last {@code clusterNanos} of cluster time have taken, in nanoseconds.
+   */
+  public long realDurationOfLast(long clusterNanos) {
+    long real = realTime.getAsLong();
+    return real - realNanosAt(clusterNanosAt(real) - clusterNanos);
+  }
+
   /** False for {@link #REAL} and after {@link #close}. */
   public boolean isControllable() {
     return file != null;

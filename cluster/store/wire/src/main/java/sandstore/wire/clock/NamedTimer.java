@@ -6,10 +6,9 @@ package sandstore.wire.clock;
  *
  * @param peer the name of the node that the timer concerns; empty if there is none
  * @param detail for a timeout or a retry, the kind of call; otherwise usually empty
- * @param startNanos the cluster time at which the wait began; the due time if that is unknown
  * @param dueNanos the cluster time at which the timer fires
  */
-public record NamedTimer(Kind kind, String peer, String detail, long startNanos, long dueNanos) {
+public record NamedTimer(Kind kind, String peer, String detail, long dueNanos) {
   /** What happens when the timer fires. */
   public enum Kind {
     /** The node starts an election, or a backup takes over. */
@@ -34,11 +33,13 @@ public record NamedTimer(Kind kind, String peer, String detail, long startNanos,
     LINK_DELAY
   }
 
-  public NamedTimer(Kind kind, String peer, String detail, long dueNanos) {
-    this(kind, peer, detail, dueNanos, dueNanos);
-  }
-
   public NamedTimer(Kind kind, String peer, long dueNanos) {
     this(kind, peer, "", dueNanos);
+  }
+
+  /** For a timeout that a periodic task notices: the same timer, due at the run that notices it. */
+  public NamedTimer atNextCheck(long nextRunNanos, long periodNanos) {
+    long periods = (Math.max(0, dueNanos - nextRunNanos) + periodNanos - 1) / periodNanos;
+    return new NamedTimer(kind, peer, detail, nextRunNanos + periods * periodNanos);
   }
 }

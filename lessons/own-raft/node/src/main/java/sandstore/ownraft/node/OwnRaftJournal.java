@@ -80,10 +80,14 @@ final class OwnRaftJournal implements Journal {
    * node.
    */
   private <T> CompletableFuture<T> withTimeout(CompletableFuture<T> result) {
-    return channels.hasHolds()
+    return channels.hasHoldRules()
         ? result
-        : result.orTimeout(
-            3 * context.settings().suspicionTimeout().toMillis(), TimeUnit.MILLISECONDS);
+        : context
+            .clock()
+            .orTimeout(
+                result,
+                3 * context.settings().suspicionTimeout().toMillis(),
+                TimeUnit.MILLISECONDS);
   }
 
   @Override

@@ -96,6 +96,9 @@ final class OwnRaftLoop {
   }
 
   void start() {
+    if (!scripted) {
+      context.clock().addTimers(() -> timers.pending(replica.node()));
+    }
     thread.start();
   }
 
@@ -106,7 +109,8 @@ final class OwnRaftLoop {
         if (timer.isPresent() && !scripted) {
           finish(replica.step(timer.get(), false));
         }
-        if (waiting.tryAcquire(timers.remainingNanos(), TimeUnit.NANOSECONDS) && !closed) {
+        long waitNanos = context.clock().realWaitNanos(timers.dueNanos());
+        if (waiting.tryAcquire(waitNanos, TimeUnit.NANOSECONDS) && !closed) {
           (messages.isEmpty() ? proposals : messages).remove().run();
         }
       }

@@ -75,6 +75,9 @@ final class OwnRaftReplica implements Closeable {
       requireApplicable(step);
     }
     storage.save(step);
+    if (step.after().leads() && step.after().committed() > step.before().committed()) {
+      context.breakpoints().committed(step.after().committed());
+    }
     synchronized (this) {
       node = step.after();
       events.changes(step, forced).forEach(context.reporter()::report);

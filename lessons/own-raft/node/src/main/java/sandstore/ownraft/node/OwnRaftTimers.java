@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.node;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -11,46 +12,64 @@ import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.Transition;
 import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.settings.ElectionMode;
 
 /**
  * The election timer and the heartbeat timer of a node. One thread uses it, but any thread may call
- * {@link #silentMillis}.
+ * {@link #silentMillis} and {@link #pending}.
  */
 final class OwnRaftTimers {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final JournalContext context;
   private final BooleanSupplier suspended;
-  private long dueNanos;
+  private final ClusterClock clock;
+  private volatile long dueNanos;
   private long timeoutMillis;
-  private volatile long contactNanos = System.nanoTime();
-  private long reportedNanos = contactNanos - REPORT_NANOS;
+  private volatile long contactNanos;
+  private long reportedNanos;
 
   OwnRaftTimers(JournalContext context, BooleanSupplier suspended) {
     this.suspended = suspended;
     this.context = context;
+    clock = context.clock();
+    contactNanos = clock.nanos();
+    reportedNanos = contactNanos - REPORT_NANOS;
     drawTimeout();
     // The peers need time to connect to a node that has just started, and there is no pre-vote.
     restart(timeoutMillis + context.settings().electionTimeout().toMillis());
   }
 
-  /** Not above 0 if a timer has expired. */
-  long remainingNanos() {
-    return dueNanos - System.nanoTime();
+  /** The cluster time at which the running timer expires. */
+  long dueNanos() {
+    return dueNanos;
+  }
+
+  /** The running timer, unless its expiry would have no effect. */
+  List<NamedTimer> pending(HostedNode node) {
+    if (node.leads()) {
+      return List.of(new NamedTimer(NamedTimer.Kind.HEARTBEAT, "", dueNanos));
+    }
+    return waitsForLab() || context.settings().manual()
+        ? List.of()
+        : List.of(new NamedTimer(NamedTimer.Kind.ELECTION, "", dueNanos));
+  }
+
+  private boolean waitsForLab() {
+    return suspended.getAsBoolean() || context.settings().elections() == ElectionMode.ON_COMMAND;
   }
 
   /** Returns the input of an expired timer, and starts that timer again. */
   Optional<ProgramInput> poll(HostedNode node) {
-    if (remainingNanos() > 0) {
+    if (clock.nanos() < dueNanos) {
       return Optional.empty();
     }
     restartFor(node);
-    boolean waitsForLab =
-        suspended.getAsBoolean() || context.settings().elections() == ElectionMode.ON_COMMAND;
     return node.leads()
         ? Optional.of(ProgramInput.HEARTBEAT)
-        : waitsForLab ? Optional.empty() : Optional.of(ProgramInput.TIMEOUT);
+        : waitsForLab() ? Optional.empty() : Optional.of(ProgramInput.TIMEOUT);
   }
 
   /**
@@ -68,7 +87,7 @@ final class OwnRaftTimers {
       restartFor(step.after());
     }
     if (step.heardLeader()) {
-      contactNanos = System.nanoTime();
+      contactNanos = clock.nanos();
       if (contactNanos - reportedNanos >= REPORT_NANOS) {
         reportedNanos = contactNanos;
         context
@@ -86,7 +105,7 @@ final class OwnRaftTimers {
 
   /** The time since the last request of a leader. */
   long silentMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - contactNanos);
+    return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - contactNanos);
   }
 
   private void drawTimeout() {
@@ -99,6 +118,6 @@ final class OwnRaftTimers {
   }
 
   private void restart(long millis) {
-    dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    dueNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(millis);
   }
 }

@@ -35,6 +35,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,10 @@ public final class NodeInternals {
   private static final int MAX_UNAPPLIED = 256;
 
   private final NodeImpl node;
+  private final int electionMillis;
 
-  public NodeInternals(Node node) {
+  public NodeInternals(Node node, int electionMillis) {
+    this.electionMillis = electionMillis;
     this.node = (NodeImpl) node;
   }
 
@@ -217,14 +220,13 @@ public final class NodeInternals {
 
   /** Sets whether this node stays the leader, also if no majority answers it. */
   public void suspendStepDownTimer(boolean suspended) {
-    int usual = node.getOptions().getElectionTimeoutMs() / 2;
+    int usual = electionMillis / 2;
     ((RepeatedTimer) get(STEP_DOWN_TIMER)).reset(suspended ? NEVER_MILLIS : usual);
   }
 
   /** Sets whether this node stays a candidate, however late the votes are. */
   public void suspendVoteTimer(boolean suspended) {
-    int usual = node.getOptions().getElectionTimeoutMs();
-    ((RepeatedTimer) get(VOTE_TIMER)).reset(suspended ? NEVER_MILLIS : usual);
+    ((RepeatedTimer) get(VOTE_TIMER)).reset(suspended ? NEVER_MILLIS : electionMillis);
   }
 
   /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */
@@ -238,6 +240,33 @@ public final class NodeInternals {
    */
   public long lastContactMillis() {
     return (long) get(LAST_CONTACT);
+  }
+
+  /**
+   * When the leader sent the newest request that a majority has answered, like {@link
+   * #lastContactMillis}; empty if it is the only voter. Takes no lock.
+   */
+  public OptionalLong majorityContactMillis() {
+    ReplicatorGroup group = (ReplicatorGroup) get(REPLICATORS);
+    long[] contacts =
+        configuration().getConf().listPeers().stream()
+            .filter(this::isOther)
+            .mapToLong(group::getLastRpcSendTimestamp)
+            .sorted()
+            .toArray();
+    return contacts.length == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(contacts[contacts.length / 2]);
+  }
+
+  /** Takes no lock, so it may be out of date. */
+  public boolean knowsLeader() {
+    return !((PeerId) get(LEADER)).isEmpty();
+  }
+
+  /** Takes no lock, so it may be out of date. */
+  public boolean isVoter() {
+    return configuration().getConf().contains(node.getNodeId().getPeerId());
   }
 
   public boolean isFollower() {
