@@ -11,8 +11,8 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import sandstore.wire.error.Failures;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.HeldTime;
 
 /**
@@ -59,7 +59,7 @@ final class Attempt extends ClientStreamTracer.Factory {
     HeldTime held = new HeldTime();
     CallOptions options =
         held.attachTo(CallOptions.DEFAULT)
-            .withDeadlineAfter(deadline.remaining(limit).toNanos(), TimeUnit.NANOSECONDS)
+            .withDeadline(CallDeadline.after(deadline.clock(), deadline.remaining(limit).toNanos()))
             .withStreamTracerFactory(this);
     ListenableFuture<A> answer;
     try {

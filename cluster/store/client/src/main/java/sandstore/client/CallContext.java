@@ -3,13 +3,18 @@ package sandstore.client;
 import java.util.Optional;
 import sandstore.proto.Consistency;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** The options of a running operation: a {@link Call} whose timeout has started. */
 record CallContext(
     Optional<NodeId> at, Deadline deadline, boolean stale, boolean hashed, CallTrace trace) {
-  static CallContext start(Call call) {
+  static CallContext start(Call call, ClusterClock clock) {
     return new CallContext(
-        call.at(), new Deadline(call.timeout()), call.stale(), call.hashed(), new CallTrace());
+        call.at(),
+        new Deadline(clock, call.timeout()),
+        call.stale(),
+        call.hashed(),
+        new CallTrace(clock));
   }
 
   boolean oneNode() {

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import sandstore.proto.ReadStamp;
 import sandstore.proto.RequestServed;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** What the operations of one {@link ObjectClient} went through. Thread-safe. */
 public final class CallTrace {
@@ -14,14 +15,16 @@ public final class CallTrace {
 
   private final Set<String> problems = new LinkedHashSet<>();
   private final Set<NodeId> nodes = new TreeSet<>();
-  final StepLog steps = new StepLog();
+  final StepLog steps;
   private int retries;
   private int chunks;
   private long bytes;
   private long index;
   private long seenIndex;
 
-  CallTrace() {}
+  CallTrace(ClusterClock clock) {
+    steps = new StepLog(clock);
+  }
 
   synchronized void retried(String node, String problem) {
     retries++;

@@ -23,6 +23,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.Failures;
@@ -51,7 +52,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   private final Deque<DataFrame> announced = new ArrayDeque<>();
 
   /** Earlier than the request, because a paused node already delays the data connection. */
-  private final long createdNanos = System.nanoTime();
+  private final long createdNanos;
 
   private final long begunNanos;
   private long answeredNanos;
@@ -69,6 +70,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
    * object is also their lock.
    */
   static final class Race {
+    private final ClusterClock clock;
     private final Piece piece;
     private final byte[] buffer;
     private final int start;
@@ -79,7 +81,8 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
      * @param start where the bytes go in the buffer
      * @param zeroCopy lets the node send the bytes without verifying them, since the client does
      */
-    Race(Piece piece, byte[] buffer, int start, boolean zeroCopy) {
+    Race(ClusterClock clock, Piece piece, byte[] buffer, int start, boolean zeroCopy) {
+      this.clock = clock;
       this.start = start;
       this.piece = piece;
       this.buffer = buffer;
@@ -89,13 +92,13 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     /** Waits for a condition. Returns false after the timeout. */
     private synchronized boolean await(Duration timeout, BooleanSupplier condition)
         throws InterruptedException {
-      long until = System.nanoTime() + timeout.toNanos();
+      long until = clock.after(timeout.toNanos());
       while (!condition.getAsBoolean()) {
-        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
+        long left = clock.realWaitNanos(until);
         if (left <= 0) {
           return false;
         }
-        wait(left);
+        TimeUnit.NANOSECONDS.timedWait(this, left);
       }
       return true;
     }
@@ -120,13 +123,15 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
    */
   ChunkDownload(ClientResources client, NodeId node, Race race, Deadline deadline) {
     this.client = client;
+    this.createdNanos = client.clock().nanos();
     this.node = node;
     this.race = race;
     this.buffer = race.buffer;
     this.start = race.start;
     this.length = race.piece.length();
-    long nanos = deadline.remaining(LIMIT).toNanos();
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
+    CallOptions options =
+        CallOptions.DEFAULT.withDeadline(
+            client.channels().deadlineAfter(deadline.remaining(LIMIT)));
     this.connection = ReadConnections.borrow(client, node, length);
     try {
       this.call = client.channels().to(node).newCall(ChunkServiceGrpc.getReadMethod(), options);
@@ -136,7 +141,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
       }
       throw Failures.fromStatus(e, false);
     }
-    this.begunNanos = System.nanoTime();
+    this.begunNanos = client.clock().nanos();
   }
 
   ChunkDownload start() {
@@ -168,7 +173,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   /** Returns the time from the request to the first reply, or until now. */
   long waitedNanos() {
     synchronized (race) {
-      return (answered ? answeredNanos : System.nanoTime()) - begunNanos;
+      return (answered ? answeredNanos : client.clock().nanos()) - begunNanos;
     }
   }
 
@@ -188,7 +193,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   Duration untilSilent() {
     return SilentNodes.THRESHOLD
         .plusMillis(client.rttMillis(node))
-        .minusNanos(System.nanoTime() - createdNanos);
+        .minusNanos(client.clock().nanos() - createdNanos);
   }
 
   /** Reports how long the node took to reply, and whether it is silent. */
@@ -259,7 +264,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     synchronized (race) {
       if (!answered) {
         answered = true;
-        answeredNanos = System.nanoTime();
+        answeredNanos = client.clock().nanos();
         race.winner = race.winner == null ? this : race.winner;
       }
       if (!released && race.winner == this) {
@@ -307,8 +312,9 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   }
 
   private void receive(ByteBuffer into) throws InterruptedException {
+    var policy = DataConnection.StallPolicy.on(client.clock(), this::keepWaiting);
     try {
-      if (connection == null || !connection.read(into, this::keepWaiting)) {
+      if (connection == null || !connection.read(into, policy)) {
         throw corrupt("sent fewer bytes than it announced");
       }
     } catch (IOException e) {

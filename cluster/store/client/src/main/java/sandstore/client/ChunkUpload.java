@@ -98,7 +98,7 @@ record ChunkUpload(
       sites = plan.sites(index);
       reportSending(key, chain, redundancy);
       Sent sent = new Sent();
-      long began = System.nanoTime();
+      long began = client.clock().nanos();
       List<ReplicaOutcome> outcomes =
           redundancy.isCoded()
               ? sendFragments(key, chain, bytes, length, sent)
@@ -106,7 +106,7 @@ record ChunkUpload(
       List<String> stored =
           outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
       List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
-      avoid(notStored, redundancy, Duration.ofNanos(System.nanoTime() - began));
+      avoid(notStored, redundancy, Duration.ofNanos(client.clock().nanos() - began));
       if (stored.size() >= minReplicas
           && sent.length == length
           && sites.survivesAnySite(
@@ -133,7 +133,7 @@ record ChunkUpload(
    * then accepts a single copy, the last attempt waits for that, for at most half of the time left.
    */
   private void awaitFailureDetection(int index) throws InterruptedException {
-    Deadline wait = new Deadline(call.deadline().remaining(LIMIT).dividedBy(2));
+    Deadline wait = new Deadline(client.clock(), call.deadline().remaining(LIMIT).dividedBy(2));
     while (plan.minMayFall(index) && !wait.passed()) {
       wait.pause(FIRST_PAUSE);
       plan.invalidate();
@@ -290,7 +290,8 @@ record ChunkUpload(
       ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
     client.awaitLink(client.channels().self(), chain.get(chain.size() - 1), length, call);
-    long began = System.nanoTime();
+    call.deadline().extend(client.travelTime().multipliedBy(chain.size() - 1L)); // the later hops
+    long began = client.clock().nanos();
     try {
       WriteResult result = stream(key, chain, bytes, length, sent);
       meter.moved(length - sent.length, key.index(), chain);
@@ -298,7 +299,7 @@ record ChunkUpload(
       return result.getReplicasList();
     } catch (StoreException e) {
       if (e.code() == Failure.Code.TIMEOUT) {
-        long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began);
+        long micros = TimeUnit.NANOSECONDS.toMicros(client.clock().nanos() - began);
         client.latencies().record(chain.get(0), Waited.For.WRITE, micros);
       }
       meter.moved(length - sent.length, key.index(), chain);

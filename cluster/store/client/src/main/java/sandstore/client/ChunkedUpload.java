@@ -149,7 +149,9 @@ record ChunkedUpload(
     // An older node ignores the id. With this age it collects nothing.
     var collect = Collect.newBuilder().setUpload(upload).setOlderMillis(Long.MAX_VALUE);
     var request = BeginRequest.newBuilder().setCollect(collect).build();
-    CallContext brief = CallContext.start(new Call(call.at(), RetryLoop.ATTEMPT_LIMIT, false));
+    CallContext brief =
+        CallContext.start(
+            new Call(call.at(), RetryLoop.ATTEMPT_LIMIT, false), call.deadline().clock());
     try {
       var unused = client.loop().read(RepairServiceGrpc.getBeginMethod(), request, brief);
     } catch (DefiniteFailure e) {

@@ -1,10 +1,14 @@
 package sandstore.client;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import sandstore.wire.Channels;
+import sandstore.wire.MessageTravel;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * What all uploads and downloads of one client share.
@@ -40,9 +44,29 @@ record ClientResources(
         length >= 0 && length <= bufferBytes
             ? bufferBytes
             : TransferWindow.capacityBytes(bufferBytes);
-    long began = System.nanoTime();
+    long began = clock().nanos();
     memory.reserve(plain ? window : 2 * window);
-    call.deadline().extend(Duration.ofNanos(System.nanoTime() - began));
+    call.deadline().extend(Duration.ofNanos(clock().nanos() - began));
+  }
+
+  ClusterClock clock() {
+    return channels.clock();
+  }
+
+  /** Returns a stopwatch on cluster time that is not yet started. */
+  Stopwatch newStopwatch() {
+    return Stopwatch.createUnstarted(
+        new Ticker() {
+          @Override
+          public long read() {
+            return clock().nanos();
+          }
+        });
+  }
+
+  /** The most that slow motion adds to a round trip; zero at normal speed. */
+  Duration travelTime() {
+    return clock().state().isNormal() ? Duration.ZERO : MessageTravel.MAX_TIME.multipliedBy(2);
   }
 
   SilentNodes silent() {
@@ -55,10 +79,11 @@ record ClientResources(
   }
 
   /**
-   * Waits until the link between two sites has carried these bytes. Their time does not count for
-   * the deadline.
+   * Waits until the link between two sites has carried these bytes. Neither their time nor their
+   * travel in slow motion counts for the deadline.
    */
   void awaitLink(NodeId from, NodeId to, long bytes, CallContext call) throws InterruptedException {
+    call.deadline().extend(travelTime());
     channels.bandwidth().await(from, to, bytes, call.deadline()::extend);
   }
 }

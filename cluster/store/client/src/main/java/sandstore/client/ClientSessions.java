@@ -60,7 +60,10 @@ final class ClientSessions {
   RequestId nextId(CallContext call) throws InterruptedException {
     Session known = current;
     if (known == null) {
-      if (!opening.tryLock(call.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
+      long nanos = call.deadline().remaining().toNanos();
+      if (!call.deadline()
+          .clock()
+          .await(nanos, real -> opening.tryLock(real, TimeUnit.NANOSECONDS))) {
         throw new DefiniteFailure(Failure.Code.TIMEOUT, "no session could be opened in time");
       }
       try {

@@ -1,30 +1,37 @@
 package sandstore.client;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
 
 /**
- * The deadline of an operation, on the monotonic clock. Time in which the lab holds a request or a
- * reply does not count. Thread-safe.
+ * The deadline of an operation, in cluster time. Time in which the lab holds a request or a reply
+ * does not count. Thread-safe.
  */
 final class Deadline {
+  private final ClusterClock clock;
   private final AtomicLong nanos;
   private final Duration timeout;
 
   private final boolean sliding;
 
-  Deadline(Duration timeout) {
-    this(timeout, false);
+  Deadline(ClusterClock clock, Duration timeout) {
+    this(clock, timeout, false);
   }
 
   /**
    * @param sliding whether the timeout begins again after each step of a transfer
    */
-  Deadline(Duration timeout, boolean sliding) {
+  Deadline(ClusterClock clock, Duration timeout, boolean sliding) {
+    this.clock = clock;
     this.sliding = sliding;
-    this.nanos = new AtomicLong(System.nanoTime() + timeout.toNanos());
+    this.nanos = new AtomicLong(clock.after(timeout.toNanos()));
     this.timeout = timeout;
+  }
+
+  ClusterClock clock() {
+    return clock;
   }
 
   /** Moves the deadline by the time for which a request was held. */
@@ -35,17 +42,17 @@ final class Deadline {
   /** Reports that a transfer has made a step. */
   void progressed() {
     if (sliding) {
-      nanos.accumulateAndGet(System.nanoTime() + timeout.toNanos(), Math::max);
+      nanos.accumulateAndGet(clock.after(timeout.toNanos()), Math::max);
     }
   }
 
   boolean passed() {
-    return nanos.get() - System.nanoTime() <= 0;
+    return nanos.get() - clock.nanos() <= 0;
   }
 
   /** Never negative. */
   Duration remaining() {
-    return Duration.ofNanos(Math.max(0, nanos.get() - System.nanoTime()));
+    return Duration.ofNanos(Math.max(0, nanos.get() - clock.nanos()));
   }
 
   /** What remains, but not more than {@code limit}. */
@@ -54,9 +61,9 @@ final class Deadline {
     return left.compareTo(limit) < 0 ? left : limit;
   }
 
-  /** Sleeps for this time, but not past the deadline. */
+  /** Sleeps for this time before a retry, but not past the deadline. */
   void pause(Duration pause) throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(remaining(pause).toNanos());
+    clock.sleep(new NamedTimer(NamedTimer.Kind.RETRY, "", clock.after(remaining(pause).toNanos())));
   }
 
   /** Returns the timeout for a message: {@code 10 s}, {@code 0.5 s}. */

@@ -124,7 +124,7 @@ record FileUpload(
   private Stored store(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
       throws InterruptedException {
     CommitFile.Builder commit;
-    Stopwatch chunkTime = Stopwatch.createUnstarted();
+    Stopwatch chunkTime = client.newStopwatch();
     if (length == 0) {
       // An empty file needs no plan and no early check: it takes one request and one log entry.
       ChunkedUpload.requireEmpty(from);
@@ -210,7 +210,7 @@ record FileUpload(
     call.deadline().progressed();
     List<ChunkRef> chunks =
         new ArrayList<>(manifest.getChunksList().subList(0, layout.keptChunks()));
-    Stopwatch chunkTime = Stopwatch.createStarted();
+    Stopwatch chunkTime = client.newStopwatch().start();
     InputStream all = new SequenceInputStream(readFrom(manifest, chunks.size()), layout.addition());
     long kept = chunks.stream().mapToLong(ChunkRefs::plainLength).sum();
     // The new chunks are stored as the old ones, whatever folder the file is in now.

@@ -54,8 +54,9 @@ record FragmentDownloads(
     try {
       List<Part> started = parts.stream().filter(part -> start(part, true, downloads)).toList();
       long lateAt =
-          System.nanoTime()
-              + LATE.plusMillis(
+          client.clock().nanos()
+              + LATE.plus(client.travelTime())
+                  .plusMillis(
                       parts.stream()
                           .mapToInt(part -> client.rttMillis(part.node()))
                           .max()
@@ -64,7 +65,7 @@ record FragmentDownloads(
       List<Integer> silent = new ArrayList<>();
       for (int i = 0; i < started.size(); i++) {
         if (spare == 0
-            || downloads.get(i).awaitReply(Duration.ofNanos(lateAt - System.nanoTime()))) {
+            || downloads.get(i).awaitReply(Duration.ofNanos(lateAt - client.clock().nanos()))) {
           receive(started.get(i), downloads.get(i), downloads, checksums);
         } else {
           silent.add(i);
@@ -96,7 +97,8 @@ record FragmentDownloads(
 
   private boolean start(Part part, boolean zeroCopy, List<ChunkDownload> downloads) {
     var race =
-        new ChunkDownload.Race(part.piece(), part.to().array(), part.to().position(), zeroCopy);
+        new ChunkDownload.Race(
+            client.clock(), part.piece(), part.to().array(), part.to().position(), zeroCopy);
     try {
       downloads.add(new ChunkDownload(client, part.node(), race, call.deadline()).start());
       return true;

@@ -144,7 +144,7 @@ final class FragmentUpload {
     try {
       result = sender.result(timeout);
     } catch (StoreException e) {
-      resultOverdue |= e.code() == Failure.Code.TIMEOUT && !client.channels().hasHolds();
+      resultOverdue |= e.code() == Failure.Code.TIMEOUT && !client.channels().hasHoldRules();
       throw e;
     }
     NodeId node = nodes.get(fragment - 1);

@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +21,6 @@ import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
-import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reports the latency of each node, a few times a second, to the node that plans uploads. The reply
@@ -39,8 +37,7 @@ final class NodeLatencyReporter implements AutoCloseable {
   private final String client;
   private final Channels channels;
   private final Supplier<NodeId> planner;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("client-waits"));
+  private final ScheduledExecutorService timer;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private final Set<NodeId> slow = new HashSet<>();
   private final Set<NodeId> probing = new HashSet<>();
@@ -53,6 +50,7 @@ final class NodeLatencyReporter implements AutoCloseable {
     this.client = client;
     this.channels = channels;
     this.planner = planner;
+    this.timer = channels.clock().newScheduler("client-waits");
   }
 
   /** Records how long a replica took to become durable, as it or its predecessor measured. */
@@ -63,8 +61,11 @@ final class NodeLatencyReporter implements AutoCloseable {
   }
 
   synchronized void record(NodeId node, Waited.For what, long micros) {
+    if (!channels.clock().state().isNormal()) {
+      return; // the user or the slow motion has caused this latency
+    }
     var waited = Waited.newBuilder().setNode(node.name()).setWhat(what).setMicros(micros);
-    samples.add(new Sample(waited, System.nanoTime()));
+    samples.add(new Sample(waited, channels.clock().nanos()));
     if (samples.size() > MAX_SAMPLES) {
       samples.remove();
     }
@@ -117,7 +118,7 @@ final class NodeLatencyReporter implements AutoCloseable {
     scheduled = false;
     LatencyReport.Builder report = LatencyReport.newBuilder().setClient(client);
     for (Sample sample = samples.poll(); sample != null; sample = samples.poll()) {
-      long ago = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sample.atNanos());
+      long ago = TimeUnit.NANOSECONDS.toMillis(channels.clock().nanos() - sample.atNanos());
       report.addWaited(sample.waited().setMillisAgo(ago));
     }
     return report.build();
@@ -147,13 +148,16 @@ final class NodeLatencyReporter implements AutoCloseable {
 
   /** Records the duration even if the probe fails. */
   private void probe(NodeId node) {
-    long began = System.nanoTime();
+    long began = channels.clock().nanos();
     Runnable onDone =
         () -> {
           synchronized (this) {
             probing.remove(node);
           }
-          record(node, Waited.For.WRITE, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
+          record(
+              node,
+              Waited.For.WRITE,
+              TimeUnit.NANOSECONDS.toMicros(channels.clock().nanos() - began));
         };
     try {
       ChunkServiceGrpc.newFutureStub(channels.to(node))

@@ -40,12 +40,13 @@ public final class ObjectClient {
   private final ClientResources client;
   private final MetadataUpdates updates;
   private final Duration timeout;
-  private final CallTrace trace = new CallTrace();
+  private final CallTrace trace;
 
   ObjectClient(ClientResources client, MetadataUpdates updates, Duration timeout) {
     this.client = client;
     this.updates = updates;
     this.timeout = timeout;
+    this.trace = new CallTrace(client.clock());
   }
 
   /** Returns a client with an empty trace, whose uploads and reads first reserve their buffers. */
@@ -58,7 +59,8 @@ public final class ObjectClient {
   }
 
   private CallContext call() {
-    return new CallContext(Optional.empty(), new Deadline(timeout, true), false, false, trace);
+    return new CallContext(
+        Optional.empty(), new Deadline(client.clock(), timeout, true), false, false, trace);
   }
 
   /** Returns the metadata and the attributes. */

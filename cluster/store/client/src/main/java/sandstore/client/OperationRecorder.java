@@ -8,13 +8,16 @@ import sandstore.proto.Operation;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.ClusterClock;
 
 /** Numbers the operations of one client, and reports their start and end to the listener. */
 final class OperationRecorder {
   private final AtomicLong ids = new AtomicLong();
   private final Listener listener;
+  private final ClusterClock clock;
 
-  OperationRecorder(Listener listener) {
+  OperationRecorder(Listener listener, ClusterClock clock) {
+    this.clock = clock;
     this.listener = listener;
   }
 
@@ -50,7 +53,7 @@ final class OperationRecorder {
     Entry entry = new Entry();
     listener.invoked(id, kind, path);
     try {
-      CallContext context = CallContext.start(call);
+      CallContext context = CallContext.start(call, clock);
       R result = body.run(context, entry);
       listener.ok(
           id, kind, path, entry.index, entry.content, entry.chunkTime, context.trace().steps.all());

@@ -49,7 +49,7 @@ public final class PolicyClient {
 
   /** Counts the bytes of the files at or below a path, and of their copies and fragments. */
   public UsageResponse usage(String path, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call);
+    CallContext context = CallContext.start(call, client.clock());
     var request = UsageRequest.newBuilder().setPath(path).setConsistency(context.consistency());
     return client.loop().read(FileServiceGrpc.getUsageMethod(), request.build(), context);
   }
@@ -111,7 +111,10 @@ public final class PolicyClient {
     if (file.getSha256().isEmpty()
         || new MetadataReads(client.loop())
                 .matches(
-                    file.getPath(), file.getLength(), file.getSha256(), CallContext.start(call))
+                    file.getPath(),
+                    file.getLength(),
+                    file.getSha256(),
+                    CallContext.start(call, client.clock()))
             < 2) {
       return false;
     }

@@ -6,12 +6,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.data.DataConnection;
 
 /**
  * Chooses the data connection of a download. A paused node delays a new connection by a second, in
  * which the client could have asked another replica. So only a large piece waits that long.
  */
+@RealTime("connections are opened while the clock is stopped")
 final class ReadConnections {
   private static final int LARGE_BYTES = 1 << 20;
   private static final long SMALL_WAIT_MILLIS = 100;

@@ -37,7 +37,8 @@ record RelocationCheck(MetadataReads metadata, ManifestRequest file, CallContext
   /** False if no manifest arrives. The silent node may still have the chunk then. */
   private boolean hasMoved(ChunkRef chunk) throws InterruptedException {
     Duration limit = call.deadline().remaining(RetryLoop.ATTEMPT_LIMIT.multipliedBy(2));
-    CallContext brief = CallContext.start(new Call(call.at(), limit, call.stale()));
+    CallContext brief =
+        CallContext.start(new Call(call.at(), limit, call.stale()), call.deadline().clock());
     try {
       return metadata.manifest(file, brief).getManifest().getChunksList().stream()
           .noneMatch(

@@ -51,7 +51,7 @@ final class ReplicaRace implements AutoCloseable {
    */
   @Nullable ChunkDownload run(List<NodeId> replicas, Set<NodeId> suspects)
       throws InterruptedException {
-    Duration usualLatency = client.hedging().begin();
+    Duration usualLatency = client.hedging().begin().plus(client.travelTime());
     for (int i = 0; i < replicas.size() && race.winner() == null && !deadline.passed(); i++) {
       ChunkDownload download = start(replicas.get(i));
       if (download != null && i + 1 < replicas.size()) {

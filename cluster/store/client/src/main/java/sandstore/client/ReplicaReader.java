@@ -105,7 +105,11 @@ final class ReplicaReader {
     ChunkDownload winner;
     boolean intact;
     try (var race =
-        new ReplicaRace(client, call.deadline(), new Race(piece, buffer, 0, zeroCopy), onFailure)) {
+        new ReplicaRace(
+            client,
+            call.deadline(),
+            new Race(client.clock(), piece, buffer, 0, zeroCopy),
+            onFailure)) {
       winner = race.run(replicas, Sets.union(failed, client.silent().current()));
       if (winner == null) {
         return null;

@@ -132,7 +132,7 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget, Sil
       return;
     }
     Duration backoff = history.pause(ThreadLocalRandom.current().nextDouble());
-    Duration budgeted = budget.take(System.nanoTime());
+    Duration budgeted = budget.take(channels.clock().nanos());
     try {
       call.deadline().pause(backoff.compareTo(budgeted) > 0 ? backoff : budgeted);
     } catch (InterruptedException e) {

@@ -47,7 +47,7 @@ final class SilentNodes {
   private final Channels channels;
   private final Supplier<List<NodeId>> nodes;
 
-  /** When each silent node was last probed or found silent, by {@link System#nanoTime}. */
+  /** When each silent node was last probed or found silent, in cluster time. */
   private final Map<NodeId, Long> checkedNanos = new ConcurrentHashMap<>();
 
   SilentNodes(Channels channels, Supplier<List<NodeId>> nodes) {
@@ -56,8 +56,8 @@ final class SilentNodes {
   }
 
   void add(NodeId node) {
-    if (!channels.hasHolds()) {
-      checkedNanos.put(node, System.nanoTime());
+    if (!channels.hasHoldRules()) {
+      checkedNanos.put(node, channels.clock().nanos());
     }
   }
 
@@ -85,7 +85,7 @@ final class SilentNodes {
    * timeout for each of them could take all the time of the operation.
    */
   void findOthers(Deadline deadline) throws InterruptedException {
-    if (channels.hasHolds() || deadline.passed()) {
+    if (channels.hasHoldRules() || deadline.passed()) {
       return;
     }
     Set<NodeId> known = current();
@@ -95,11 +95,11 @@ final class SilentNodes {
   }
 
   private List<NodeId> dueForProbe() {
-    long now = System.nanoTime();
+    long now = channels.clock().nanos();
     List<NodeId> due = new ArrayList<>();
     checkedNanos.forEach(
         (node, checked) -> {
-          if (now - checked > EXPIRY.toNanos() || channels.hasHolds()) {
+          if (now - checked > EXPIRY.toNanos() || channels.hasHoldRules()) {
             checkedNanos.remove(node, checked);
           } else if (now - checked > PROBE_INTERVAL.toNanos()
               && checkedNanos.replace(node, checked, now)) {
@@ -119,7 +119,7 @@ final class SilentNodes {
     }
     // The operation keeps at least half of its remaining time.
     long nanos = Math.min(wait.plusMillis(rttMillis).toNanos(), deadline.remaining().toNanos() / 2);
-    var unused = replies.await(nanos, TimeUnit.NANOSECONDS);
+    var unused = channels.clock().await(nanos, real -> replies.await(real, TimeUnit.NANOSECONDS));
   }
 
   /** Asks for the state of no chunks. Each release answers that, without any use of its disk. */

@@ -12,6 +12,7 @@ import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.StatRequest;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * The steps of one operation in a cluster with sites, so that the lab can count its round trips.
@@ -22,7 +23,13 @@ final class StepLog {
 
   private final List<OperationStep.Builder> steps = new ArrayList<>();
   private OperationStep.@Nullable Builder chunks;
-  private long endedNanos = System.nanoTime();
+  private final ClusterClock clock;
+  private long endedNanos;
+
+  StepLog(ClusterClock clock) {
+    this.clock = clock;
+    this.endedNanos = clock.nanos();
+  }
 
   /** Adds a call that a node has answered. */
   void answered(NodeId node, Object request) {
@@ -66,7 +73,7 @@ final class StepLog {
 
   private long lap() {
     long before = endedNanos;
-    endedNanos = System.nanoTime();
+    endedNanos = clock.nanos();
     return TimeUnit.NANOSECONDS.toMicros(endedNanos - before);
   }
 

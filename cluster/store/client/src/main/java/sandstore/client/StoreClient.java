@@ -114,7 +114,7 @@ public final class StoreClient implements AutoCloseable {
             BufferReservation.UNLIMITED);
     this.reads = new MetadataReads(loop);
     this.updates = new MetadataUpdates(resources, sessions, unknownOperations, attemptTimeout);
-    this.recorder = new OperationRecorder(listener);
+    this.recorder = new OperationRecorder(listener, channels.clock());
   }
 
   /**
@@ -154,7 +154,7 @@ public final class StoreClient implements AutoCloseable {
 
   /** Opens the session now. Otherwise the first write opens it. */
   public void openSession(Call call) throws InterruptedException {
-    updates.sessions().nextId(CallContext.start(call)).acknowledge();
+    updates.sessions().nextId(CallContext.start(call, resources.clock())).acknowledge();
   }
 
   /**
@@ -165,7 +165,7 @@ public final class StoreClient implements AutoCloseable {
    */
   public void prepare(Call call, BooleanSupplier wanted) throws InterruptedException {
     openSession(call);
-    CallContext context = CallContext.start(call);
+    CallContext context = CallContext.start(call, resources.clock());
     var unused = reads.stat("/", context);
     Sha256.warmUp();
     new DryRunUpload(resources, context).run(wanted);

@@ -52,7 +52,7 @@ public final class VersionClient {
 
   /** Finds the files and older versions that have a chunk of this file, the file included. */
   public OwnersResponse owners(String path, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call);
+    CallContext context = CallContext.start(call, client.clock());
     var request = OwnersRequest.newBuilder().setPath(path).setConsistency(context.consistency());
     return client.loop().read(FileServiceGrpc.getOwnersMethod(), request.build(), context);
   }
@@ -63,7 +63,7 @@ public final class VersionClient {
    * @param after starts after this path; empty for the beginning
    */
   public VersionsResponse list(String path, String after, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call);
+    CallContext context = CallContext.start(call, client.clock());
     var request =
         VersionsRequest.newBuilder()
             .setPath(path)
@@ -76,7 +76,7 @@ public final class VersionClient {
   public ManifestResponse manifest(String path, long version, Call call)
       throws InterruptedException {
     return new MetadataReads(client.loop())
-        .manifest(request(path, version), CallContext.start(call));
+        .manifest(request(path, version), CallContext.start(call, client.clock()));
   }
 
   /** Like {@link StoreClient#getRange}, for a version. */

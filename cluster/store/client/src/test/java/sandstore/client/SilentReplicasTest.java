@@ -36,6 +36,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.server.GrpcServers;
 
 /** Reads from five replicas, some of which leave their requests unanswered. */
@@ -107,7 +108,7 @@ final class SilentReplicasTest {
   void theSearchForTheLeaderTriesSilentNodesLast() throws InterruptedException {
     silent.addAll(NODES.subList(0, 3));
     SilentNodes known = new SilentNodes(channels, () -> NODES);
-    known.findOthers(new Deadline(Duration.ofMinutes(1)));
+    known.findOthers(new Deadline(ClusterClock.REAL, Duration.ofMinutes(1)));
     await().until(() -> known.current().equals(silent));
     LeaderFinder finder = new LeaderFinder(() -> NODES, known);
     List<NodeId> tried = new ArrayList<>();

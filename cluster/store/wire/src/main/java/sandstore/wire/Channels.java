@@ -8,12 +8,14 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,18 +23,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Address;
 import sandstore.proto.ChunkCrossed;
 import sandstore.proto.Failure;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ReleaseRequest;
+import sandstore.proto.RpcDetail;
+import sandstore.wire.clock.ClockRegistration;
+import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.data.DataConnectionHandshake;
 import sandstore.wire.data.DataConnectionPool;
 import sandstore.wire.multiplex.MultiplexedChannel;
 import sandstore.wire.transport.ActivityPoll;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Keepalive;
@@ -62,6 +71,10 @@ public final class Channels implements AutoCloseable {
   private final Keepalive keepalive;
   private final Map<NodeId, Connection> connections = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer;
+  private final ClockScheduler timeoutTimer;
+  private final ClusterTimeouts clusterTimeouts;
+  private final Map<Long, NamedTimer> timeouts = new ConcurrentHashMap<>();
+  private final ClockRegistration listedTimeouts;
   private final ActivityPoll backoffResets;
   private volatile AddressBook book = AddressBook.EMPTY;
   private volatile boolean closed;
@@ -77,6 +90,7 @@ public final class Channels implements AutoCloseable {
     this(self, token, gate, tap, tls, Keepalive.STANDARD);
   }
 
+  @RealTime("a node can be restarted while the clock is stopped")
   public Channels(
       NodeId self, Token token, LinkGate gate, RpcTap tap, Tls tls, Keepalive keepalive) {
     this.keepalive = keepalive;
@@ -87,10 +101,17 @@ public final class Channels implements AutoCloseable {
     this.tap = tap;
     this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("reconnect"));
     this.backoffResets = new ActivityPoll(timer, RESET_MILLIS, 1, this::resetBackoff);
+    this.timeoutTimer = gate.clock().newScheduler("call-timeouts");
+    this.clusterTimeouts = new ClusterTimeouts(timeoutTimer);
+    this.listedTimeouts = gate.clock().addTimers(timeouts::values);
   }
 
   private record Connection(
-      Address address, ManagedChannel channel, Channel gated, DataConnectionPool pool) {
+      Address address,
+      ManagedChannel channel,
+      Channel gated,
+      DataConnectionPool pool,
+      RoutineTraffic routine) {
     void close() {
       pool.close();
       channel.shutdownNow();
@@ -171,15 +192,32 @@ public final class Channels implements AutoCloseable {
   /**
    * Returns a channel that applies the link and hold rules and reports its calls to the tap. If the
    * node has no address, starting a call throws a definite failure as a {@code
-   * StatusRuntimeException}, also on an asynchronous stub.
+   * StatusRuntimeException}, also on an asynchronous stub. Its messages wait for a stopped clock,
+   * and the remaining time of a deadline counts as cluster time.
    */
   public Channel to(NodeId peer) {
-    return ClientInterceptors.intercept(new PeerChannel(peer, true), interceptors);
+    return ClientInterceptors.intercept(new GatedChannel(peer), interceptors);
   }
 
-  /** Returns a channel that no rule affects. The lab sends its own commands on it. */
+  /**
+   * Returns a channel that neither a rule nor the clock affects. The lab sends its own commands on
+   * it.
+   */
   public Channel free(NodeId peer) {
-    return new PeerChannel(peer, false);
+    return new PeerChannel(peer, Connection::channel);
+  }
+
+  /**
+   * Like {@link #free}, but with deadlines in cluster time, for a command that awaits the cluster's
+   * work.
+   */
+  public Channel control(NodeId peer) {
+    return new PeerChannel(peer, c -> ClientInterceptors.intercept(c.channel(), clusterTimeouts));
+  }
+
+  /** Returns a deadline in cluster time, for calls of {@link #to} and {@link #control}. */
+  public Deadline deadlineAfter(Duration timeout) {
+    return CallDeadline.after(clock(), timeout.toNanos());
   }
 
   /**
@@ -201,49 +239,83 @@ public final class Channels implements AutoCloseable {
     return c == null ? null : c.pool().borrowIdle();
   }
 
-  /** Makes an empty call. Its reply flushes the headers that the peer has buffered. */
-  private void flush(NodeId peer, Runnable then) {
-    try {
-      FaultServiceGrpc.newFutureStub(free(peer))
-          .withDeadlineAfter(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
-          .release(ReleaseRequest.getDefaultInstance())
-          .addListener(then, MoreExecutors.directExecutor());
-    } catch (RuntimeException unreachable) {
-      then.run();
-    }
-  }
-
-  /** Resolves the address of the peer for each call. */
-  private final class PeerChannel extends Channel {
+  /** Lets the hold rules and the clock hold a call before it reaches its link. */
+  private final class GatedChannel extends Channel implements HoldableCall.Route {
     private final NodeId peer;
-    private final boolean gated;
 
-    PeerChannel(NodeId peer, boolean gated) {
+    GatedChannel(NodeId peer) {
       this.peer = peer;
-      this.gated = gated;
     }
 
     @Override
     public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
       Link link = new Link(self, peer);
       HoldRules rules = gate.holds().rules();
-      if (gated
-          && !rules.isEmpty()
-          && (rules.mayHold(link, false) || rules.mayHold(link.reversed(), true))
-          && connection(peer) != null) {
-        return new HoldableCall<>(
-            gate,
-            link,
-            tap,
-            method,
-            options.withOption(MultiplexedChannel.OWN_STREAM, true),
-            o -> createCall(method, o),
-            then -> flush(peer, then));
+      boolean byRule =
+          !rules.isEmpty() && (rules.mayHold(link, false) || rules.mayHold(link.reversed(), true));
+      if ((byRule || gate.holds().waitsForClock()) && connection(peer) != null) {
+        CallOptions held =
+            byRule ? options.withOption(MultiplexedChannel.OWN_STREAM, true) : options;
+        return new HoldableCall<>(gate, link, tap, method, held, this);
       }
-      return createCall(method, options);
+      return createCall(method, inClusterTime(options));
     }
 
-    private <A, B> ClientCall<A, B> createCall(MethodDescriptor<A, B> method, CallOptions options) {
+    private CallOptions inClusterTime(CallOptions options) {
+      Deadline deadline = options.getDeadline();
+      return deadline == null || !clock().isControllable()
+          ? options
+          : options.withDeadline(
+              CallDeadline.after(clock(), deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+    }
+
+    @Override
+    public <A, B> ClientCall<A, B> createCall(MethodDescriptor<A, B> method, CallOptions options) {
+      return new PeerChannel(peer, Connection::gated).newCall(method, options);
+    }
+
+    @Override
+    public boolean isDown() {
+      return closed || book.of(peer) == null;
+    }
+
+    @Override
+    public ClockWait clockWait(RpcTap.Rpc rpc, Object request, RpcDetail detail) {
+      Connection c = connection(peer);
+      return c == null ? ClockWait.NONE : c.routine().ofRequest(rpc, request, detail);
+    }
+
+    /** Makes an empty call. Its reply flushes the headers that the peer has buffered. */
+    @Override
+    public void flush(Runnable then) {
+      try {
+        FaultServiceGrpc.newFutureStub(free(peer))
+            .withDeadlineAfter(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
+            .release(ReleaseRequest.getDefaultInstance())
+            .addListener(then, MoreExecutors.directExecutor());
+      } catch (RuntimeException unreachable) {
+        then.run();
+      }
+    }
+
+    @Override
+    public String authority() {
+      return peer.name();
+    }
+  }
+
+  /** Resolves the address of the peer for each call. */
+  private final class PeerChannel extends Channel {
+    private final NodeId peer;
+    private final Function<Connection, Channel> transport;
+
+    PeerChannel(NodeId peer, Function<Connection, Channel> transport) {
+      this.peer = peer;
+      this.transport = transport;
+    }
+
+    @Override
+    public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
       Connection c = connection(peer);
       if (c == null) {
         String message = peer + " is not up";
@@ -254,7 +326,7 @@ public final class Channels implements AutoCloseable {
       // continues after the reply to the lab that started it.
       Context before = Context.ROOT.attach();
       try {
-        return (gated ? c.gated() : c.channel()).newCall(method, authorised);
+        return transport.apply(c).newCall(method, authorised);
       } finally {
         Context.ROOT.detach(before);
       }
@@ -295,14 +367,15 @@ public final class Channels implements AutoCloseable {
     Channel multiplexed =
         new MultiplexedChannel(
             channel,
+            ClientInterceptors.intercept(channel, clusterTimeouts),
             token.credentials(peer),
             self.name(),
-            timer,
+            timeoutTimer,
             () -> tls.isEnabled() ? null : pool.borrow());
-    Channel gated =
-        ClientInterceptors.intercept(multiplexed, new LinkClientInterceptor(self, peer, gate, tap));
-
-    return new Connection(address, channel, gated, pool);
+    var routine = new RoutineTraffic(gate, new Link(self, peer), tap);
+    var link = new LinkClientInterceptor(self, peer, gate, tap, routine, timeouts);
+    return new Connection(
+        address, channel, ClientInterceptors.intercept(multiplexed, link), pool, routine);
   }
 
   /** Follows the state of a connection. */
@@ -337,6 +410,8 @@ public final class Channels implements AutoCloseable {
   public void close() {
     closed = true;
     timer.shutdownNow();
+    timeoutTimer.shutdownNow();
+    listedTimeouts.close();
     connections.values().forEach(Connection::close);
     connections.clear();
   }

@@ -28,7 +28,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
   private boolean held;
 
   /** The header that reports a hold can arrive late, so the hold counts from the request on. */
-  private final long heldSinceNanos = System.nanoTime();
+  private final long heldSinceNanos;
 
   private boolean expired;
 
@@ -48,6 +48,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
     this.options = options;
     this.limitNanos = limitNanos;
     this.gate = gate;
+    this.heldSinceNanos = gate.clock().nanos();
     this.flush = flush;
     this.cancel = cancel;
   }
@@ -113,7 +114,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
       return false;
     }
     held = false;
-    HeldTime.add(options, System.nanoTime() - heldSinceNanos);
+    HeldTime.add(options, gate.clock().nanos() - heldSinceNanos);
     return true;
   }
 

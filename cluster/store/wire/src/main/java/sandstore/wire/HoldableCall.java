@@ -1,5 +1,6 @@
 package sandstore.wire;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -15,21 +16,43 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.RpcDetail;
+import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.Headers;
 import sandstore.wire.transport.HeldTime;
 
 /**
- * A call whose request or reply the lab may hold. The real call and its timeout start only when the
- * first message is released. If the reply may be held, {@link HeldReplyListener} runs the timeout
- * instead of gRPC.
+ * A call whose request or reply a rule or the clock may hold. The real call and its timeout start
+ * only when the first message is released. If the reply may be held, {@link HeldReplyListener} runs
+ * the timeout instead of gRPC.
  *
  * <p>For a dropped request, the real call starts but sends nothing. The caller sees the same as on
  * a cut link.
  */
 public final class HoldableCall<A, B> extends ClientCall<A, B> implements MessageHolds.Message {
+  /**
+   * The way to the server. It is asked on delivery, because the server may have a new address by
+   * then.
+   */
+  interface Route {
+    /**
+     * Creates the real call.
+     *
+     * @throws StatusRuntimeException if the server {@link #isDown}
+     */
+    <A, B> ClientCall<A, B> createCall(MethodDescriptor<A, B> method, CallOptions options);
+
+    boolean isDown();
+
+    /** What a stopped or slow clock does to this request. */
+    ClockWait clockWait(RpcTap.Rpc rpc, Object request, RpcDetail detail);
+
+    /** Makes the server send its buffered headers, then runs the callback. */
+    void flush(Runnable then);
+  }
+
   private static final long NO_LIMIT = -1;
 
   private final LinkGate gate;
@@ -37,8 +60,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private final RpcTap tap;
   private final MethodDescriptor<A, B> method;
   private final CallOptions options;
-  private final Function<CallOptions, ClientCall<A, B>> factory;
-  private final Consumer<Runnable> flush;
+  private final Route route;
   private final long id = LinkClientInterceptor.nextId();
   private final long limitNanos;
 
@@ -56,26 +78,19 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private volatile boolean ended;
   private volatile @Nullable ClientCall<A, B> delegate;
 
-  /**
-   * @param factory creates the real call. It runs on delivery, because the server may have a new
-   *     address by then
-   * @param flush makes the server send its buffered headers, then runs the callback
-   */
   HoldableCall(
       LinkGate gate,
       Link link,
       RpcTap tap,
       MethodDescriptor<A, B> method,
       CallOptions options,
-      Function<CallOptions, ClientCall<A, B>> factory,
-      Consumer<Runnable> flush) {
-    this.flush = flush;
+      Route route) {
     this.gate = gate;
     this.link = link;
     this.tap = tap;
     this.method = method;
     this.options = options.withOption(LinkClientInterceptor.ID, id);
-    this.factory = factory;
+    this.route = route;
     Deadline deadline = options.getDeadline();
     this.limitNanos = deadline == null ? NO_LIMIT : deadline.timeRemaining(TimeUnit.NANOSECONDS);
   }
@@ -117,13 +132,25 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       return;
     }
     RpcTap.Rpc rpc = rpc(id, message);
-    if (gate.holds().shouldHold(link, rpc.kind(), false, tap.detail(message))) {
-      heldSince = System.nanoTime();
-      held = true;
-      number = gate.holds().hold(rpc, false, tap.detail(message), this, tap);
-    } else {
+    RpcDetail detail = tap.detail(message);
+    MessageHolds holds = gate.holds();
+    boolean byRule = holds.shouldHold(link, rpc.kind(), false, detail);
+    ClockWait wait = holds.waitsForClock() ? route.clockWait(rpc, message, detail) : ClockWait.NONE;
+    if (!byRule && wait == ClockWait.NONE) {
       deliver();
+      return;
     }
+    heldSince = gate.clock().nanos();
+    held = true;
+    number =
+        byRule
+            ? holds.hold(rpc, false, detail, this, tap)
+            : holds.holdForClock(rpc, false, detail, wait, this, tap);
+  }
+
+  @Override
+  public boolean isUndeliverable() {
+    return route.isDown();
   }
 
   private RpcTap.Rpc rpc(long rpcId, A message) {
@@ -165,7 +192,13 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     if (held) {
       gate.holds().cancel(number, "its sender gave up");
     }
-    toClose.onClose(Status.CANCELLED.withDescription(why).withCause(cause), new Metadata());
+    close(toClose, Status.CANCELLED.withDescription(why).withCause(cause), new Metadata());
+  }
+
+  /** Uses the caller's executor, because a blocking stub waits on it. */
+  private void close(Listener<B> toClose, Status status, Metadata trailers) {
+    Objects.requireNonNullElse(options.getExecutor(), MoreExecutors.directExecutor())
+        .execute(() -> toClose.onClose(status, trailers));
   }
 
   @Override
@@ -192,10 +225,11 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       headers.put(Headers.PAUSES_TIMEOUT, "1");
     }
     var timeout =
-        new HeldReplyListener<>(listener, options, limitNanos, gate, flush, this::timeOut);
+        new HeldReplyListener<>(listener, options, limitNanos, gate, route::flush, this::timeOut);
     boolean underway =
         pausable
-            ? startCall(options.withDeadline(null), timeout)
+            ? startCall(
+                options.withDeadline(null).withOption(MultiplexedChannel.OWN_STREAM, true), timeout)
             : startCall(withTimeout(), listener);
     if (underway) {
       messages.forEach(m -> delegate().sendMessage(m));
@@ -212,7 +246,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private void endHold() {
     if (held) {
       held = false;
-      HeldTime.add(options, System.nanoTime() - heldSince);
+      HeldTime.add(options, gate.clock().nanos() - heldSince);
     }
   }
 
@@ -226,7 +260,11 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   @Override
   public synchronized void drop() {
     endHold();
-    if (!ended && delegate == null && startCall(withTimeout(), listener)) {
+    if (ended || delegate != null) {
+      return;
+    }
+    String kind = rpc(id, messages.get(0)).kind();
+    if (startCall(withTimeout().withOption(LinkClientInterceptor.DROPPED_KIND, kind), listener)) {
       messages.clear();
       ended = true; // sends nothing more; a cancel or the deadline ends the call
     }
@@ -235,7 +273,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private CallOptions withTimeout() {
     return limitNanos == NO_LIMIT
         ? options
-        : options.withDeadlineAfter(limitNanos, TimeUnit.NANOSECONDS);
+        : options.withDeadline(CallDeadline.after(gate.clock(), limitNanos));
   }
 
   private ClientCall<A, B> delegate() {
@@ -245,7 +283,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   /** Returns false, and closes the listener, if the peer has no address any more. */
   private boolean startCall(CallOptions callOptions, Listener<B> callListener) {
     try {
-      ClientCall<A, B> call = factory.apply(callOptions);
+      ClientCall<A, B> call = route.createCall(method, callOptions);
       delegate = call;
       call.start(callListener, headers);
       if (requested > 0) {
@@ -255,7 +293,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     } catch (StatusRuntimeException e) {
       ended = true;
       Metadata trailers = e.getTrailers();
-      listener.onClose(e.getStatus(), trailers == null ? new Metadata() : trailers);
+      close(listener, e.getStatus(), trailers == null ? new Metadata() : trailers);
       return false;
     }
   }
@@ -284,7 +322,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     public void deliver() {
       try {
         CallOptions copyOptions = withTimeout().withOption(LinkClientInterceptor.ID, copyId);
-        var unused = ClientCalls.futureUnaryCall(factory.apply(copyOptions), message);
+        var unused = ClientCalls.futureUnaryCall(route.createCall(method, copyOptions), message);
       } catch (StatusRuntimeException unreachable) {
         // The peer is gone, and no caller waits for this reply.
       }
@@ -292,6 +330,11 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
 
     @Override
     public void drop() {}
+
+    @Override
+    public boolean isUndeliverable() {
+      return route.isDown();
+    }
   }
 
   @Override

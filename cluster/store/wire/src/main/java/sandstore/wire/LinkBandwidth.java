@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * Makes the chunks of one process wait for the bandwidth between two sites. A chunk waits before
@@ -19,10 +19,12 @@ public final class LinkBandwidth {
   /** A new bandwidth applies after at most one such part of a second. */
   private static final int SLICES_PER_SECOND = 10;
 
+  private final ClusterClock clock;
   private final Supplier<SiteMap> sites;
   private final Map<List<String>, Lock> links = new ConcurrentHashMap<>();
 
-  LinkBandwidth(Supplier<SiteMap> sites) {
+  LinkBandwidth(ClusterClock clock, Supplier<SiteMap> sites) {
+    this.clock = clock;
     this.sites = sites;
   }
 
@@ -48,7 +50,7 @@ public final class LinkBandwidth {
         long slice = Math.min(left, rate / SLICES_PER_SECOND + 1);
         Duration time = Duration.ofSeconds(slice).dividedBy(rate);
         spent.accept(time);
-        TimeUnit.NANOSECONDS.sleep(time.toNanos());
+        clock.sleep(time);
         left -= slice;
       }
     } finally {

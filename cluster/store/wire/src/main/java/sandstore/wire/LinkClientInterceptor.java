@@ -4,21 +4,39 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.Deadline;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.Headers;
 
-/** Applies the link rules to the requests to one peer, and reports them to the tap. */
-record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap)
+/**
+ * Applies the link rules to the requests to one peer, and reports them to the tap.
+ *
+ * @param timeouts gets the timeout of each running call that is worth listing, by the call's id
+ */
+record LinkClientInterceptor(
+    NodeId self,
+    NodeId peer,
+    LinkGate gate,
+    RpcTap tap,
+    RoutineTraffic routine,
+    Map<Long, NamedTimer> timeouts)
     implements ClientInterceptor {
   /** Sets the id of a call. Without this option the call gets a new id. */
   static final CallOptions.Key<Long> ID = CallOptions.Key.create("sandstore-rpc");
+
+  /** The kind of a call whose request the user has dropped, and which therefore sends nothing. */
+  static final CallOptions.Key<String> DROPPED_KIND = CallOptions.Key.create("sandstore-dropped");
 
   private static final AtomicLong IDS = new AtomicLong();
 
@@ -30,18 +48,26 @@ record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap
   @Override
   public <A, B> ClientCall<A, B> interceptCall(
       MethodDescriptor<A, B> method, CallOptions options, Channel next) {
-    return new GatedCall<>(method, options, next);
+    var call = new GatedCall<>(method, options, next);
+    boolean streams =
+        !method.getType().clientSendsOneMessage() && !options.getOption(MultiplexedChannel.AT_ONCE);
+    // At any other speed, the stream has already waited as a whole.
+    return streams && gate.clock().isControllable() && gate.clock().state().isNormal()
+        ? new PausableStream<>(call, gate, tap, call::describe)
+        : call;
   }
 
   private final class GatedCall<A, B> extends SimpleForwardingClientCall<A, B> {
     private final long id;
-    private final long started = System.nanoTime();
+    private final long started = gate.clock().nanos();
     private final MethodDescriptor<A, B> method;
     private final CallOptions options;
     private final Channel next;
     private final LinkGate.DelayQueue queue = gate.new DelayQueue(new Link(self, peer));
     private volatile RpcTap.@Nullable Rpc rpc;
+    private volatile @Nullable A request;
     private volatile boolean dropped;
+    private volatile boolean closed;
 
     GatedCall(MethodDescriptor<A, B> method, CallOptions options, Channel next) {
       super(next.newCall(method, options));
@@ -60,15 +86,19 @@ record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap
             @Override
             public void onMessage(B message) {
               RpcTap.Rpc known = rpc;
-              if (known != null) {
+              A asked = request;
+              if (known != null && asked != null) {
+                routine.answered(known.kind(), asked);
                 tap.answered(
-                    known, message, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - started));
+                    known, message, TimeUnit.NANOSECONDS.toMicros(gate.clock().nanos() - started));
               }
               super.onMessage(message);
             }
 
             @Override
             public void onClose(Status status, Metadata trailers) {
+              closed = true;
+              timeouts.remove(id);
               RpcTap.Rpc known = rpc;
               if (known != null && !status.isOk()) {
                 tap.failed(known, status.getCode().name());
@@ -77,6 +107,33 @@ record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap
             }
           },
           headers);
+      String droppedKind = options.getOption(DROPPED_KIND);
+      if (droppedKind != null) {
+        listTimeout(droppedKind);
+      }
+    }
+
+    RpcTap.Rpc describe(A message) {
+      return new RpcTap.Rpc(id, self, peer, tap.kind(method.getBareMethodName(), message));
+    }
+
+    /** The write of a chunk lists its own timeout, which depends on its progress. */
+    private void listTimeout(String kind) {
+      Deadline deadline = options.getDeadline();
+      if (deadline == null
+          || !gate.clock().isControllable()
+          || !method.getType().clientSendsOneMessage()
+          || RoutineTraffic.isBackground(kind)) {
+        return;
+      }
+      // A step to this time must reach the timer of the transport.
+      long due =
+          gate.clock().after(deadline.timeRemaining(TimeUnit.NANOSECONDS))
+              + CallDeadline.PRECISION_NANOS;
+      timeouts.put(id, new NamedTimer(NamedTimer.Kind.REQUEST_TIMEOUT, peer.name(), kind, due));
+      if (closed) {
+        timeouts.remove(id);
+      }
     }
 
     private void identify(Metadata headers) {
@@ -92,8 +149,11 @@ record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap
       boolean first = rpc == null;
       RpcTap.Rpc known = rpc;
       if (known == null) {
-        known = new RpcTap.Rpc(id, self, peer, tap.kind(method.getBareMethodName(), message));
+        known = describe(message);
+        request = message;
         rpc = known;
+        queue.describe(known.kind());
+        listTimeout(known.kind());
       }
       LinkRules.Decision decision = gate.decide(new Link(self, peer));
       if (first) {

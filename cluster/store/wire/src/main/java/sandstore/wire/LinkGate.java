@@ -6,13 +6,13 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import sandstore.proto.LinkRule;
+import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.ClusterClock;
-import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.clock.NamedTimer;
 
 /**
  * Every message of a process leaves through this gate. It has the current link rules, and keeps the
@@ -25,9 +25,9 @@ public final class LinkGate {
   /** For the links whose rule has a seed. A generator starts again when its link's rule changes. */
   private final Map<Link, SplittableRandom> generators = new ConcurrentHashMap<>();
 
-  private final ScheduledThreadPoolExecutor timer;
-  private final MessageHolds holds = new MessageHolds();
-  final LinkBandwidth bandwidth = new LinkBandwidth(() -> rules.sites());
+  private final ClockScheduler timer;
+  private final MessageHolds holds;
+  final LinkBandwidth bandwidth;
 
   private final ClusterClock clock;
 
@@ -39,8 +39,9 @@ public final class LinkGate {
   /** Creates a gate whose messages, delays and timeouts follow this clock. */
   public LinkGate(ClusterClock clock) {
     this.clock = clock;
-    timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("link-delay"));
-    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    timer = clock.newScheduler("link-delay");
+    holds = new MessageHolds(clock);
+    bandwidth = new LinkBandwidth(clock, () -> rules.sites());
   }
 
   /** Applies these rules from the next message on. Delayed messages keep their delay. */
@@ -63,7 +64,7 @@ public final class LinkGate {
     return holds;
   }
 
-  /** Runs a task after a delay. */
+  /** Runs a task after a delay in cluster time. */
   Future<?> schedule(long nanos, Runnable run) {
     return timer.schedule(run, Math.max(0, nanos), TimeUnit.NANOSECONDS);
   }
@@ -92,12 +93,10 @@ public final class LinkGate {
     return rules.decide(link, random.nextDouble(), random.nextDouble());
   }
 
-  /** Returns the {@link System#nanoTime} at which a new message may leave. A link is FIFO. */
+  /** Returns the cluster time at which a new message may leave. A link is FIFO. */
   private long due(Link link, long delayMillis) {
-    long now = System.nanoTime();
-    if (delayMillis == 0 && lastDue.isEmpty()) {
-      return now;
-    }
+    long now = clock.nanos();
+
     long[] last = lastDue.computeIfAbsent(link, l -> new long[] {now});
     synchronized (last) {
       last[0] = Math.max(last[0], now + TimeUnit.MILLISECONDS.toNanos(delayMillis));
@@ -110,20 +109,42 @@ public final class LinkGate {
     private static final int FULL = 16;
     private final Link link;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private volatile String kind = "";
+    private boolean byHand;
 
     public DelayQueue(Link link) {
       this.link = link;
     }
 
-    /** Runs {@code send} after the delay and after all earlier messages; at once if possible. */
+    /** Names the kind of call, for the list of timers. */
+    public void describe(String callKind) {
+      kind = callKind;
+    }
+
+    /**
+     * Runs {@code send} after the delay and after all earlier messages; at once if possible. A
+     * message that the user delivers while the clock is stopped has no delay, because it would
+     * never arrive.
+     */
     public synchronized void send(long delayMillis, Runnable send) {
-      long wait = due(link, delayMillis) - System.nanoTime();
-      if (waiting.isEmpty() && wait <= 0) {
+      byHand = clock.state().isStopped() && (byHand || MessageHolds.isDeliveringByHand());
+      if (waiting.isEmpty() && (byHand || (delayMillis == 0 && lastDue.isEmpty()))) {
         send.run();
-      } else {
-        waiting.add(send);
-        var unused = schedule(wait, this::sendNext);
+        return;
       }
+      long due = due(link, delayMillis);
+      boolean first = waiting.isEmpty();
+      if (first && due <= clock.nanos()) {
+        send.run();
+        return;
+      }
+      waiting.add(send);
+      var unused =
+          first && !RoutineTraffic.isBackground(kind)
+              ? timer.schedule(
+                  this::sendNext,
+                  new NamedTimer(NamedTimer.Kind.LINK_DELAY, link.to().name(), kind, due))
+              : timer.scheduleAt(this::sendNext, due);
     }
 
     private synchronized void sendNext() {

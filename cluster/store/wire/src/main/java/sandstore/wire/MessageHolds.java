@@ -4,16 +4,28 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.clock.ClockState;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
+import sandstore.wire.transport.ActivityPoll;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * The held messages of one process, and the hold rules. When a rule is removed, its messages are
  * delivered, oldest first. No message is forgotten. Thread-safe.
+ *
+ * <p>A stopped or slow clock holds messages too. They leave, oldest first, when the clock allows it
+ * and no rule matches them. A thread checks that only while there are such messages.
  *
  * <p>The tap learns of a hold before the message can be released. This class never calls the tap
  * under its lock.
@@ -24,6 +36,11 @@ public final class MessageHolds {
     void deliver();
 
     void drop();
+
+    /** Whether the receiver is down, so that {@link #deliver} would only fail the call. */
+    default boolean isUndeliverable() {
+      return false;
+    }
 
     /** Returns a duplicate, or nothing if this kind of message cannot be duplicated. */
     default Optional<Copy> copy() {
@@ -38,20 +55,90 @@ public final class MessageHolds {
 
   static final int MAX_HELD = 1_000;
 
+  private static final long POLL_MILLIS = 5;
+  private static final ThreadLocal<Boolean> BY_HAND = ThreadLocal.withInitial(() -> false);
+
+  private final ClusterClock clock;
+  private final ActivityPoll clockPoll;
   private final TreeMap<Long, Held> held = new TreeMap<>();
   private final Set<Long> unreported = new HashSet<>();
-  private volatile HoldRules rules = HoldRules.NONE;
-  private volatile List<HeldRpc> list = List.of();
-  private long last;
 
-  /** Replaces the rules, and delivers the messages that they no longer hold. */
+  /** The messages that only the clock holds. Each stays here until it has left this process. */
+  private final Map<Long, Held> forClock = new ConcurrentSkipListMap<>();
+
+  private volatile HoldRules rules = HoldRules.NONE;
+  private long last;
+  private long lastDueNanos = Long.MIN_VALUE;
+
+  @RealTime("the poll notices that a stopped clock runs again")
+  MessageHolds(ClusterClock clock) {
+    this.clock = clock;
+    var timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("waiting-messages"));
+    timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    clockPoll = new ActivityPoll(timer, POLL_MILLIS, 1, this::followClock);
+  }
+
+  /** Replaces the rules, and delivers the messages that neither they nor the clock hold. */
   public void setRules(HoldRules newRules) {
-    rules = newRules;
-    for (HeldRpc rpc : list()) {
-      if (!matchesRule(rpc)) {
-        release(rpc.number(), HeldFate.DELIVERED, "it is held no more");
+    List<Held> entries;
+    synchronized (this) {
+      rules = newRules;
+      entries = List.copyOf(held.values());
+      forClock.values().removeIf(entry -> matchesRule(entry.rpc()));
+    }
+    entries.forEach(this::releaseIfFree);
+  }
+
+  private void releaseIfFree(Held entry) {
+    long number = entry.rpc().number();
+    synchronized (this) {
+      if (matchesRule(entry.rpc()) || !held.containsKey(number)) {
+        return;
+      }
+      if (waitsForClock()) {
+        forClock.put(number, entry);
+        clockPoll.wake();
+        return;
       }
     }
+    release(number, HeldFate.DELIVERED, "it is held no more");
+  }
+
+  /**
+   * Whether a new message may have to wait for the clock. That lasts until the earlier messages
+   * have left, so that it cannot overtake them.
+   */
+  public boolean waitsForClock() {
+    return !clock.state().isNormal() || !forClock.isEmpty();
+  }
+
+  private void followClock() {
+    if (forClock.isEmpty()) {
+      return;
+    }
+    clockPoll.wake();
+    ClockState state = clock.state();
+    long now = clock.nanos();
+    for (Held entry : forClock.values()) {
+      if (clock.state().version() != state.version()) {
+        return; // for example, the last message has led to a breakpoint
+      }
+      long number = entry.rpc().number();
+      MessageTravel travel = entry.rpc().travel();
+      if (entry.message().isUndeliverable()) {
+        if (release(number, HeldFate.GIVEN_UP, "its receiver is down")) {
+          entry.message().deliver();
+        }
+      } else if (travel == null ? !state.messagesWait() : travel.isOver(state, now)) {
+        release(number, HeldFate.DELIVERED, "the clock runs");
+      }
+    }
+  }
+
+  /** Whether this thread is delivering a message that the user has picked. */
+  static boolean isDeliveringByHand() {
+    return BY_HAND.get();
   }
 
   private boolean matchesRule(HeldRpc rpc) {
@@ -62,19 +149,46 @@ public final class MessageHolds {
     return rules;
   }
 
-  /** Whether to hold this message. While {@link #MAX_HELD} messages are held, all others pass. */
+  /** Whether a rule holds this message. While {@link #MAX_HELD} messages are held, none does. */
   public boolean shouldHold(Link link, String kind, boolean reply, RpcDetail detail) {
-    return rules.matches(link, kind, reply, detail) && list.size() < MAX_HELD;
+    return rules.matches(link, kind, reply, detail) && count() < MAX_HELD;
+  }
+
+  private synchronized int count() {
+    return held.size();
   }
 
   /** Returns the held messages, oldest first. */
-  public List<HeldRpc> list() {
-    return list;
+  public synchronized List<HeldRpc> list() {
+    return held.values().stream().map(Held::rpc).toList();
   }
 
   /** Holds a message and returns its number. It may be released before this method returns. */
   public long hold(RpcTap.Rpc rpc, boolean reply, RpcDetail detail, Message message, RpcTap tap) {
-    return hold(new Held(new HeldRpc(next(), rpc, reply, detail, 0), message, tap));
+    return hold(new Held(new HeldRpc(next(), rpc, reply, detail, 0, null), message, tap));
+  }
+
+  /**
+   * Like {@link #hold}, for a message that {@link #waitsForClock}. There is no limit, because each
+   * message has a caller that waits for it.
+   */
+  public long holdForClock(
+      RpcTap.Rpc rpc,
+      boolean reply,
+      RpcDetail detail,
+      ClockWait wait,
+      Message message,
+      RpcTap tap) {
+    HeldRpc waiting;
+    synchronized (this) {
+      ClockState state = clock.state();
+      long now = clock.nanos();
+      long nanos = MessageTravel.nanosAt(state.messagesWait() ? 0 : state.rate());
+      lastDueNanos = Math.max(lastDueNanos, now + nanos);
+      var travel = new MessageTravel(now, lastDueNanos, wait == ClockWait.ROUTINE);
+      waiting = new HeldRpc(next(), rpc, reply, detail, 0, travel);
+    }
+    return hold(new Held(waiting, message, tap));
   }
 
   private synchronized long next() {
@@ -86,28 +200,19 @@ public final class MessageHolds {
     synchronized (this) {
       held.put(number, entry);
       unreported.add(number);
-      updateList();
     }
     entry.tap().held(entry.rpc());
     synchronized (this) {
       unreported.remove(number);
       notifyAll();
     }
-    if (!matchesRule(entry.rpc())) { // the rule was removed meanwhile
-      release(number, HeldFate.DELIVERED, "it is held no more");
-    }
+    releaseIfFree(entry);
     return number;
-  }
-
-  private void updateList() {
-    list = held.values().stream().map(Held::rpc).toList();
   }
 
   private synchronized @Nullable Held take(long number) {
     awaitReported(number);
-    Held entry = held.remove(number);
-    updateList();
-    return entry;
+    return held.remove(number);
   }
 
   /** Makes sure that the tap sees the hold before the release. The wait is short. */
@@ -133,10 +238,15 @@ public final class MessageHolds {
    */
   public List<Long> release(Collection<Long> numbers, HeldFate fate) {
     List<Long> done = new ArrayList<>();
-    for (long number : numbers) {
-      if (release(number, fate, "by hand")) {
-        done.add(number);
+    BY_HAND.set(true);
+    try {
+      for (long number : numbers) {
+        if (release(number, fate, "by hand")) {
+          done.add(number);
+        }
       }
+    } finally {
+      BY_HAND.remove();
     }
     return done;
   }
@@ -146,11 +256,15 @@ public final class MessageHolds {
     if (entry == null) {
       return false;
     }
-    entry.tap().released(entry.rpc(), fate, reason);
-    if (fate == HeldFate.DELIVERED) {
-      entry.message().deliver();
-    } else if (fate == HeldFate.DROPPED) {
-      entry.message().drop();
+    try {
+      entry.tap().released(entry.rpc(), fate, reason);
+      if (fate == HeldFate.DELIVERED) {
+        entry.message().deliver();
+      } else if (fate == HeldFate.DROPPED) {
+        entry.message().drop();
+      }
+    } finally {
+      forClock.remove(number);
     }
     return true;
   }
@@ -170,7 +284,8 @@ public final class MessageHolds {
       Copy copy = original == null ? null : original.message().copy().orElse(null);
       if (original != null && copy != null) {
         HeldRpc rpc = original.rpc();
-        HeldRpc second = new HeldRpc(next(), copy.rpc(), rpc.reply(), rpc.detail(), number);
+        HeldRpc second =
+            new HeldRpc(next(), copy.rpc(), rpc.reply(), rpc.detail(), number, rpc.travel());
         hold(new Held(second, copy.message(), original.tap()));
         done.add(number);
       }

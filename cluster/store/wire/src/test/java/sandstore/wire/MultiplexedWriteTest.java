@@ -199,7 +199,7 @@ class MultiplexedWriteTest {
 
   @Test
   void aSmallChunkTravelsInsideItsCall() throws Exception {
-    ChunkSender to = ChunkSender.openSmall(channels.to(NODE), LIMIT);
+    ChunkSender to = ChunkSender.openSmall(channels, NODE, LIMIT);
     to.send(WriteHeader.newBuilder().setLength(5).build());
     to.send(0, ByteBuffer.allocate(5), 0, LIMIT);
     to.finish();

@@ -22,8 +22,10 @@ import javax.net.ssl.SSLContext;
 import sandstore.client.ObjectName;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Exception;
+import sandstore.wire.clock.RealTime;
 
 /** Sends signed requests to an S3 server, as any client would. It does not retry an upload. */
+@RealTime("a signature contains the time of day")
 public record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
   private static final int BUFFER_BYTES = 128 << 10;
 

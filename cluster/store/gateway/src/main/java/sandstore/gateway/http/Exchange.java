@@ -15,12 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.clock.RealTime;
 
 /**
  * One request and its response. Names of request headers are in lower case; each character of a
  * value is one byte.
  */
 @SuppressWarnings("try") // a wait is only opened and closed
+@RealTime("the HTTP client is outside the cluster")
 public final class Exchange {
   /** The limit for the request line and all headers. */
   public static final int MAX_HEADER_BYTES = 32 << 10;

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -16,6 +17,7 @@ import sandstore.wire.transport.PeriodicTask;
  * Limits each read and write of a socket, and not the whole transfer. The JDK's server has no such
  * limit. An interrupt closes the socket.
  */
+@RealTime("the HTTP client is outside the cluster")
 final class SilenceGuard implements AutoCloseable {
   private static final int CHECKS_PER_LIMIT = 15;
 

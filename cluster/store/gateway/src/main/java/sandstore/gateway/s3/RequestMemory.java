@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import sandstore.client.BufferReservation;
 import sandstore.gateway.protocol.S3Error;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Limits the memory that requests use together. Thread-safe.
@@ -18,6 +19,7 @@ import sandstore.gateway.protocol.S3Error;
  *   <li>Small requests never wait. The server limits their number.
  * </ul>
  */
+@RealTime("the HTTP client is outside the cluster, and keeps its own timeout")
 public final class RequestMemory {
   /** A third of the heap: large buffers must fit into the old generation, beside the caches. */
   public static final RequestMemory OF_PROCESS =

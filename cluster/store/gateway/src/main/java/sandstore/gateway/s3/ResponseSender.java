@@ -11,12 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.protocol.XmlWriter;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Sends the answer to one request. During long work it sends status 200 and white space, so that
  * the client keeps waiting; an error then stands in the body.
  */
+@RealTime("keeps the connection of an outside client alive")
 final class ResponseSender {
   private static final int LATE_SECONDS = 20;
 

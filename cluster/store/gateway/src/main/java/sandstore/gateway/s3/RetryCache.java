@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import sandstore.gateway.auth.BodyLookahead;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Makes a request that a client sends again take effect once. It keeps 8 MiB of answers and 512
@@ -27,6 +28,7 @@ import sandstore.wire.UnknownOutcome;
  *   <li>the client does not mark it as a first attempt.
  * </ul>
  */
+@RealTime("outside clients retry in real time")
 final class RetryCache {
   private static final Duration LIFETIME = Duration.ofMinutes(15);
   private static final int MAX_BYTES = 8 << 20;

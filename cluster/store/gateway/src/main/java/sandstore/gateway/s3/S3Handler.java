@@ -22,11 +22,13 @@ import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.protocol.XmlWriter;
 import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 import sandstore.wire.transport.ShortText;
 
 /** Answers the requests of S3 clients, and reports each one. Thread-safe. */
+@RealTime("signatures, ages of uploads and the waits of outside clients")
 public final class S3Handler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
 

@@ -16,12 +16,14 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.object.ObjectKeys;
 
 /**
  * Unfinished multipart uploads in the store. Each is a folder {@code /%uploads/BUCKET/ID} with a
  * file for each part, and an empty file with the key and the metadata.
  */
+@RealTime("the id of an upload contains the time of day")
 public final class UploadFolders {
   private static final Logger LOG = LoggerFactory.getLogger(UploadFolders.class);
   private static final Duration LIFETIME = Duration.ofDays(1);

@@ -84,7 +84,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
 
   @Override
   public void read(ReadChunkRequest request, StreamObserver<DataFrame> caller) {
-    FlowControlledReply<DataFrame> reply = new FlowControlledReply<>(caller);
+    FlowControlledReply<DataFrame> reply = new FlowControlledReply<>(caller, channels.clock());
     DataConnectionCall data = dataConnectionCall();
     send(
         reply,
@@ -189,8 +189,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       DataConnectionCall data,
       FlowControlledReply<DataFrame> reply) {
     announce(at, size, crc32c, reply);
-    boolean complete =
-        data.write((done, left, to) -> chunk.send(at + done, left, to), size, reply::keepWaiting);
+    boolean complete = data.write((done, left, to) -> chunk.send(at + done, left, to), size, reply);
     return complete ? size : 0;
   }
 
@@ -214,7 +213,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       for (int sent = 0; sent < size; ) {
         ByteBuffer next = sent == 0 ? bytes : chunk.read(buffer.clear(), at + sent, size - sent);
         sent += next.remaining();
-        if (!data.write(next, reply::keepWaiting)) {
+        if (!data.write(next, reply)) {
           return 0;
         }
       }
@@ -259,7 +258,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
 
   @Override
   public void list(ListChunksRequest request, StreamObserver<ChunkState> caller) {
-    FlowControlledReply<ChunkState> reply = new FlowControlledReply<>(caller);
+    FlowControlledReply<ChunkState> reply = new FlowControlledReply<>(caller, channels.clock());
     send(
         reply,
         () -> {

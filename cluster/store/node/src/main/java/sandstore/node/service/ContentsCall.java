@@ -16,6 +16,7 @@ import sandstore.proto.SurveyedChunk;
 import sandstore.proto.SurveyedCopy;
 import sandstore.proto.SurveyedEntry;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.ClusterClock;
 
 /** Answers one call for the contents of this node, page by page. */
 final class ContentsCall {
@@ -27,7 +28,7 @@ final class ContentsCall {
   private int bytes;
 
   ContentsCall(StreamObserver<ContentsPage> caller) {
-    reply = new FlowControlledReply<>(caller);
+    reply = new FlowControlledReply<>(caller, ClusterClock.REAL);
   }
 
   /** Sends all pages. It blocks while the caller is slow, so it needs a thread of its own. */

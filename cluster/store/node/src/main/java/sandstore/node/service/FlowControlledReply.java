@@ -5,6 +5,9 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.Failures;
 
 /**
@@ -12,7 +15,7 @@ import sandstore.wire.error.Failures;
  * call {@link #run} on another thread: gRPC delivers the call's callbacks after the handler has
  * returned.
  */
-final class FlowControlledReply<T> {
+final class FlowControlledReply<T> implements DataConnection.StallPolicy {
   /** The most bytes that wait in this process for one caller. */
   private static final int WINDOW_BYTES = 1 << 20;
 
@@ -23,10 +26,12 @@ final class FlowControlledReply<T> {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ServerCallStreamObserver<T> caller;
+  private final ClusterClock clock;
   private final Object monitor = new Object();
   private boolean cancelled;
 
-  FlowControlledReply(StreamObserver<T> caller) {
+  FlowControlledReply(StreamObserver<T> caller, ClusterClock clock) {
+    this.clock = clock;
     this.caller = (ServerCallStreamObserver<T>) caller;
     this.caller.setOnReadyThreshold(WINDOW_BYTES);
     this.caller.setOnReadyHandler(() -> wake(false));
@@ -61,11 +66,12 @@ final class FlowControlledReply<T> {
    *
    * @return false if the call was cancelled
    */
+  @RealTime("only the interval of the poll")
   boolean awaitReady() throws InterruptedException {
-    long began = System.nanoTime();
+    long began = clock.nanos();
     synchronized (monitor) {
       while (!cancelled && !caller.isReady()) {
-        checkTimeout(System.nanoTime() - began);
+        checkTimeout(clock.nanos() - began);
         monitor.wait(POLL_MILLIS);
       }
       return !cancelled;
@@ -78,9 +84,15 @@ final class FlowControlledReply<T> {
    * @param idleNanos since the caller last accepted a byte
    * @throws DefiniteFailure if the caller is considered gone
    */
-  boolean keepWaiting(long idleNanos) {
+  @Override
+  public boolean keepWaiting(long idleNanos) {
     checkTimeout(idleNanos);
     return !isCancelled();
+  }
+
+  @Override
+  public ClusterClock clock() {
+    return clock;
   }
 
   private static void checkTimeout(long idleNanos) {

@@ -53,7 +53,7 @@ final class ReplicaChain {
       // Between sites, the bytes could delay the heartbeats on the shared stream.
       chain.sender =
           header.getLength() <= ChunkRefs.SMALL_BYTES && channels.sites().isEmpty()
-              ? ChunkSender.openSmall(channels.to(nodes.get(0)), limit(deadline))
+              ? ChunkSender.openSmall(channels, nodes.get(0), limit(deadline))
               : ChunkSender.open(channels, nodes.get(0), limit(deadline));
       List<String> after = header.getNextList().subList(1, header.getNextCount());
       chain.sender.send(header.toBuilder().clearNext().addAllNext(after).build());

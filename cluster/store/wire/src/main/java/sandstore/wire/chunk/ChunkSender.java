@@ -17,6 +17,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.data.DataConnection;
 
 /**
@@ -50,6 +51,7 @@ public final class ChunkSender {
   private static final Duration STATUS_WAIT = Duration.ofMillis(500);
 
   private final WriteCall call;
+  private final ClusterClock clock;
   private final @Nullable DataConnection connection;
 
   /** The first message, until the call starts. */
@@ -67,8 +69,10 @@ public final class ChunkSender {
   private boolean allSent = true;
   private boolean released;
 
-  private ChunkSender(Channel channel, Duration limit, @Nullable DataConnection connection) {
-    this.call = new WriteCall(channel, limit);
+  private ChunkSender(
+      Channel channel, ClusterClock clock, Duration limit, @Nullable DataConnection connection) {
+    this.clock = clock;
+    this.call = new WriteCall(channel, clock, limit);
     this.connection = connection;
   }
 
@@ -86,12 +90,18 @@ public final class ChunkSender {
   public static ChunkSender open(Channels channels, NodeId node, Duration limit) {
     Channel channel = channels.to(node);
     DataConnection connection = channels.conduit(node);
-    return connection == null ? open(channel, limit) : new ChunkSender(channel, limit, connection);
+    return connection == null
+        ? open(channel, channels.clock(), limit)
+        : new ChunkSender(channel, channels.clock(), limit, connection);
   }
 
-  /** Starts a write that carries the data in gRPC frames. */
+  /** Starts a write that carries the data in gRPC frames, and waits in real time. */
   public static ChunkSender open(Channel channel, Duration limit) {
-    ChunkSender sender = new ChunkSender(channel, limit, null);
+    return open(channel, ClusterClock.REAL, limit);
+  }
+
+  private static ChunkSender open(Channel channel, ClusterClock clock, Duration limit) {
+    ChunkSender sender = new ChunkSender(channel, clock, limit, null);
     sender.call.start(false);
     return sender;
   }
@@ -100,8 +110,8 @@ public final class ChunkSender {
    * Prepares the write of a small chunk. If one frame has all its bytes, the whole call is one
    * message on the multiplexed stream.
    */
-  public static ChunkSender openSmall(Channel channel, Duration limit) {
-    return new ChunkSender(channel, limit, null);
+  public static ChunkSender openSmall(Channels channels, NodeId node, Duration limit) {
+    return new ChunkSender(channels.to(node), channels.clock(), limit, null);
   }
 
   /** Starts the call if it has waited for the first data. */
@@ -213,7 +223,7 @@ public final class ChunkSender {
       announce(frame.setLength(data.remaining()).build());
     }
     sentEnd = offset + data.remaining();
-    DataConnection.StallPolicy policy = idle -> keepWaiting(idle, timeout);
+    var policy = DataConnection.StallPolicy.on(clock, idle -> keepWaiting(idle, timeout));
     boolean sent = false;
     try {
       sent =
@@ -246,7 +256,7 @@ public final class ChunkSender {
   public void finish() {
     if (!finished && !isOver()) {
       finished = true;
-      finishedNanos = System.nanoTime();
+      finishedNanos = clock.nanos();
       start(true);
       call.halfClose();
     }

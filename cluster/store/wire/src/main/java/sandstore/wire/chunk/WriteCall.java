@@ -7,7 +7,9 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.Failure;
@@ -16,8 +18,12 @@ import sandstore.proto.WriteResult;
 import sandstore.wire.HoldableCall;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.clock.ClockRegistration;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.error.Failures;
 import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.transport.CallDeadline;
 
 /**
  * The gRPC call of a {@link ChunkSender}: its messages, its flow control and its result. Only one
@@ -28,27 +34,35 @@ final class WriteCall {
   static final int WINDOW_BYTES = 1 << 20;
 
   /** A delay queue gives no signal when it drains, so the caller also polls. */
-  private static final long POLL_MILLIS = 10;
+  private static final long POLL_NANOS = 10_000_000;
 
   private final Channel channel;
+  private final ClusterClock clock;
+  private final long dueNanos;
   private final CallOptions options;
   private final Object monitor = new Object();
-  private @Nullable ClientCall<WriteFrame, WriteResult> call;
+  private volatile @Nullable ClientCall<WriteFrame, WriteResult> call;
   private @Nullable WriteResult result;
   private @Nullable StoreException failure;
   private boolean closed;
   private long closedNanos;
   private boolean halfClosed;
+  private volatile ClockRegistration listed = () -> {};
+
+  /** When the current wait for the receiver ends. */
+  private volatile long stallNanos = Long.MAX_VALUE;
 
   /**
    * @param limit the timeout of the whole call, from now
    */
-  WriteCall(Channel channel, Duration limit) {
+  WriteCall(Channel channel, ClusterClock clock, Duration limit) {
+    this.clock = clock;
     this.channel = channel;
     this.options =
         CallOptions.DEFAULT
-            .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
+            .withDeadline(CallDeadline.after(clock, limit.toNanos()))
             .withOnReadyThreshold(WINDOW_BYTES);
+    this.dueNanos = clock.after(limit.toNanos()) + CallDeadline.PRECISION_NANOS;
   }
 
   /**
@@ -61,6 +75,7 @@ final class WriteCall {
           channel.newCall(
               ChunkServiceGrpc.getWriteMethod(),
               options.withOption(MultiplexedChannel.AT_ONCE, atOnce));
+      listed = clock.addTimers(this::timers);
       started.start(new ResultListener(), new Metadata());
       started.request(2); // as in gRPC's stubs, to detect a second result as an error
       call = started;
@@ -69,6 +84,15 @@ final class WriteCall {
       end(refused);
       throw refused;
     }
+  }
+
+  private List<NamedTimer> timers() {
+    long due = dueNanos > clock.nanos() ? Math.min(dueNanos, stallNanos) : stallNanos;
+    return isHeld() || due == Long.MAX_VALUE
+        ? List.of()
+        : List.of(
+            new NamedTimer(
+                NamedTimer.Kind.REQUEST_TIMEOUT, channel.authority(), "WriteChunk", due));
   }
 
   private final class ResultListener extends ClientCall.Listener<WriteResult> {
@@ -93,10 +117,11 @@ final class WriteCall {
   }
 
   private void end(@Nullable StoreException problem) {
+    listed.close();
     synchronized (monitor) {
       failure = problem;
       closed = true;
-      closedNanos = System.nanoTime();
+      closedNanos = clock.nanos();
       monitor.notifyAll();
     }
   }
@@ -146,35 +171,36 @@ final class WriteCall {
    * @throws StoreException if the receiver accepts nothing within the timeout
    */
   boolean awaitReady(Duration timeout) throws InterruptedException {
-    long until = System.nanoTime() + timeout.toNanos();
-    synchronized (monitor) {
-      while (call != null && !closed && !halfClosed && !call.isReady()) {
-        if (isHeld()) {
-          until = System.nanoTime() + timeout.toNanos();
-        } else if (System.nanoTime() - until >= 0) {
-          throw stalled(timeout);
-        }
-        monitor.wait(POLL_MILLIS);
-      }
-      return !closed;
+    if (!await(() -> call == null || closed || halfClosed || call.isReady(), timeout, true)) {
+      throw stalled(timeout);
     }
+    return !isOver();
   }
 
   /** Returns false if the call has not ended after this time, in which it was not held. */
   boolean awaitEnd(Duration timeout) throws InterruptedException {
-    long until = System.nanoTime() + timeout.toNanos();
-    synchronized (monitor) {
-      while (!closed) {
-        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        if (isHeld()) {
-          until = System.nanoTime() + timeout.toNanos();
-          left = POLL_MILLIS;
-        } else if (left <= 0) {
-          return false;
+    return await(() -> closed, timeout, false);
+  }
+
+  private boolean await(BooleanSupplier condition, Duration timeout, boolean poll)
+      throws InterruptedException {
+    stallNanos = clock.after(timeout.toNanos());
+    try {
+      synchronized (monitor) {
+        while (!condition.getAsBoolean()) {
+          long wait = clock.realWaitNanos(stallNanos);
+          if (isHeld()) {
+            stallNanos = clock.after(timeout.toNanos());
+            wait = POLL_NANOS;
+          } else if (wait <= 0) {
+            return false;
+          }
+          TimeUnit.NANOSECONDS.timedWait(monitor, poll ? Math.min(wait, POLL_NANOS) : wait);
         }
-        monitor.wait(left);
+        return true;
       }
-      return true;
+    } finally {
+      stallNanos = Long.MAX_VALUE;
     }
   }
 

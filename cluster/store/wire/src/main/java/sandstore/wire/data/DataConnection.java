@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
 
 /**
  * A TCP connection that carries chunk bytes, with mutual TLS if the cluster uses TLS. A gRPC call
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * accounting for every 16 KiB. Here the kernel copies it into a direct buffer and out again. {@code
  * bench puts} reports the processor time per GB.
  */
+@RealTime("handshakes and idle sockets; a StallPolicy brings the clock of a transfer")
 public final class DataConnection implements Closeable {
   /** How often a stalled transfer checks whether to keep waiting. */
   private static final long POLL_MILLIS = 10;
@@ -91,6 +94,26 @@ public final class DataConnection implements Closeable {
      * @param idleNanos the time since the last byte moved
      */
     boolean keepWaiting(long idleNanos);
+
+    /** The clock that measures the idle time. */
+    default ClusterClock clock() {
+      return ClusterClock.REAL;
+    }
+
+    /** Returns a policy whose idle time is cluster time. */
+    static StallPolicy on(ClusterClock clock, StallPolicy policy) {
+      return new StallPolicy() {
+        @Override
+        public boolean keepWaiting(long idleNanos) {
+          return policy.keepWaiting(idleNanos);
+        }
+
+        @Override
+        public ClusterClock clock() {
+          return clock;
+        }
+      };
+    }
 
     /**
      * Returns a policy that waits until this time from now has passed, or the thread is
@@ -173,7 +196,7 @@ public final class DataConnection implements Closeable {
   /** Repeats a read or a write. A negative result of a step means end of stream. */
   private boolean transfer(Source step, long length, int operation, StallPolicy policy)
       throws IOException {
-    long last = System.nanoTime();
+    long last = policy.clock().nanos();
     for (long done = 0; done < length; ) {
       long n = step.send(done, length - done, channel);
       if (n < 0) {
@@ -181,8 +204,8 @@ public final class DataConnection implements Closeable {
       }
       if (n > 0) {
         done += n;
-        last = System.nanoTime();
-      } else if (!policy.keepWaiting(System.nanoTime() - last)) {
+        last = policy.clock().nanos();
+      } else if (!policy.keepWaiting(policy.clock().nanos() - last)) {
         return false;
       } else {
         await(tls == null ? operation : tls.blockedOn(operation));

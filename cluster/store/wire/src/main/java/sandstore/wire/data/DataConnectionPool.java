@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ConduitRequest;
 import sandstore.proto.ConduitResponse;
+import sandstore.wire.clock.RealTime;
 
 /**
  * The data connections of one process to one peer at one address. The pool asks the peer for its
  * port once. A failure here does not fail a call, because the gRPC frames can carry the data
  * instead.
  */
+@RealTime("connections are opened while the clock is stopped")
 public final class DataConnectionPool implements Closeable {
   /**
    * A caller does not reuse a connection after this time, because a NAT may have dropped it

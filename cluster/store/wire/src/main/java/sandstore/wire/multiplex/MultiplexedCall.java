@@ -14,11 +14,12 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.transport.CallDeadline;
+import sandstore.wire.transport.ExpiryCheck;
 import sandstore.wire.transport.Headers;
 
 /**
@@ -26,7 +27,6 @@ import sandstore.wire.transport.Headers;
  * back to an ordinary gRPC call if they are large, or if the stream is full or closes before that.
  */
 final class MultiplexedCall<A, B> extends ClientCall<A, B> {
-  private static final long NO_LIMIT = -1;
 
   private final MultiplexedStream stream;
   private final Channel channel;
@@ -37,7 +37,7 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
 
   private Listener<B> listener = new Listener<>() {};
   private Metadata headers = new Metadata();
-  private long due = Long.MAX_VALUE;
+  private long due = ExpiryCheck.NEVER;
   private final List<A> messages = new ArrayList<>(2);
   private volatile boolean sent;
   private volatile boolean cancelled;
@@ -59,7 +59,7 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
     return number;
   }
 
-  /** The deadline, on the clock of {@link MultiplexedStream#now}. */
+  /** The deadline, in cluster time. */
   long due() {
     return due;
   }
@@ -75,12 +75,10 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
           .streamCreated(Attributes.EMPTY, headers);
     }
     Deadline deadline = options.getDeadline();
-    long limit =
-        deadline == null ? NO_LIMIT : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS));
-    if (limit != NO_LIMIT) {
-      due = stream.now() + limit;
+    if (deadline != null) {
+      due = CallDeadline.dueNanos(deadline, stream.clock());
     }
-    stream.register(this, limit);
+    stream.register(this);
   }
 
   /** The single reply needs no flow control, except in a fallback call. */
@@ -132,8 +130,8 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
     for (int i = 1; i < messages.size(); i++) {
       request.addLaterMessages(body(i).toByteString());
     }
-    if (method.getType() != MethodDescriptor.MethodType.UNARY && due != Long.MAX_VALUE) {
-      request.setTimeoutNanos(Math.max(1, due - stream.now()));
+    if (method.getType() != MethodDescriptor.MethodType.UNARY && due != ExpiryCheck.NEVER) {
+      request.setTimeoutNanos(Math.max(1, due - stream.clock().nanos()));
     }
     return request.build();
   }

@@ -9,16 +9,18 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.Headers;
 
 /** A channel that sends small calls on one shared stream while that stream is open. */
+@RealTime("a lost stream is opened again while the clock is stopped")
 public final class MultiplexedChannel extends Channel {
   /** The limit for one multiplexed request, and for the send buffer of the stream. */
   public static final int MAX_BYTES = 256 << 10;
@@ -38,15 +40,17 @@ public final class MultiplexedChannel extends Channel {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ManagedChannel connection;
+  private final Channel plain;
   private final CallOptions streamOptions;
   private final String caller;
-  private final ScheduledExecutorService timer;
+  private final ClockScheduler timer;
   private final Supplier<@Nullable DataConnection> dataConnections;
   private final AtomicReference<@Nullable MultiplexedStream> stream = new AtomicReference<>();
   private volatile boolean refused;
   private volatile long notBefore = System.nanoTime();
 
   /**
+   * @param plain makes the calls on this connection that are not multiplexed
    * @param credentials authenticate the shared stream
    * @param caller the name of this process
    * @param timer runs the timeouts of the calls
@@ -54,12 +58,14 @@ public final class MultiplexedChannel extends Channel {
    */
   public MultiplexedChannel(
       ManagedChannel connection,
+      Channel plain,
       CallCredentials credentials,
       String caller,
-      ScheduledExecutorService timer,
+      ClockScheduler timer,
       Supplier<@Nullable DataConnection> dataConnections) {
     this.dataConnections = dataConnections;
     this.connection = connection;
+    this.plain = plain;
     this.streamOptions =
         CallOptions.DEFAULT.withCallCredentials(credentials).withOnReadyThreshold(MAX_BYTES);
     this.caller = caller;
@@ -70,16 +76,16 @@ public final class MultiplexedChannel extends Channel {
   public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
     boolean unary = method.getType() == MethodDescriptor.MethodType.UNARY;
     if (!(unary || options.getOption(AT_ONCE)) || options.getOption(OWN_STREAM)) {
-      return connection.newCall(method, options);
+      return plain.newCall(method, options);
     }
     MultiplexedStream open = stream.get();
     if (open != null && open.isOpen() && (unary || open.acceptsStreams())) {
-      return new MultiplexedCall<>(open, connection, method, options);
+      return new MultiplexedCall<>(open, plain, method, options);
     }
     if (open == null && !refused) {
       open();
     }
-    return connection.newCall(method, options);
+    return plain.newCall(method, options);
   }
 
   private void open() {

@@ -6,36 +6,33 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.EventLoops;
+import sandstore.wire.transport.ExpiryCheck;
 import sandstore.wire.transport.Headers;
 
 /** The caller's end of a multiplexed stream, with the calls that wait for a reply. */
 final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
-  private static final long NEVER = Long.MAX_VALUE;
+
   private static final Status LOST = Status.UNAVAILABLE.withDescription("the connection was lost");
 
   private final ClientCall<TrunkRequest, TrunkReply> stream;
-  private final ScheduledExecutorService timer;
+  private final ClusterClock clock;
+  private final ExpiryCheck expiry;
   private final BiConsumer<MultiplexedStream, Status> closeListener;
   private final Map<Long, MultiplexedCall<?, ?>> waiting = new ConcurrentHashMap<>();
   private final MessageBatcher<TrunkRequest> requests =
       new MessageBatcher<>(EventLoops.SHARED, this::write);
   private final AtomicLong numbers = new AtomicLong();
 
-  /** The time of the next timeout check. It is never later than the earliest deadline. */
-  private final AtomicLong nextCheck = new AtomicLong(NEVER);
-
-  private final long origin = System.nanoTime();
   private final LazyConnector connector;
 
   /** Carries the messages instead of the stream, once it is set. */
@@ -51,11 +48,12 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
    */
   MultiplexedStream(
       ClientCall<TrunkRequest, TrunkReply> stream,
-      ScheduledExecutorService timer,
+      ClockScheduler timer,
       Supplier<@Nullable DataConnection> connections,
       BiConsumer<MultiplexedStream, Status> closeListener) {
     this.stream = stream;
-    this.timer = timer;
+    this.clock = timer.clock();
+    this.expiry = new ExpiryCheck(timer, this::expireCalls);
     this.closeListener = closeListener;
     this.connector = new LazyConnector(connections, this::moveTo);
   }
@@ -105,16 +103,10 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     }
   }
 
-  /**
-   * Registers a call, so that its deadline or the end of the stream ends it.
-   *
-   * @param limitNanos the timeout from now; negative for none
-   */
-  void register(MultiplexedCall<?, ?> call, long limitNanos) {
+  /** Registers a call, so that its deadline or the end of the stream ends it. */
+  void register(MultiplexedCall<?, ?> call) {
     waiting.put(call.number(), call);
-    if (limitNanos >= 0) {
-      scheduleCheck(now() + limitNanos);
-    }
+    expiry.runAt(call.due());
     if (closed && unregister(call)) {
       call.end(LOST);
     }
@@ -160,28 +152,12 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     }
   }
 
-  /** Returns the nanoseconds since this stream was created. */
-  long now() {
-    return System.nanoTime() - origin;
+  ClusterClock clock() {
+    return clock;
   }
 
-  /** One check serves all calls. With the usual timeout of a second, it runs once a second. */
-  private void scheduleCheck(long at) {
-    if (at < nextCheck.get() && at < nextCheck.getAndAccumulate(at, Math::min)) {
-      try {
-        var unused = timer.schedule(() -> expireCalls(at), at - now(), TimeUnit.NANOSECONDS);
-      } catch (RejectedExecutionException closing) {
-        // The stream closes too, and that ends its calls.
-      }
-    }
-  }
-
-  private void expireCalls(long planned) {
-    if (!nextCheck.compareAndSet(planned, NEVER)) {
-      return; // an earlier check replaced this one, and has scheduled the next
-    }
-    long now = now();
-    long first = NEVER;
+  private long expireCalls(long now) {
+    long first = ExpiryCheck.NEVER;
     for (MultiplexedCall<?, ?> call : waiting.values()) {
       if (call.due() <= now) {
         call.abort(Status.DEADLINE_EXCEEDED.withDescription("no answer in time"));
@@ -189,9 +165,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
         first = Math.min(first, call.due());
       }
     }
-    if (first != NEVER) {
-      scheduleCheck(first);
-    }
+    return first;
   }
 
   @Override

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 import sandstore.wire.data.DataConnection;
-import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Headers;
 
@@ -104,11 +103,12 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
     Metadata headers = new Metadata();
     headers.put(Headers.FROM, caller);
     headers.put(Headers.RPC_ID, request.getId());
+    if (request.getTimeoutNanos() > 0) {
+      headers.put(Headers.TIMEOUT, Long.toString(request.getTimeoutNanos()));
+    }
     serving.put(number, call);
-    Runnable task = () -> call.serve(method.getServerCallHandler(), headers, request);
-    long timeout = request.getTimeoutNanos();
     try {
-      executor.execute(timeout > 0 ? CallDeadline.after(timeout, task) : task);
+      executor.execute(() -> call.serve(method.getServerCallHandler(), headers, request));
     } catch (RejectedExecutionException closing) {
       call.close(CLOSING, new Metadata());
     }

@@ -22,6 +22,7 @@ import sandstore.proto.ConduitResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.data.DataConnectionHandshake;
 import sandstore.wire.data.DataConnectionPool;
@@ -33,6 +34,7 @@ import sandstore.wire.transport.DaemonThreads;
  * SharedPortChannel}. Each connection gets a random id. Only calls of the peer that opened it may
  * use that id.
  */
+@RealTime("connections are accepted while the clock is stopped")
 public final class DataConnectionListener implements AutoCloseable {
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(2);
 

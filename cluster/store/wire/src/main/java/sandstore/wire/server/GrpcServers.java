@@ -31,6 +31,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.multiplex.MultiplexService;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Keepalive;
@@ -39,6 +40,7 @@ import sandstore.wire.transport.Keepalive;
  * Builds the gRPC server of a process. It checks the token, and applies link and hold rules to
  * replies. It listens on loopback, or elsewhere under TLS.
  */
+@RealTime("a server must close while the clock is stopped")
 public final class GrpcServers {
   private static final Set<String> UNGATED =
       Set.of(
@@ -75,7 +77,7 @@ public final class GrpcServers {
         .callExecutor(new ExecutorChoice(executor, direct))
         .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
         .flowControlWindow(2 << 20)
-        .intercept(new HoldServerInterceptor(self, gate.holds(), tap, UNGATED))
+        .intercept(new HoldServerInterceptor(self, gate, tap, UNGATED))
         .intercept(new LinkServerInterceptor(self, gate, tap, UNGATED))
         .intercept(new CertificateNameCheck())
         .intercept(token.interceptor(self))
@@ -96,7 +98,7 @@ public final class GrpcServers {
       Set<String> direct,
       Collection<ServerServiceDefinition> services,
       @Nullable DataConnectionListener dataListener) {
-    var holds = new HoldServerInterceptor(self, gate.holds(), tap, UNGATED);
+    var holds = new HoldServerInterceptor(self, gate, tap, UNGATED);
     var links = new LinkServerInterceptor(self, gate, tap, UNGATED);
     var limit = new HeaderLimit();
     List<ServerServiceDefinition> gated =

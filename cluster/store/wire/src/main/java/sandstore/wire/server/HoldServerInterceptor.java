@@ -10,20 +10,28 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.ClockWait;
 import sandstore.wire.Link;
+import sandstore.wire.LinkGate;
 import sandstore.wire.MessageHolds;
 import sandstore.wire.NodeId;
+import sandstore.wire.RoutineTraffic;
 import sandstore.wire.RpcTap;
+import sandstore.wire.StoreException;
+import sandstore.wire.error.Failures;
 import sandstore.wire.transport.Headers;
 
 /**
- * Holds replies. It sends a header at once, so that the caller can pause its timeout.
+ * Holds replies. If a rule holds one, it sends a header at once, so that the caller can pause its
+ * timeout. The clock holds the replies of older calls too, and the rest of a stream that has begun.
+ * A call becomes at most one held message.
  *
  * @param ungated full names of the services whose replies are never held
  */
-record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<String> ungated)
+record HoldServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String> ungated)
     implements ServerInterceptor {
   private static final RpcDetail NO_DETAIL = RpcDetail.getDefaultInstance();
 
@@ -33,10 +41,11 @@ record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<St
     String from = headers.get(Headers.FROM);
     String service = call.getMethodDescriptor().getServiceName();
     // If a call starts while there are no rules, a later rule does not affect it.
-    if (from == null || holds.rules().isEmpty() || ungated.contains(service)) {
+    boolean hasRules = !gate.holds().rules().isEmpty();
+    if (from == null || !(hasRules || gate.clock().isControllable()) || ungated.contains(service)) {
       return next.startCall(call, headers);
     }
-    HoldableReply<A, B> reply = new HoldableReply<>(call, new NodeId(from), headers);
+    HoldableReply<A, B> reply = new HoldableReply<>(call, new NodeId(from), headers, hasRules);
     return new SimpleForwardingServerCallListener<A>(next.startCall(reply, headers)) {
       @Override
       public void onMessage(A message) {
@@ -52,62 +61,72 @@ record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<St
     };
   }
 
+  /** Describes a reply that has no message. */
+  private static RpcDetail describe(Status status, Metadata trailers) {
+    if (status.isOk()) {
+      return NO_DETAIL;
+    }
+    StoreException refusal = Failures.fromStatus(status.asRuntimeException(trailers), true);
+    return RpcDetail.newBuilder().setFailure(refusal.failure().getMessage()).build();
+  }
+
   private final class HoldableReply<A, B> extends SimpleForwardingServerCall<A, B>
       implements MessageHolds.Message {
+    private final MessageHolds holds = gate.holds();
     private final NodeId caller;
-    private final long id;
-    private final boolean callerPausesTimeout;
+    private final Metadata requestHeaders;
+    private final boolean hasRules;
     private final List<B> messages = new ArrayList<>();
-    private String kind = "";
     private @Nullable Metadata headers;
-    private @Nullable Status end;
-    private Metadata trailers = new Metadata();
-    private boolean decided;
-    private boolean held;
-    private boolean dropped;
-    private long number;
+    private @Nullable Runnable end;
+    private boolean begun;
 
-    HoldableReply(ServerCall<A, B> call, NodeId caller, Metadata requestHeaders) {
+    // Used without the lock, because their reader may hold a lock that the sender needs.
+    private volatile @Nullable A request;
+    private volatile boolean held;
+    private volatile boolean dropped;
+    private volatile boolean cancelled;
+    private volatile long number;
+
+    HoldableReply(ServerCall<A, B> call, NodeId caller, Metadata requestHeaders, boolean hasRules) {
       super(call);
       this.caller = caller;
-      this.id = LinkServerInterceptor.id(requestHeaders);
-      this.callerPausesTimeout = requestHeaders.containsKey(Headers.PAUSES_TIMEOUT);
+      this.requestHeaders = requestHeaders;
+      this.hasRules = hasRules;
     }
 
-    synchronized void received(A message) {
-      if (kind.isEmpty()) {
-        kind = tap.kind(String.valueOf(getMethodDescriptor().getBareMethodName()), message);
+    void received(A message) {
+      if (request == null) {
+        request = message;
       }
     }
 
     void cancel() {
-      boolean waiting;
-      synchronized (this) {
-        waiting = held;
-        dropped = true;
-      }
-      if (waiting) {
+      dropped = true;
+      cancelled = true;
+      withdrawIfCancelled();
+    }
+
+    private void withdrawIfCancelled() {
+      if (cancelled && number != 0) {
         holds.cancel(number, "its caller gave up");
       }
     }
 
-    /** Defers the headers until it is known whether the reply is held. */
+    /** Defers the headers until it is known whether a rule holds the reply. */
     @Override
     public synchronized void sendHeaders(Metadata newHeaders) {
-      if (decided) {
-        super.sendHeaders(newHeaders);
-      } else {
+      if (hasRules && !begun) {
         headers = newHeaders;
+      } else {
+        super.sendHeaders(newHeaders);
       }
     }
 
     @Override
     public synchronized void sendMessage(B message) {
-      RpcDetail detail = decided || holds.rules().isEmpty() ? NO_DETAIL : tap.detail(message);
-      if (decideToHold(detail)) {
-        messages.add(message);
-        hold(detail);
-      } else if (held) {
+      holdIfNeeded(() -> tap.detail(message));
+      if (held) {
         messages.add(message);
       } else if (!dropped) {
         super.sendMessage(message);
@@ -115,45 +134,58 @@ record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<St
     }
 
     @Override
-    public synchronized void close(Status status, Metadata newTrailers) {
-      boolean first = decideToHold(NO_DETAIL);
-      if (first || held) {
-        end = status;
-        trailers = newTrailers;
-        if (first) {
-          hold(NO_DETAIL);
-        }
+    public synchronized void close(Status status, Metadata trailers) {
+      if (!begun) {
+        holdIfNeeded(() -> describe(status, trailers));
+      }
+      if (held) {
+        end = () -> super.close(status, trailers);
       } else if (!dropped) {
-        super.close(status, newTrailers);
+        super.close(status, trailers);
       }
     }
 
-    /** Decides once, at the first message or status. Sends the headers in either case. */
-    private boolean decideToHold(RpcDetail detail) {
-      if (decided) {
-        return false;
+    private void holdIfNeeded(Supplier<RpcDetail> describer) {
+      boolean mayMatchRule = hasRules && !begun;
+      boolean mayWait = begun ? gate.clock().state().messagesWait() : holds.waitsForClock();
+      begun = true;
+      A asked = request;
+      if (!(mayMatchRule || mayWait) || asked == null || number != 0 || dropped) {
+        sendDeferredHeaders();
+        return;
       }
-      decided = true;
-      Metadata first = headers;
-      boolean hold =
-          !kind.isEmpty() && holds.shouldHold(new Link(self, caller), kind, true, detail);
-      if (hold) {
-        Metadata marked = first == null ? new Metadata() : first;
-        marked.put(Headers.HELD, "1");
-        super.sendHeaders(marked);
-      } else if (first != null) {
-        super.sendHeaders(first);
+      String kind = tap.kind(String.valueOf(getMethodDescriptor().getBareMethodName()), asked);
+      var rpc = new RpcTap.Rpc(LinkServerInterceptor.id(requestHeaders), caller, self, kind);
+      RpcDetail detail = describer.get();
+      boolean byRule = mayMatchRule && holds.shouldHold(new Link(self, caller), kind, true, detail);
+      ClockWait wait =
+          mayWait && !RoutineTraffic.alwaysPasses(rpc, asked)
+              ? RoutineTraffic.ofReply(kind, detail, gate.clock().state())
+              : ClockWait.NONE;
+      if (byRule) {
+        headers = headers == null ? new Metadata() : headers;
+        headers.put(Headers.HELD, "1");
       }
-      return hold;
+      sendDeferredHeaders();
+      if (byRule || wait != ClockWait.NONE) {
+        held = true;
+        number =
+            byRule
+                ? holds.hold(rpc, true, detail, this, tap)
+                : holds.holdForClock(rpc, true, detail, wait, this, tap);
+        withdrawIfCancelled();
+      }
     }
 
-    private void hold(RpcDetail detail) {
-      held = true;
-      number = holds.hold(new RpcTap.Rpc(id, caller, self, kind), true, detail, this, tap);
+    private void sendDeferredHeaders() {
+      if (headers != null) {
+        super.sendHeaders(headers);
+        headers = null;
+      }
     }
 
     @Override
-    public synchronized boolean isReady() {
+    public boolean isReady() {
       return !held && super.isReady();
     }
 
@@ -166,7 +198,7 @@ record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<St
       messages.forEach(super::sendMessage);
       messages.clear();
       if (end != null) {
-        super.close(end, trailers);
+        end.run();
       }
     }
 
@@ -175,7 +207,7 @@ record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<St
       held = false;
       dropped = true;
       messages.clear();
-      if (callerPausesTimeout) {
+      if (requestHeaders.containsKey(Headers.PAUSES_TIMEOUT)) {
         Metadata last = new Metadata();
         last.put(Headers.DROPPED, "1");
         super.close(Status.DEADLINE_EXCEEDED, last);

@@ -16,6 +16,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.LinkRules;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.Headers;
 
 /**
@@ -31,7 +32,9 @@ record LinkServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String>
     String from = headers.get(Headers.FROM);
     NodeId caller = from == null ? CallerId.UNKNOWN : new NodeId(from);
     long id = id(headers);
-    Context context = Context.current().withValues(CallerId.KEY, caller, CallerId.RPC_ID, id);
+    Context context =
+        CallDeadline.addTo(Context.current(), headers, gate.clock())
+            .withValues(CallerId.KEY, caller, CallerId.RPC_ID, id);
     if (from == null || ungated.contains(call.getMethodDescriptor().getServiceName())) {
       return Contexts.interceptCall(context, call, headers, next);
     }
@@ -74,6 +77,7 @@ record LinkServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String>
         String method = getMethodDescriptor().getBareMethodName();
         RpcTap.Rpc known = new RpcTap.Rpc(id, link.to(), self, tap.kind(method, message));
         rpc = known;
+        queue.describe(known.kind());
         tap.received(known);
       }
     }

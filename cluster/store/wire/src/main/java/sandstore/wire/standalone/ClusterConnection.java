@@ -20,6 +20,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.TlsCredentials;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -28,6 +29,7 @@ import sandstore.wire.transport.PeriodicTask;
  * the nodes for members that the file lacks. An address in the file wins, because it may be a
  * forwarded port. No socket opens before the first call of {@link #nodes}. Thread-safe.
  */
+@RealTime("a deployment has no cluster clock")
 public final class ClusterConnection implements AutoCloseable {
   private static final long EVERY_MILLIS = 1_000;
   private static final long TIMEOUT_SECONDS = 3;

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import sandstore.proto.Address;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -27,6 +28,7 @@ import sandstore.wire.transport.PeriodicTask;
  * on threads of its own, so that no call waits for DNS. If a lookup fails, the last address stays.
  * Thread-safe.
  */
+@RealTime("a deployment has no cluster clock")
 public final class ResolvedAddresses implements AutoCloseable {
   private static final Duration FIRST_LOOKUP = Duration.ofSeconds(5);
 

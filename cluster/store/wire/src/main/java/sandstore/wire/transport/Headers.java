@@ -13,6 +13,9 @@ public final class Headers {
   public static final Key<String> RPC_ID = ascii("sandstore-rpc");
   public static final Key<String> TOKEN = ascii("sandstore-token");
 
+  /** Request header: the remaining time of the call, in nanoseconds of cluster time. */
+  public static final Key<String> TIMEOUT = ascii("sandstore-timeout");
+
   /** Request header: the caller pauses its timeout while the reply is held. */
   public static final Key<String> PAUSES_TIMEOUT = ascii("sandstore-patient");
 

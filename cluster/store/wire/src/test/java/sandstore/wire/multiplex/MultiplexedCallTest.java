@@ -14,17 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.clock.ClockScheduler;
+import sandstore.wire.clock.ClusterClock;
 
 /** Calls on a stream whose other end says nothing. */
 class MultiplexedCallTest {
-  private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1);
+  private final ClockScheduler clock = ClusterClock.REAL.newScheduler("timeouts");
   private final SilentCall<TrunkRequest, TrunkReply> stream = new SilentCall<>();
   private final MultiplexedStream multiplexedStream =
       new MultiplexedStream(stream, clock, () -> null, (which, status) -> {});

@@ -45,7 +45,7 @@ record HttpLink(S3Access server, long request, Consumer<String> onWait) {
     }
     if (decision.delayMillis() > 0) {
       onWait.accept(decision.delayMillis() + " ms on " + link);
-      Thread.sleep(decision.delayMillis());
+      server.gate().clock().sleep(Duration.ofMillis(decision.delayMillis()));
     }
     return true;
   }
