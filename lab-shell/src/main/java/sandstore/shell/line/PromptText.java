@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
@@ -36,6 +37,9 @@ final class PromptText {
     if (view.leaderTerm() > 0) {
       text.append(" t").append(view.leaderTerm());
     }
+    if (!view.clock().isNormal()) {
+      text.append(' ').append(Style.WARN.of("[clock " + speed(view.clock()) + "]"));
+    }
     String wrong = StatusText.wrong(view);
     if (!wrong.isEmpty()) {
       text.append(' ').append(Style.WARN.of("(" + wrong + ")"));
@@ -48,6 +52,10 @@ final class PromptText {
       text.append(' ').append(Style.BAD.of("!"));
     }
     return text.append(" > ").toString();
+  }
+
+  private static String speed(ClockView clock) {
+    return clock.isStopped() ? "stopped" : ClockView.rateText(clock.rate());
   }
 
   /** All nodes that believe that they lead. There can be two. */
@@ -78,12 +86,16 @@ final class PromptText {
   private static String inLesson(String where, ClusterView view) {
     String warnings =
         (SafetySetting.off(view).isEmpty() ? "" : " unsafe") + (alarm(view) ? " !" : "");
-    int excess = (where + warnings + " > ").length() - MAX_LESSON_COLUMNS;
+    String clock = view.clock().isNormal() ? "" : " [" + speed(view.clock()) + "]";
+    int excess = (where + clock + warnings + " > ").length() - MAX_LESSON_COLUMNS;
     int endOfName = where.indexOf(' ');
     String position =
         excess > 0 && endOfName > excess + 2
             ? where.substring(0, endOfName - excess - 2) + ".." + where.substring(endOfName)
             : where;
-    return Style.GOOD.of(position) + (warnings.isEmpty() ? "" : Style.BAD.of(warnings)) + " > ";
+    return Style.GOOD.of(position)
+        + (clock.isEmpty() ? "" : Style.WARN.of(clock))
+        + (warnings.isEmpty() ? "" : Style.BAD.of(warnings))
+        + " > ";
   }
 }

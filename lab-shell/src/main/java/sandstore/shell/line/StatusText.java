@@ -11,6 +11,7 @@ import java.util.StringJoiner;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
@@ -47,7 +48,7 @@ final class StatusText {
     count(wrong, disks, "bad disk");
     count(wrong, clocks, "wrong clock");
     view.nodeFault(NodeId.S3).ifPresent(rule -> wrong.add("S3 faults"));
-    int held = view.heldMessages().held().size();
+    int held = ClockAdvice.heldByRules(view).size();
     if (held > 0) {
       wrong.add(held + " held");
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.drill.Quiz;
@@ -28,7 +29,7 @@ import sandstore.lessons.engine.LessonSession;
       "  b",
       "  a 12 b 7"
     })
-public final class AnswerCommand implements LabCommand {
+public final class AnswerCommand implements ImmediateCommand {
   @Parameters(
       paramLabel = "LETTER",
       arity = "0..*",

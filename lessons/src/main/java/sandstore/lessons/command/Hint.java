@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Reply;
@@ -17,7 +18,7 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "Shows the next hint for a lesson's task, or for an incident.",
     footer = {"  hint", "", "Related words: stuck, clue, tip."})
-public final class Hint implements LabCommand {
+public final class Hint implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<Reply> ofIncident = new ArrayList<>();

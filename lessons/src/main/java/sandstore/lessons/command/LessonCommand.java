@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
@@ -81,7 +82,7 @@ import sandstore.lessons.script.LessonException;
       "",
       "Related words: tutorial, learn, course, teach, guide, tour, study, progress."
     })
-public final class LessonCommand implements LabCommand {
+public final class LessonCommand implements ImmediateCommand {
   private static final List<String> ACTIONS =
       List.of(
           "list", "start", "check", "reset", "quit", "export", "submit", "grade", "handout", "pack",

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -15,7 +16,7 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "In a lesson: moves to the next screen when the question or task is done.",
     footer = {"  next"})
-public final class Next implements LabCommand {
+public final class Next implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     LessonSession.in(context.lab()).next(context);

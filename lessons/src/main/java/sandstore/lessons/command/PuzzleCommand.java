@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
@@ -53,7 +54,7 @@ import sandstore.lessons.script.Puzzle;
       "",
       "Related words: challenge, game."
     })
-public final class PuzzleCommand implements LabCommand {
+public final class PuzzleCommand implements ImmediateCommand {
   private static final List<String> IN_THE_PAGE =
       List.of("list", "start", "check", "reset", "quit");
 

@@ -5,6 +5,7 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -27,7 +28,7 @@ import sandstore.lessons.engine.LessonSession;
       "",
       "Related words: again, redo, rewind."
     })
-public final class RetryCommand implements LabCommand {
+public final class RetryCommand implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     LessonSession.in(context.lab()).retry(context);

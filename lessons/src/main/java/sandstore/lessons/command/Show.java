@@ -3,6 +3,7 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -14,7 +15,7 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "When you present a lesson: types the next line of the task's solution.",
     footer = {"Only in a lesson that was started with --present.", "", "  show"})
-public final class Show implements LabCommand {
+public final class Show implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     LessonSession.in(context.lab()).show(context);

@@ -3,6 +3,7 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -14,7 +15,7 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "In a lesson: skips the question or task.",
     footer = {"  skip"})
-public final class Skip implements LabCommand {
+public final class Skip implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     LessonSession.in(context.lab()).skip(context);

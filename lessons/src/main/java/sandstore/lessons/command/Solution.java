@@ -4,6 +4,7 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -20,7 +21,7 @@ import sandstore.lessons.engine.LessonSession;
       "",
       "  solution"
     })
-public final class Solution implements LabCommand {
+public final class Solution implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     LessonSession.in(context.lab()).solution(context);

@@ -3,6 +3,7 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
@@ -14,7 +15,7 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "In a lesson: shows the question or task again, and which checks are met.",
     footer = {"  task"})
-public final class Task implements LabCommand {
+public final class Task implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
     LessonSession.in(context.lab()).task(context);

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CommandSearch;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
@@ -44,7 +45,7 @@ import sandstore.rules.RaftRule;
       "",
       "Related words: quiz, practice, train, flashcards, questions."
     })
-public final class DrillCommand implements LabCommand {
+public final class DrillCommand implements ImmediateCommand {
   private static final int SEEDS = 100_000;
 
   /** For completion. */

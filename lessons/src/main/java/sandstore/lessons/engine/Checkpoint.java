@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import sandstore.client.Call;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
@@ -55,6 +54,7 @@ record Checkpoint(
                             || (node.process() == NodeView.Process.EXITED && !node.wiped()))
             && view.badLinks(rule -> rule.getCut() || rule.getLoss() > 0) == 0
             && view.heldMessages().held().isEmpty()
+            && view.clock().isNormal()
             && SafetySetting.off(view).isEmpty()
             && view.siteState().lag().getChunks() == 0
             && !lab.jobs().running()
@@ -77,9 +77,9 @@ record Checkpoint(
     SortedMap<String, FileInfo> files = new TreeMap<>();
     Call call = new Call(cluster.view().leader().map(NodeView::id), LIST_TIMEOUT, true);
     Deque<String> folders = new ArrayDeque<>(List.of("/"));
-    try (UnrecordedClient reader = cluster.openClient("lesson")) {
+    try {
       while (!folders.isEmpty()) {
-        ListResponse page = reader.client().list(folders.remove(), "", 0, call);
+        ListResponse page = cluster.observer().list(folders.remove(), "", 0, call);
         if (page.getMore() || files.size() > MAX_FILES) {
           return Optional.empty();
         }

@@ -88,6 +88,7 @@ record ClusterRewind(Cluster cluster, LessonFolder folder) {
   private void removeFaults() throws TrialException, InterruptedException {
     Jobs jobs = folder.lab().jobs();
     jobs.cancelAll();
+    folder.clock().resume();
     for (Job job : jobs.list()) {
       if (job.await(TIMEOUT).isEmpty()) {
         throw new TrialException("a job does not end");

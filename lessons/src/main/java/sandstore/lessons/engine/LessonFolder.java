@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -31,9 +32,18 @@ record LessonFolder(Lab lab, Lesson lesson, Path path) {
     return folder;
   }
 
-  /** Runs a line of the lesson. */
+  /** Runs a line of the lesson; see {@link LessonClock}. */
   CommandResult run(String line, Consumer<Reply> replies) {
-    return lab.runConfined(line, path, replies);
+    if (clock().isSubject()) {
+      return lab.runConfined(line, path, replies);
+    }
+    clock().resumeFor(line);
+    return lab.runFrom(
+        new CommandSource(path, CommandSource.Access.CONFINED, replies).waitingForClock(), line);
+  }
+
+  LessonClock clock() {
+    return new LessonClock(lab, lesson);
   }
 
   /** One of the lesson's files. */

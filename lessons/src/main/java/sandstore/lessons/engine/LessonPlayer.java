@@ -30,6 +30,7 @@ record LessonPlayer(
 
   /** Begins a screen, and plays it up to the first question or task. */
   void begin(CommandContext context, int screen) throws InterruptedException {
+    folder.clock().resumeUnlessSubject();
     position.begin(screen);
     values.begin(screen);
     Checkpoints.take(lab, position.place());
@@ -77,6 +78,9 @@ record LessonPlayer(
         texts.print(context, texts.statuses(evaluator.statuses(task.id()), help(task)));
       }
       return false;
+    }
+    if (!evaluator.done(task.id())) {
+      folder.clock().resumeUnlessSubject();
     }
     Duration timeout = position.lesson().setup().atPace(task.within()).multipliedBy(2);
     boolean done = evaluator.await(() -> evaluator.done(task.id()), timeout);

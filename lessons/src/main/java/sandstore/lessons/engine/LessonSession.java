@@ -234,6 +234,9 @@ public final class LessonSession implements SessionExtension {
   }
 
   private String inTheWay(ScreenPart.Task task) {
+    if (lab.view().clock().isStopped() && !folder.clock().isSubject()) {
+      return "The clock is stopped; clock run continues. ";
+    }
     TaskHelp help = player.help(task);
     return help.obstacle()
         .map(o -> o.text() + " ")

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
@@ -67,7 +68,7 @@ import sandstore.ownraft.puzzle.MissingRule;
       "  exercise grade downloads --report grades.csv",
       "  exercise start no-vote-limit"
     })
-public final class ExerciseCommand implements LabCommand {
+public final class ExerciseCommand implements ImmediateCommand {
   private static final int MAX_BYTES = 1 << 20;
 
   static final class Actions implements Iterable<String> {

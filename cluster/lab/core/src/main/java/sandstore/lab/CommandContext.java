@@ -17,6 +17,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 
 /** Gives one running statement its lab and its arguments, and takes its replies. */
 public final class CommandContext {
@@ -89,6 +90,22 @@ public final class CommandContext {
               return condition.test(view);
             },
             left);
+  }
+
+  /** The clock of the cluster; real time if none is up. */
+  public ClusterClock clock() {
+    return lab.cluster().map(Cluster::clock).orElse(ClusterClock.REAL);
+  }
+
+  /** Whether the command may wait as long as the clock is stopped, because it blocks no prompt. */
+  public boolean waitsForClock() {
+    return source.waitsForClock();
+  }
+
+  /** Like {@link #await}, with a limit in cluster time. Not for an {@link ImmediateCommand}. */
+  public boolean awaitInClusterTime(Predicate<ClusterView> condition, Duration within)
+      throws InterruptedException {
+    return cluster().awaitInClusterTime(condition, within);
   }
 
   /** Whether a lesson or puzzle is being played. Replies then leave out times and memory. */

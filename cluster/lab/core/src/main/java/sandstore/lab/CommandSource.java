@@ -16,6 +16,8 @@ import sandstore.lab.reply.Reply;
  * @param json whether results are JSON even without {@code --json}
  * @param replies jobs call it from their threads, also after the line has ended
  * @param currentFolder relative paths of the store begin there; {@code cd} changes it
+ * @param waitsForClock whether its commands wait as long as the clock is stopped, instead of
+ *     becoming jobs
  */
 public record CommandSource(
     Path workingFolder,
@@ -23,7 +25,8 @@ public record CommandSource(
     Optional<InputStream> input,
     boolean json,
     Consumer<Reply> replies,
-    AtomicReference<CurrentFolder> currentFolder) {
+    AtomicReference<CurrentFolder> currentFolder,
+    boolean waitsForClock) {
 
   /** What the commands of a source may do. */
   public enum Access {
@@ -51,7 +54,14 @@ public record CommandSource(
       Optional<InputStream> input,
       boolean json,
       Consumer<Reply> replies) {
-    this(workingFolder, access, input, json, replies, new AtomicReference<>(CurrentFolder.ROOT));
+    this(
+        workingFolder,
+        access,
+        input,
+        json,
+        replies,
+        new AtomicReference<>(CurrentFolder.ROOT),
+        false);
   }
 
   /** A source without standard input. */
@@ -60,11 +70,13 @@ public record CommandSource(
   }
 
   CommandSource withJson(boolean asJson) {
-    return new CommandSource(workingFolder, access, input, asJson, replies, currentFolder);
+    return new CommandSource(
+        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
-    return new CommandSource(workingFolder, access, input, json, others, currentFolder);
+    return new CommandSource(
+        workingFolder, access, input, json, others, currentFolder, waitsForClock);
   }
 
   /**
@@ -72,7 +84,12 @@ public record CommandSource(
    */
   public CommandSource in(CurrentFolder folder) {
     return new CommandSource(
-        workingFolder, access, input, json, replies, new AtomicReference<>(folder));
+        workingFolder, access, input, json, replies, new AtomicReference<>(folder), waitsForClock);
+  }
+
+  /** A copy whose commands never become jobs by themselves. */
+  public CommandSource waitingForClock() {
+    return new CommandSource(workingFolder, access, input, json, replies, currentFolder, true);
   }
 
   CurrentFolder folder() {

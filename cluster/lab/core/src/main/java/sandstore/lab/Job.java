@@ -4,54 +4,115 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.wire.transport.DaemonThreads;
 
-/** A command that runs in the background. Safe for use by any thread. */
+/**
+ * A command on a thread of its own. It runs in the foreground until {@link Jobs} gives it a number,
+ * and in the background from then on. Safe for use by any thread.
+ */
 public final class Job {
-  private final int number;
-  private final String source;
-  private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
-  private final Thread thread;
-  private volatile Reply.Progress progress;
+  /** The kind of the result that says that a command has become a job. */
+  public static final String RESULT_KIND = "job";
 
-  Job(
-      int number,
-      String source,
-      Function<Consumer<Reply>, CommandResult> work,
-      Consumer<Reply> replies) {
-    this.number = number;
+  /** Reused, because each file command of a script needs one. */
+  private static final Executor THREADS = Executors.newCachedThreadPool(new DaemonThreads("job"));
+
+  private final String source;
+  private final Function<Consumer<Reply>, CommandResult> work;
+  private final Consumer<Reply> replies;
+  private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
+  private volatile int number;
+  private volatile Reply.Progress progress;
+  private volatile Optional<Reply.Result> lastReply = Optional.empty();
+  private volatile boolean waitedForClock;
+  private @Nullable Thread thread;
+  private boolean interruptPending;
+
+  Job(String source, Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
     this.source = source;
+    this.work = work;
+    this.replies = replies;
     this.progress = new Reply.Progress(source, 0, 0, "", "");
-    this.thread = new Thread(() -> work(work, replies), "job-" + number);
-    thread.setDaemon(true);
   }
 
   void start() {
-    thread.start();
+    THREADS.execute(this::work);
   }
 
-  private void work(Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
-    CommandResult end = work.apply(reply -> onReply(reply, replies));
+  /** Returns false, and keeps no number, if the command has ended already. */
+  synchronized boolean moveToBackground(int assigned, boolean forClock) {
+    if (running()) {
+      number = assigned;
+      waitedForClock = forClock;
+    }
+    return running();
+  }
+
+  private void work() {
+    begin();
+    CommandResult end = new CommandResult(70, "the command ended with an internal error", "");
+    try {
+      end = work.apply(this::onReply);
+    } finally {
+      finish(end);
+    }
+    if (number > 0) {
+      String how =
+          end.status() == 0
+              ? " done: " + source
+              : " " + end.outcome() + ": " + source + ": " + end.message();
+      replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
+    }
+  }
+
+  private synchronized void begin() {
+    thread = Thread.currentThread();
+    if (interruptPending) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void finish(CommandResult end) {
+    thread = null;
+    interruptPending = Thread.interrupted();
     result.complete(end);
-    String how =
-        end.status() == 0
-            ? " done: " + source
-            : " " + end.outcome() + ": " + source + ": " + end.message();
-    replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
   }
 
-  /** Progress is only stored, so that it does not disturb the prompt. Other replies are printed. */
-  private void onReply(Reply reply, Consumer<Reply> replies) {
+  /** In the background, progress is only stored, so that it does not disturb the prompt. */
+  private void onReply(Reply reply) {
     if (reply instanceof Reply.Progress moved) {
       progress = moved;
-    } else {
-      replies.accept(reply);
+      if (number > 0) {
+        return;
+      }
+    } else if (waitedForClock && reply instanceof Reply.Result answer) {
+      lastReply = Optional.of(answer);
     }
+    replies.accept(reply);
+  }
+
+  /** Whether its thread waits for another thread now. */
+  synchronized boolean isBlocked() {
+    return thread != null && thread.getState() != Thread.State.RUNNABLE;
+  }
+
+  /** Whether the ended command has left an interrupt unhandled. */
+  synchronized boolean isInterruptPending() {
+    return interruptPending;
+  }
+
+  /** The last result of a command since the stopped clock made it a job; empty for other jobs. */
+  public Optional<Reply.Result> lastReply() {
+    return lastReply;
   }
 
   /** From 1, in the order of starting. */
@@ -91,7 +152,11 @@ public final class Job {
   }
 
   /** Stops it as Ctrl-C would have done. */
-  public void cancel() {
-    thread.interrupt();
+  public synchronized void cancel() {
+    if (thread == null) {
+      interruptPending = true;
+    } else {
+      thread.interrupt();
+    }
   }
 }

@@ -18,13 +18,27 @@ public final class Jobs {
 
   synchronized Job start(
       String source, Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
-    Job job = new Job(++started, source, work, replies);
+    Job job = new Job(source, work, replies);
+    var unused = add(job, false);
+    job.start();
+    return job;
+  }
+
+  /** Lists a command that waits for the clock. Returns false if it has ended meanwhile. */
+  synchronized boolean adopt(Job job) {
+    return add(job, true);
+  }
+
+  private boolean add(Job job, boolean forClock) {
+    if (!job.moveToBackground(started + 1, forClock)) {
+      return false;
+    }
+    started++;
     jobs.addLast(job);
     if (jobs.size() > KEPT) {
       jobs.stream().filter(old -> !old.running()).findFirst().ifPresent(jobs::remove);
     }
-    job.start();
-    return job;
+    return true;
   }
 
   /** Oldest first. */

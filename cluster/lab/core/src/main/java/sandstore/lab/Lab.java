@@ -52,6 +52,12 @@ public interface Lab extends LabSession {
   /** Like {@link #run(String, Consumer)}, with the folder and the rights of another source. */
   CommandResult runFrom(CommandSource source, String line);
 
+  /**
+   * Like {@link #run}, for background work: a command waits for a stopped clock, and does not
+   * become a job.
+   */
+  CommandResult runToEnd(String line, Consumer<Reply> replies);
+
   /** Runs an untrusted line, such as a lesson's. It reaches no local file outside the folder. */
   default CommandResult runConfined(String line, Path folder, Consumer<Reply> replies) {
     return runFrom(new CommandSource(folder, CommandSource.Access.CONFINED, replies), line);
@@ -86,13 +92,13 @@ public interface Lab extends LabSession {
   void beforeClose(Runnable action);
 
   /**
-   * Runs a line, and discards its replies.
+   * Runs a line to its end, and discards its replies.
    *
    * @throws DefiniteFailure if the line fails; its earlier commands have run
    * @throws UnknownOutcome if the failed command may have happened
    */
   default void runOrThrow(String line) {
-    CommandResult result = run(line, reply -> {});
+    CommandResult result = runToEnd(line, reply -> {});
     if (result.status() != 0) {
       String message = line + ": " + result.message();
       throw result.status() == 3

@@ -6,8 +6,8 @@ package sandstore.lab;
  */
 public interface LabCommand {
   /**
-   * Runs on the caller's thread. An interrupt means Ctrl-C: the command must stop soon, and leave
-   * lab and cluster usable.
+   * Runs the command. An interrupt means Ctrl-C: the command must stop soon, and leave lab and
+   * cluster usable.
    *
    * @throws sandstore.lab.syntax.UsageException for a usage error; nothing changed
    * @throws sandstore.wire.StoreException if the operation did not happen, or may have happened
@@ -18,5 +18,18 @@ public interface LabCommand {
   /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
   default boolean allowsDashArguments() {
     return false;
+  }
+
+  /**
+   * What the command does while the cluster's clock is stopped. By default, only observations and
+   * faults are immediate. The answer may depend on the arguments, but {@code repeat} also asks
+   * without them.
+   */
+  default ClockUse clockUse(CommandContext context) {
+    Rights rights = getClass().getAnnotation(Rights.class);
+    return switch (rights == null ? Rights.Effect.OTHER : rights.effect()) {
+      case OBSERVES, FAULT -> ClockUse.IMMEDIATE;
+      case WRITES_FILES, OTHER -> ClockUse.JOB;
+    };
   }
 }

@@ -21,9 +21,9 @@ public interface LabSession extends AutoCloseable {
   ClusterView view();
 
   /**
-   * Runs one line ({@code a; b; c &}) on this thread, up to the first command that fails. Errors
-   * are in the result. An interrupt means Ctrl-C: the command stops soon, and the result gives its
-   * outcome.
+   * Runs one line ({@code a; b; c &}) up to the first command that fails. A command that waits for
+   * the stopped clock becomes a job, and counts as a success. Errors are in the result. An
+   * interrupt means Ctrl-C: the command stops soon, and the result gives its outcome.
    *
    * @param replies jobs call it from their threads, also after this method has returned
    */

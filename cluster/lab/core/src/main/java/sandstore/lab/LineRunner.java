@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -16,6 +17,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
+import sandstore.lab.view.ClockView;
 
 /**
  * Runs lines: finds each command, lets picocli parse its arguments, runs it, and turns its
@@ -64,18 +66,23 @@ final class LineRunner {
   }
 
   private CommandResult startJob(Statement statement, CommandSource source) {
-    if (catalog.find(statement.name()).isEmpty()) {
+    Optional<CommandLine> found = catalog.find(statement.name());
+    if (found.isEmpty()) {
       return unknownCommand(statement);
     }
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
       return CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
     }
     Statement foreground = statement.inForeground();
-    CommandSource ofJob = source.in(source.folder());
+    CommandSource ofJob = source.in(source.folder()).waitingForClock();
     Function<Consumer<Reply>, CommandResult> work =
         sink -> run(foreground, ofJob.withReplies(sink));
+    ForegroundWait wait = new ForegroundWait(lab.jobs(), lab::view);
     Job job = lab.jobs().start(foreground.source(), work, source.replies());
     source.replies().accept(new Reply.Note("job " + job.number() + ": " + job.source()));
+    if (!(found.get().getCommand() instanceof ImmediateCommand)) {
+      wait.awaitFirstMessage(job);
+    }
     return CommandResult.OK;
   }
 
@@ -108,40 +115,113 @@ final class LineRunner {
     return execute(found.get(), statement, source);
   }
 
-  private CommandResult execute(CommandLine parser, Statement statement, CommandSource source) {
+  private CommandResult execute(CommandLine parser, Statement statement, CommandSource caller) {
+    CommandSource source =
+        caller.withJson(
+            caller.json() || statement.arguments().stream().anyMatch(Word::asksForJson));
+    return attempt(
+        parser,
+        statement,
+        source,
+        context -> {
+          parseArguments(parser, statement);
+          requirePermission(parser, statement, source);
+          ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
+          requireClock(use, statement, source);
+          if (use == ClockUse.IMMEDIATE
+              || source.waitsForClock()
+              || !context.clock().isControllable()) {
+            return perform(parser, statement, source, context);
+          }
+          return performDetachably(parser, statement, source);
+        });
+  }
+
+  private void requirePermission(CommandLine parser, Statement statement, CommandSource source) {
+    if (source.access().isRemote()) {
+      RemoteLimits.check(parser, source.access());
+    }
+    Optional<UsageException> veto =
+        lab.extension()
+            .veto(parser.getCommandSpec())
+            .or(
+                () ->
+                    lab.extension()
+                        .active()
+                        .filter(e -> source.access() != CommandSource.Access.CONFINED)
+                        .flatMap(e -> e.vetoLine(parser.getCommandSpec(), statement)));
+    if (veto.isPresent()) {
+      throw veto.get();
+    }
+  }
+
+  private void requireClock(ClockUse use, Statement statement, CommandSource source) {
+    ClockView clock = lab.view().clock();
+    if (use == ClockUse.FULL_SPEED && !clock.isNormal()) {
+      throw new UsageException(
+          statement.name() + " needs the clock at full speed; type \"clock run\" first");
+    }
+    if (use == ClockUse.JOB
+        && clock.isStopped()
+        && source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
+      throw new UsageException(
+          "the clock is stopped, and a read-only caller cannot start a job; repeat "
+              + statement.name()
+              + " after \"clock run\"");
+    }
+  }
+
+  /**
+   * Uses another thread, because the clock can stop at any moment, and must not block the caller.
+   */
+  private CommandResult performDetachably(
+      CommandLine parser, Statement statement, CommandSource source) {
+    // A job keeps the folder in which it was typed, whatever the terminal does afterwards.
+    CurrentFolder folder = source.folder();
+    CommandSource own = source.in(folder).waitingForClock();
+    Function<Consumer<Reply>, CommandResult> work =
+        sink ->
+            attempt(
+                parser,
+                statement,
+                own.withReplies(sink),
+                context -> perform(parser, statement, source, context));
+    UnaryOperator<CommandResult> publishCd =
+        result -> {
+          source.currentFolder().compareAndSet(folder, own.folder());
+          return result;
+        };
+    Job command = new Job(statement.source().strip(), work.andThen(publishCd), source.replies());
+    return new ForegroundWait(lab.jobs(), lab::view).run(command, source);
+  }
+
+  private CommandResult perform(
+      CommandLine parser, Statement statement, CommandSource source, CommandContext context)
+      throws InterruptedException, IOException {
+    FaultHistory.State before =
+        lab.cluster().map(FaultHistory.State::of).orElse(FaultHistory.State.NONE);
+    parser.<LabCommand>getCommand().run(context);
+    if (CommandCatalog.rights(parser.getCommandSpec()).effect() == Rights.Effect.FAULT) {
+      lab.cluster()
+          .ifPresent(
+              cluster ->
+                  FaultHistory.of(cluster)
+                      .add(parser.getCommandName(), statement.source(), before, source));
+    }
+    return CommandResult.OK;
+  }
+
+  private interface Action {
+    CommandResult run(CommandContext context) throws InterruptedException, IOException;
+  }
+
+  private CommandResult attempt(
+      CommandLine parser, Statement statement, CommandSource source, Action action) {
     List<String> typed = arguments(statement).map(Word::typed).toList();
-    boolean json = source.json() || statement.arguments().stream().anyMatch(Word::asksForJson);
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     CompletedChanges changes = new CompletedChanges();
     try {
-      parseArguments(parser, statement);
-      if (source.access().isRemote()) {
-        RemoteLimits.check(parser, source.access());
-      }
-      Optional<UsageException> veto =
-          lab.extension()
-              .veto(parser.getCommandSpec())
-              .or(
-                  () ->
-                      lab.extension()
-                          .active()
-                          .filter(e -> source.access() != CommandSource.Access.CONFINED)
-                          .flatMap(e -> e.vetoLine(parser.getCommandSpec(), statement)));
-      if (veto.isPresent()) {
-        throw veto.get();
-      }
-      LabCommand command = parser.getCommand();
-      FaultHistory.State before =
-          lab.cluster().map(FaultHistory.State::of).orElse(FaultHistory.State.NONE);
-      command.run(new CommandContext(lab, this::run, typed, source.withJson(json), changes));
-      if (CommandCatalog.rights(parser.getCommandSpec()).effect() == Rights.Effect.FAULT) {
-        lab.cluster()
-            .ifPresent(
-                cluster ->
-                    FaultHistory.of(cluster)
-                        .add(parser.getCommandName(), statement.source(), before, source));
-      }
-      return CommandResult.OK;
+      return action.run(new CommandContext(lab, this::run, typed, source, changes));
     } catch (ParameterException e) {
       return changes.addTo(
           withOtherMeanings(statement, outcomes.misuse(parser, clarify(statement, e))));

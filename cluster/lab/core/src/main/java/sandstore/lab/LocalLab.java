@@ -1,7 +1,6 @@
 package sandstore.lab;
 
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,9 +94,17 @@ public final class LocalLab implements Lab {
 
   @Override
   public CommandResult run(String line, Consumer<Reply> replies) {
-    Path folder = settings.workingFolder();
-    return runFrom(
-        new CommandSource(folder, Access.FULL, input, false, replies, currentFolder), line);
+    return runFrom(ownSource(replies), line);
+  }
+
+  @Override
+  public CommandResult runToEnd(String line, Consumer<Reply> replies) {
+    return runFrom(ownSource(replies).waitingForClock(), line);
+  }
+
+  private CommandSource ownSource(Consumer<Reply> replies) {
+    return new CommandSource(
+        settings.workingFolder(), Access.FULL, input, false, replies, currentFolder, false);
   }
 
   @Override

@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.benchmarks.compare.Comparison;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
@@ -27,7 +28,7 @@ import sandstore.lab.command.shared.Quantities;
       "  compare --hdfs lab-shell/benchmarks/hdfs/target",
       "  compare --hdfs lab-shell/benchmarks/hdfs/target --times 9 put create"
     })
-public final class Compare implements LabCommand {
+public final class Compare implements ImmediateCommand {
   @Option(
       names = "--hdfs",
       paramLabel = "FOLDER",

@@ -14,6 +14,7 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSettings;
 import sandstore.lab.Rights;
@@ -36,7 +37,7 @@ import sandstore.lab.syntax.UsageException;
       "  lab -c 'figures --only failover'",
       "  lab -c 'figures --only memory'      (by itself: three copies of 4 GiB, 12 GiB of disk)"
     })
-public final class Figures implements LabCommand {
+public final class Figures implements ImmediateCommand {
   @Option(
       names = "--times",
       paramLabel = "N",

@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
@@ -22,7 +23,7 @@ import sandstore.proto.NoteAdded;
     headerHeading = "Cluster",
     description = "Adds a note to the timeline. The web page and replays show it at that moment.",
     footer = {"  note \"here the vote splits\"", "  note --at 12.5s \"the leader dies\""})
-public final class NoteCommand implements LabCommand {
+public final class NoteCommand implements ImmediateCommand {
   private static final int MAX_LENGTH = 500;
 
   @Parameters(paramLabel = "TEXT", arity = "1..*", description = "the text, up to 500 characters")

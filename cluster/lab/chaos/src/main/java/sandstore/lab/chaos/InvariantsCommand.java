@@ -11,6 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
@@ -49,6 +50,11 @@ public final class InvariantsCommand implements LabCommand {
       completionCandidates = Judge.class,
       description = "run the final checks")
   private @Nullable String verb;
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return verb == null ? ClockUse.JOB : ClockUse.FULL_SPEED;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

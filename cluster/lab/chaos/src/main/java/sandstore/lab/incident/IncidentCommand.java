@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
@@ -104,6 +105,11 @@ public final class IncidentCommand implements LabCommand {
   @Override
   public boolean allowsDashArguments() {
     return true;
+  }
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return verb == Verb.START ? ClockUse.FULL_SPEED : ClockUse.JOB;
   }
 
   @Override

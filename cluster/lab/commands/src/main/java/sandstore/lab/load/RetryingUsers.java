@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +57,22 @@ final class RetryingUsers implements AutoCloseable {
   }
 
   /** Does nothing if the users already run. */
-  synchronized void start() throws InterruptedException {
+  void start() throws InterruptedException {
+    if (!running()) {
+      // Outside the lock, because a stopped clock delays this request.
+      cluster.client().makeFolder(FOLDER, true, Call.DEFAULT);
+      startThreads();
+    }
+  }
+
+  private void sleep(long millis) throws InterruptedException {
+    cluster.clock().sleep(Duration.ofMillis(millis));
+  }
+
+  private synchronized void startThreads() {
     if (running()) {
       return;
     }
-    cluster.client().makeFolder(FOLDER, true, Call.DEFAULT);
     retrying.clear();
     attempts.set(0);
     succeeded.set(0);
@@ -82,17 +92,17 @@ final class RetryingUsers implements AutoCloseable {
     Random random = new Random(user);
     String path = FOLDER + "/user" + user;
     try {
-      Thread.sleep(MEAN_PAUSE_MILLIS * (user - 1) / COUNT);
+      sleep(MEAN_PAUSE_MILLIS * (user - 1) / COUNT);
       while (!threads.isShutdown()) {
         for (long backoff = FIRST_BACKOFF_MILLIS;
             !save(client, path) && !threads.isShutdown();
             backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
           retrying.add(path);
           boolean atOnce = SafetySetting.off(cluster.view()).contains(SafetySetting.BACKOFF);
-          Thread.sleep(atOnce ? MIN_PAUSE_MILLIS : random.nextLong(backoff));
+          sleep(atOnce ? MIN_PAUSE_MILLIS : random.nextLong(backoff));
         }
         retrying.remove(path);
-        Thread.sleep(MEAN_PAUSE_MILLIS / 2 + random.nextLong(MEAN_PAUSE_MILLIS));
+        sleep(MEAN_PAUSE_MILLIS / 2 + random.nextLong(MEAN_PAUSE_MILLIS));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -117,7 +127,7 @@ final class RetryingUsers implements AutoCloseable {
     try {
       while (!Thread.currentThread().isInterrupted()) {
         long faults = cluster.view().faultVersion();
-        TimeUnit.SECONDS.sleep(1);
+        sleep(1_000);
         steadySeconds = faults == cluster.view().faultVersion() ? steadySeconds + 1 : 0;
         cluster.reportLoad(
             LoadMeasured.newBuilder()

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClockView;
 import sandstore.proto.LoadMeasured;
 
 /** Starts, stops and shows {@link RetryingUsers}. */
@@ -53,6 +55,11 @@ public final class UsersCommand implements LabCommand {
   private String action = "status";
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return action.equals("start") ? ClockUse.JOB : ClockUse.IMMEDIATE;
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     RetryingUsers users = context.cluster().resource(RetryingUsers.class, RetryingUsers::new);
     switch (action) {
@@ -87,12 +94,14 @@ public final class UsersCommand implements LabCommand {
   }
 
   private static List<LoadMeasured> lastSeconds(Cluster cluster) {
-    long since = System.nanoTime() - TimeUnit.SECONDS.toNanos(SECONDS_SHOWN);
+    ClockView clock = cluster.view().clock();
+    long since = clock.clusterNanos(System.nanoTime()) - TimeUnit.SECONDS.toNanos(SECONDS_SHOWN);
     return cluster
         .events()
         .snapshot()
         .available()
-        .filter(e -> e.event().hasLoadMeasured() && e.receivedNanos() - since > 0)
+        .filter(
+            e -> e.event().hasLoadMeasured() && clock.clusterNanos(e.receivedNanos()) - since > 0)
         .map(e -> e.event().getLoadMeasured())
         .toList();
   }

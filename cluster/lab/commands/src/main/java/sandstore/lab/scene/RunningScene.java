@@ -128,9 +128,9 @@ final class RunningScene implements AutoCloseable {
   private static void converge(CommandContext context) throws InterruptedException {
     for (int i = 0; i < MAX_CAMPAIGNS && context.view().leader().isEmpty(); i++) {
       runLine(context, "elect " + mostUpToDate(context.view()));
-      context.cluster().await(v -> v.leader().isPresent(), ELECTION_WAIT);
+      context.awaitInClusterTime(v -> v.leader().isPresent(), ELECTION_WAIT);
     }
-    if (!context.cluster().await(view -> new NodeLogs(view).converged(), TIMEOUT)) {
+    if (!context.awaitInClusterTime(view -> new NodeLogs(view).converged(), TIMEOUT)) {
       throw new ExpectationFailedException("the logs did not become equal; log shows them");
     }
   }
@@ -160,7 +160,7 @@ final class RunningScene implements AutoCloseable {
     for (ActScript.Claim claim : act.claims) {
       // After the first failure, the other claims are checked without waiting.
       Duration timeout = failed.isEmpty() ? TIMEOUT : Duration.ZERO;
-      boolean holds = context.cluster().await(v -> claim.holds().test(new NodeLogs(v)), timeout);
+      boolean holds = context.awaitInClusterTime(v -> claim.holds().test(new NodeLogs(v)), timeout);
       text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✗ ")) + claim.text());
       fields.add(Map.of("says", claim.text(), "holds", holds));
       if (!holds) {
@@ -185,6 +185,10 @@ final class RunningScene implements AutoCloseable {
 
   /** Prints a command, and runs it without showing its replies. */
   private static void runLine(CommandContext context, String line) throws InterruptedException {
+    // The lines of a scene count on the delivery of every message that they do not hold.
+    while (!context.view().clock().isNormal()) {
+      var unused = context.await(view -> view.clock().isNormal(), TIMEOUT);
+    }
     boolean mustFail = line.startsWith("! ");
     String typed = mustFail ? line.substring(2) : line;
     context.note(Style.DIM.of("  > " + typed));

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -50,6 +51,11 @@ public final class SceneCommand implements LabCommand {
       completionCandidates = Acts.class,
       description = "next: play one act; a, b ..: play up to that act; the default is all acts")
   private @Nullable String act;
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return name == null ? ClockUse.JOB : ClockUse.FULL_SPEED;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CurrentFolder;
+import sandstore.lab.Job;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
@@ -169,7 +171,14 @@ public final class AttachedLab implements LabSession {
     if (over.isPresent()) {
       return new CommandResult(1, over.get(), "");
     }
-    RemoteCommand command = new RemoteCommand(replies.andThen(this::followCd));
+    AtomicBoolean becameJob = new AtomicBoolean();
+    Consumer<Reply> noticeJob =
+        reply -> {
+          if (reply instanceof Reply.Result result && result.kind().equals(Job.RESULT_KIND)) {
+            becameJob.set(true);
+          }
+        };
+    RemoteCommand command = new RemoteCommand(replies.andThen(this::followCd).andThen(noticeJob));
     var typed = Typed.newBuilder().setLine(line).setWorkingFolder(workingFolder.toString());
     CurrentFolder current = currentFolder;
     typed
@@ -178,7 +187,7 @@ public final class AttachedLab implements LabSession {
         .setPreviousFolder(current.previous());
     command.start(lab::run, typed.setOnlyLooks(readOnly).build());
     CommandResult result = command.await();
-    if (jobs) {
+    if (jobs || becameJob.get()) {
       withJobs.add(command);
       command.forwardJobReplies();
     } else {

@@ -22,6 +22,7 @@ import sandstore.lab.cluster.clients.LabClients;
 import sandstore.lab.cluster.clients.S3Access;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.control.ClusterParts;
+import sandstore.lab.cluster.control.ClusterTimeWait;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.control.HomeFormat;
 import sandstore.lab.cluster.control.NodeCalls;
@@ -431,6 +432,12 @@ public final class Cluster implements AutoCloseable {
     return feed.await(condition, within);
   }
 
+  /** Like {@link #await}, with a limit in cluster time. */
+  public boolean awaitInClusterTime(Predicate<ClusterView> condition, Duration within)
+      throws InterruptedException {
+    return new ClusterTimeWait(feed, clock).await(condition, within);
+  }
+
   public ClusterView view() {
     return feed.view();
   }
@@ -507,6 +514,11 @@ public final class Cluster implements AutoCloseable {
   /** The lab's own client, named {@code client} in link rules. */
   public StoreClient client() {
     return clients.own();
+  }
+
+  /** See {@link LabClients#observer}. */
+  public StoreClient observer() {
+    return clients.observer();
   }
 
   /**

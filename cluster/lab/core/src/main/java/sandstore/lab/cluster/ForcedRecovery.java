@@ -245,7 +245,7 @@ public record ForcedRecovery(
     labEvents.report(Event.newBuilder().setRecoveryForced(forced));
     cluster.processes().launch(plan.source());
     if (!ProgressWait.await(
-        () -> cluster.await(FirstElection::settled, TIMEOUT),
+        () -> cluster.awaitInClusterTime(FirstElection::settled, TIMEOUT),
         () -> ProgressWait.appliedEntries(cluster.view()),
         1)) {
       throw new DefiniteFailure(Failure.Code.TIMEOUT, plan.source() + " did not become leader");

@@ -43,6 +43,11 @@ public final class ChunkQuestion implements Question {
   }
 
   @Override
+  public boolean asksAboutWait() {
+    return true;
+  }
+
+  @Override
   public Explanation answer(List<String> words, EventTimeline timeline) {
     List<String> left = new ArrayList<>(words);
     left.remove("missing");

@@ -36,6 +36,11 @@ public final class CommitQuestion implements Question {
   }
 
   @Override
+  public boolean asksAboutWait() {
+    return true;
+  }
+
+  @Override
   public Explanation answer(List<String> words, EventTimeline timeline) {
 
     EventStory story = new EventStory(timeline);

@@ -30,6 +30,11 @@ public final class GarbageQuestion implements Question {
   }
 
   @Override
+  public boolean asksAboutWait() {
+    return true;
+  }
+
+  @Override
   public Explanation answer(List<String> words, EventTimeline timeline) {
     if (!words.isEmpty()) {
       throw new UsageException(

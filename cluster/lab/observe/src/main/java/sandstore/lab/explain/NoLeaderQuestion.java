@@ -3,11 +3,13 @@ package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.ModeLimits;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -28,6 +30,11 @@ public final class NoLeaderQuestion implements Question {
   @Override
   public String example() {
     return "no leader";
+  }
+
+  @Override
+  public boolean asksAboutWait() {
+    return true;
   }
 
   @Override
@@ -96,13 +103,21 @@ public final class NoLeaderQuestion implements Question {
     if (view.running().isEmpty()) {
       return "no node runs";
     }
+    if (view.clock().isStopped()) {
+      Stream.concat(story.held("PreVote"), story.held("RequestVote")).forEach(story::citeHeld);
+      return view.runs(TopologyKind.RAFT)
+          ? "a majority runs, but an election needs timers and messages, and the clock is stopped"
+          : "no node can take over while the clock is stopped";
+    }
     if (!view.runs(TopologyKind.RAFT)) {
       return "no backup has taken over; why leader " + view.running().get(0).id() + " explains it";
     }
     var held = Stream.concat(story.held("PreVote"), story.held("RequestVote")).toList();
     if (!held.isEmpty()) {
       held.forEach(story::citeHeld);
-      return "the messages of the election are held; step delivers the oldest";
+      return Collections.disjoint(held, ClockAdvice.heldByRules(view))
+          ? "the messages of the election are on their way"
+          : "the messages of the election are held; step delivers the oldest";
     }
     if (view.running().stream().allMatch(n -> n.known() && n.electionTimeoutMillis() == 0)) {
       return "at pace manual, no election timeout expires; elect any starts an election";

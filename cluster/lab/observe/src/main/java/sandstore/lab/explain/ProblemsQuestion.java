@@ -34,6 +34,11 @@ public final class ProblemsQuestion implements Question {
   }
 
   @Override
+  public boolean asksAboutWait() {
+    return true;
+  }
+
+  @Override
   public Explanation answer(List<String> words, EventTimeline timeline) {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);

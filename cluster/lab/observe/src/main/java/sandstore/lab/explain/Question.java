@@ -18,4 +18,12 @@ public interface Question {
    * @throws sandstore.lab.syntax.UsageException if the words are not a valid question
    */
   Explanation answer(List<String> words, EventTimeline timeline);
+
+  /**
+   * Whether it asks about something that has not happened yet. The answer then names a stopped or
+   * slow clock.
+   */
+  default boolean asksAboutWait() {
+    return false;
+  }
 }

@@ -4,11 +4,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 
@@ -31,13 +34,26 @@ public final class Questions {
    */
   public static Explanation ask(List<String> words, EventTimeline timeline) {
     if (words.isEmpty()) {
-      return new ProblemsQuestion().answer(words, timeline);
+      return answer(new ProblemsQuestion(), words, timeline);
     }
-    return all().stream()
-        .filter(q -> q.name().equals(words.get(0)))
-        .findFirst()
-        .orElseThrow(() -> noSuchQuestion(words))
-        .answer(words.subList(1, words.size()), timeline);
+    Question question =
+        all().stream()
+            .filter(q -> q.name().equals(words.get(0)))
+            .findFirst()
+            .orElseThrow(() -> noSuchQuestion(words));
+    return answer(question, words.subList(1, words.size()), timeline);
+  }
+
+  private static Explanation answer(Question question, List<String> words, EventTimeline timeline) {
+    Explanation answer = question.answer(words, timeline);
+    ClockView clock = timeline.viewAt(timeline.last()).clock();
+    if (clock.isNormal()
+        || !question.asksAboutWait()
+        || answer.details().stream().anyMatch(line -> line.endsWith("clock run"))) {
+      return answer;
+    }
+    return answer.withDetails(
+        Stream.concat(answer.details().stream(), Stream.of(ClockAdvice.reason(clock))).toList());
   }
 
   /** Refuses other words than those of the question's example. */

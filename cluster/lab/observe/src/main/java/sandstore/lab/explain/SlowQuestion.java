@@ -13,6 +13,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClockView;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.OperationOk;
@@ -26,8 +27,12 @@ import sandstore.proto.OperationStep;
 public final class SlowQuestion implements Question {
   private static final int MAX_CITED = 8;
 
-  private record Timed(LabEvent start, LabEvent end) {
+  private record Timed(LabEvent start, LabEvent end, ClockView clock) {
     long micros() {
+      return clock.elapsedNanos(start.event().getNanos(), end.event().getNanos()) / 1000;
+    }
+
+    long realMicros() {
       return (end.event().getNanos() - start.event().getNanos()) / 1000;
     }
   }
@@ -40,6 +45,11 @@ public final class SlowQuestion implements Question {
   @Override
   public String example() {
     return "slow";
+  }
+
+  @Override
+  public boolean asksAboutWait() {
+    return true;
   }
 
   @Override
@@ -60,7 +70,7 @@ public final class SlowQuestion implements Question {
         Lists.reverse(operations).stream()
             .filter(
                 o ->
-                    o.micros() >= UploadTimeText.SLOW_MICROS
+                    o.realMicros() >= UploadTimeText.SLOW_MICROS
                         || o.end().event().getOperationOk().getRoundTrips() > 0)
             .findFirst()
             .orElse(operations.get(operations.size() - 1));
@@ -83,6 +93,12 @@ public final class SlowQuestion implements Question {
               + EventSentence.count(ok.getRoundTrips(), "round trip")
               + " between sites";
       problems.addAll(0, ok.getStepsList().stream().map(SlowQuestion::describe).toList());
+    }
+    if (last.realMicros() - last.micros() >= UploadTimeText.NOTABLE_LAG_MICROS) {
+      problems.add(
+          "that is cluster time; it took "
+              + UploadTimeText.time(last.realMicros())
+              + " of real time, because the clock was stopped or slow");
     }
     return then.answer(
             Style.sanitize(EventSentence.command(ok.getKind()) + " " + ok.getPath())
@@ -121,7 +137,7 @@ public final class SlowQuestion implements Question {
         open.put(e.getNode() + " " + e.getOperationInvoked().getId(), event);
       } else {
         Optional.ofNullable(open.remove(e.getNode() + " " + e.getOperationOk().getId()))
-            .ifPresent(start -> ended.add(new Timed(start, event)));
+            .ifPresent(start -> ended.add(new Timed(start, event, story.view().clock())));
       }
     }
     return ended;

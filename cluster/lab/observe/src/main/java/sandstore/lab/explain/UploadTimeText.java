@@ -8,6 +8,9 @@ public final class UploadTimeText {
   /** From this time on, an operation is slow. */
   public static final long SLOW_MICROS = 1_000_000;
 
+  /** From this difference between real time and cluster time on, a report gives both. */
+  public static final long NOTABLE_LAG_MICROS = 50_000;
+
   private UploadTimeText() {}
 
   /** The time outside the chain is that of the log: the read before the upload, and the commit. */

@@ -178,7 +178,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
 
   /** At the manual pace, the rules that hold messages are no fault. */
   private Stream<Problem> heldMessages() {
-    int held = view.heldMessages().held().size();
+    int held = ClockAdvice.heldByRules(view).size();
     boolean manual = LeadershipProblems.hasNoTimers(view);
     if (held == 0 && (manual || view.heldMessages().rules().isEmpty())) {
       return Stream.empty();

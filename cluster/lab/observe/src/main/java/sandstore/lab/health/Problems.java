@@ -55,6 +55,7 @@ public final class Problems {
             new DataProblems(view, abilities, causes).find(),
             new MaintenanceProblems(view.admin()).find(),
             faults.stream())
+        .map(problem -> ClockAdvice.adapt(problem, view.clock()))
         .sorted(WORST_FIRST)
         .toList();
   }

@@ -90,7 +90,7 @@ public final class EventFold {
           REPAIR_AWAITS,
           DRAINING_SET,
           NODE_DRAINED ->
-          view.repair = RepairEventCases.after(view.repair, node.id, e);
+          view.repair = RepairEventCases.after(view.repair, node.id, e, view.clock);
 
       // The view holds the state of nodes, not their messages. A pre-vote changes no state.
       case RPC_SENT,

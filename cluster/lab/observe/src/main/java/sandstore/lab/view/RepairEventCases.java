@@ -13,7 +13,7 @@ import sandstore.wire.NodeId;
 final class RepairEventCases {
   private RepairEventCases() {}
 
-  static RepairState after(RepairState repair, NodeId node, Event e) {
+  static RepairState after(RepairState repair, NodeId node, Event e, ClockView clock) {
     return switch (e.getKindCase()) {
       case REPAIR_PROGRESS -> {
         var work = e.getRepairProgress().getWork();
@@ -24,7 +24,8 @@ final class RepairEventCases {
       }
       case SCRUB_PROGRESS -> repair.with("scrub " + node, node, e.getScrubProgress().getWork());
       case ORPHANS_COUNTED -> repair.withOrphans(node, e.getOrphansCounted().getChunks());
-      case REPAIR_AWAITS -> repair.withAwaited(awaited(node, e.getRepairAwaits(), e.getNanos()));
+      case REPAIR_AWAITS ->
+          repair.withAwaited(awaited(node, e.getRepairAwaits(), clock.clusterNanos(e.getNanos())));
       case DRAINING_SET -> drainingSet(repair, e.getDrainingSet());
       case NODE_DRAINED -> repair.withDrained(new NodeId(e.getNodeDrained().getNode()));
       default -> repair;

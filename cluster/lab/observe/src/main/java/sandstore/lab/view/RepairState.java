@@ -148,7 +148,7 @@ public record RepairState(
    *
    * @param by the leader that waits
    * @param chunks how many chunks it must re-replicate if they stay away
-   * @param untilNanos the end of the first grace period, on the machine's monotonic clock
+   * @param untilNanos the end of the first grace period, in cluster time
    */
   public record GracePeriod(NodeId by, List<NodeId> nodes, long chunks, long untilNanos) {
     /** Rounded up; 0 when the time is over. */

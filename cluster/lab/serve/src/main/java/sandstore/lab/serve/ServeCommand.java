@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
@@ -42,7 +43,7 @@ import sandstore.lab.syntax.UsageException;
       "  serve stop",
       "  lab -c 'up; serve all --wait'"
     })
-public final class ServeCommand implements LabCommand {
+public final class ServeCommand implements ImmediateCommand {
   @Parameters(
       paramLabel = "WHAT",
       arity = "0..1",

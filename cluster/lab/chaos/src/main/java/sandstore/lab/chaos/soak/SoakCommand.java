@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.Nemesis;
@@ -46,7 +47,7 @@ import sandstore.wire.settings.TopologyKind;
       "  soak --seed 17 --seeds 1 --folder again",
       "  soak --scripted --times 3 --topology replicated"
     })
-public final class SoakCommand implements LabCommand {
+public final class SoakCommand implements ImmediateCommand {
   private static final int DEFAULT_SEEDS = 20;
   private static final int NOT_JUDGED = 3;
   private static final double MIN_SECONDS = 5;

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
@@ -24,7 +25,7 @@ import sandstore.lab.reply.Style;
       "  lab attach -c 'status'",
       "  lab watch --read-only          (for a projector: it changes nothing)"
     })
-public final class Attach implements LabCommand {
+public final class Attach implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
     String line = "lab attach --home " + quoted(context.lab().home().toString());

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.certificates.CertificateAuthority;
@@ -55,7 +56,7 @@ import sandstore.wire.TlsCredentials;
       "  up raft --tls keys",
       "  up raft --tls keys --bind 0.0.0.0"
     })
-public final class Certs implements LabCommand {
+public final class Certs implements ImmediateCommand {
   private static final int DEFAULT_NODES = 15;
   private static final int MAX_NODES = 1000;
   private static final int MAX_DAYS = 3650;

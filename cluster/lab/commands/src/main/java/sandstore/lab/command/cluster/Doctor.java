@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.doctor.CheckFinding;
@@ -24,7 +25,7 @@ import sandstore.lab.syntax.UsageException;
     name = "doctor",
     headerHeading = "Cluster",
     description = "Says what is wrong with this machine, and what to do about it.")
-public final class Doctor implements LabCommand {
+public final class Doctor implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     examine(context.lab().home(), context.json(), context::reply);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.JoinedText;
@@ -25,7 +26,7 @@ import sandstore.wire.NodeId;
       "",
       "Related words: shutdown, teardown, halt, close, end, cluster."
     })
-public final class Down implements LabCommand {
+public final class Down implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<String> nodes = NodeId.names(context.cluster().nodes());

@@ -4,6 +4,7 @@ package sandstore.lab.command.cluster;
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
@@ -22,7 +23,7 @@ import sandstore.lab.syntax.UsageException;
       "",
       "  init"
     })
-public final class Init implements LabCommand {
+public final class Init implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     found(context);

@@ -12,6 +12,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.joined.JoinedCluster;
@@ -42,7 +43,7 @@ import sandstore.wire.standalone.ClusterFile;
       "  join class/sandstore.cluster",
       "  join class"
     })
-public final class Join implements LabCommand {
+public final class Join implements ImmediateCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "a cluster file, or its folder")
   private String file = "";
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.proto.LogLevelRequest;
@@ -27,7 +28,7 @@ import sandstore.wire.NodeId;
       "  loglevel node2 debug",
       "  loglevel all trace calls"
     })
-public final class LogLevel implements LabCommand {
+public final class LogLevel implements ImmediateCommand {
   private static final String EVENT_LOGGERS = "sandstore.story.";
 
   /** The levels of SLF4J. */

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.members.MembershipChanges;
 import sandstore.lab.command.shared.CopiesText;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -76,6 +78,11 @@ public final class Member implements LabCommand {
       names = "--force",
       description = "remove: even if chunks become less safe or are lost, or writes stop")
   private boolean force;
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return verb.isEmpty() ? MetadataLookup.clockUse(context) : ClockUse.JOB;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -176,7 +183,10 @@ public final class Member implements LabCommand {
   private static void list(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     ClusterView view = context.view();
-    TableResponse table = cluster.membershipChanges().table();
+    TableResponse table =
+        cluster.clock().state().isNormal()
+            ? cluster.membershipChanges().table()
+            : cluster.membershipChanges().tableOn(MetadataLookup.source(view));
     List<Map<String, Object>> members = new ArrayList<>();
     List<String> text = new ArrayList<>();
     for (NodeId id : cluster.nodes()) {

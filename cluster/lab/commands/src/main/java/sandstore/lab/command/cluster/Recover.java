@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -54,6 +55,11 @@ public final class Recover implements LabCommand {
       names = "--confirm",
       description = "after the recovery: switch garbage collection on again")
   private boolean confirm;
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return force ? ClockUse.FULL_SPEED : ClockUse.IMMEDIATE;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {

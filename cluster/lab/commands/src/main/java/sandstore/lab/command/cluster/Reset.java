@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 
@@ -16,7 +17,7 @@ import sandstore.lab.Rights;
     description =
         "Deletes the data of a cluster that is down, but no other files in the lab's home.",
     footer = {"  reset", "  up replicated"})
-public final class Reset implements LabCommand {
+public final class Reset implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     context.lab().lifecycle().reset();

@@ -14,12 +14,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
@@ -76,6 +78,11 @@ public final class SitesCommand implements LabCommand {
   @Mixin private LinkOptions links = new LinkOptions();
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return MetadataLookup.clockUse(context);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     SiteLayout before = cluster.spec().sites();
@@ -89,7 +96,8 @@ public final class SitesCommand implements LabCommand {
     Optional.ofNullable(s3).ifPresent(site -> settings.putSiteOf(NodeId.S3.name(), site));
     Optional.ofNullable(home).ifPresent(settings::setHome);
     if (!path.equals("/")) {
-      var unused = cluster.client().stat(path, new CallOptions().call(context, 0, true));
+      MetadataLookup lookup = MetadataLookup.of(context, new CallOptions().call(context, 0, true));
+      var unused = lookup.client().stat(path, lookup.call());
     }
     if (!before.with(settings).equals(before)) {
       cluster.setSites(before.with(settings));

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.StartMode;
@@ -83,7 +84,7 @@ import sandstore.wire.settings.TopologyKind;
       "",
       "Related words: boot, launch, spawn, create, new, cluster, spin, setup, begin."
     })
-public final class Up implements LabCommand {
+public final class Up implements ImmediateCommand {
   private static final String MANUAL =
       "you deliver the messages of Raft: held shows them, step delivers the oldest";
 

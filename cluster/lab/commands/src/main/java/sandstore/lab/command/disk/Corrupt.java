@@ -11,10 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import sandstore.client.StoreClient;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -78,6 +79,11 @@ public final class Corrupt implements LabCommand {
   private @Nullable String fragment;
 
   @Mixin private ReadOptions options = new ReadOptions();
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return MetadataLookup.clockUse(context);
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -177,10 +183,11 @@ public final class Corrupt implements LabCommand {
           ? List.of(key)
           : IntStream.rangeClosed(0, ChunkKey.MAX_FRAGMENT).mapToObj(key::withFragment).toList();
     }
-    StoreClient client = context.cluster().client();
+    MetadataLookup lookup = MetadataLookup.of(context, options.call(context));
     Manifest manifest =
-        client
-            .manifest(RemoteFiles.path(context.remote(what)), options.call(context))
+        lookup
+            .client()
+            .manifest(RemoteFiles.path(context.remote(what)), lookup.call())
             .getManifest();
     List<ChunkKey> keys = new ArrayList<>();
     for (ChunkRef chunk : manifest.getChunksList()) {

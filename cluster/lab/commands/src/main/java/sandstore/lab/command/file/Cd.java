@@ -6,10 +6,12 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CurrentFolder;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.Style;
@@ -40,6 +42,11 @@ public final class Cd implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return MetadataLookup.clockUse(context);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     CurrentFolder before = context.currentFolder();
     String path =
@@ -48,8 +55,7 @@ public final class Cd implements LabCommand {
           case "~" -> "/";
           default -> RemoteFiles.path(before.resolve(remote));
         };
-    if (!path.equals("/")
-        && !context.cluster().client().stat(path, options.call(context)).getInfo().getFolder()) {
+    if (!path.equals("/") && !isFolder(context, path)) {
       throw new UsageException(
           Style.sanitize(path) + " is a file, not a folder",
           "cat " + RemoteFiles.typed(path) + " shows it");
@@ -60,5 +66,10 @@ public final class Cd implements LabCommand {
         "cd",
         Map.of("path", path, "previous", before.path(), "cluster", cluster),
         Style.sanitize(path) + (context.isTrusted() ? "" : " (until the end of this line)"));
+  }
+
+  private boolean isFolder(CommandContext context, String path) throws InterruptedException {
+    MetadataLookup lookup = MetadataLookup.of(context, options.call(context));
+    return lookup.client().stat(path, lookup.call()).getInfo().getFolder();
   }
 }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +87,7 @@ final class Conversion {
         }
       }
       if (files == before && tasks.stream().anyMatch(this::isWorthTrying)) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis()); // until the nodes have noticed a failure
+        context.clock().sleep(PAUSE); // until the nodes have noticed a failure
       }
       tasks = find(folder);
       Collections.rotate(tasks, -(pass + 1) * MAX_FAILURES); // lost files must not block others

@@ -13,10 +13,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import sandstore.client.StoreClient;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -85,19 +86,27 @@ public final class Ls implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return options.isStale() && !versions ? MetadataLookup.clockUse(context) : ClockUse.JOB;
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
     if (versions) {
       VersionListing.show(context, path, after, limit, options.call(context));
       return;
     }
-    StoreClient client = context.cluster().client();
+    MetadataLookup lookup =
+        options.isStale()
+            ? MetadataLookup.of(context, options.call(context))
+            : new MetadataLookup(context.cluster().client(), options.call(context));
     List<FileInfo> entries = new ArrayList<>();
     String last = after;
     ListResponse page;
     do {
       int size = Math.min(PAGE, limit - entries.size());
-      page = client.list(path, last, size, options.call(context));
+      page = lookup.client().list(path, last, size, lookup.call());
       entries.addAll(page.getEntriesList());
       last = entries.isEmpty() ? "" : name(entries.get(entries.size() - 1));
     } while (page.getMore() && entries.size() < limit);

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
@@ -32,7 +33,7 @@ import sandstore.lab.syntax.UsageException;
     description =
         "Creates a local file for experiments. The same size always gives the same bytes.",
     footer = {"  sample 20MiB", "  sample 300MB big.bin", "  sample 2MiB access.log --kind text"})
-public final class Sample implements LabCommand {
+public final class Sample implements ImmediateCommand {
   private static final int BLOCK_BYTES = 1 << 16;
 
   @Parameters(

@@ -15,6 +15,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
@@ -31,6 +32,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.chunk.SafetyRule;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.clock.ClusterClock;
 
 /** Reports the progress of a transfer, at most every 50 ms, and its result. */
 final class TransferReport implements Progress {
@@ -45,6 +47,9 @@ final class TransferReport implements Progress {
   private final CommandContext context;
   private final String task;
   private final long started = System.nanoTime();
+  private final long lagAtStart;
+  private final ClusterClock clock;
+  private final long startedOnClock;
   private long reported;
   private long moved;
   private long chunkMicros;
@@ -54,6 +59,9 @@ final class TransferReport implements Progress {
   TransferReport(CommandContext context, String task) {
     this.context = context;
     this.task = task;
+    this.clock = context.clock();
+    this.startedOnClock = clock.nanos();
+    this.lagAtStart = clock.lagNanos();
   }
 
   @Override
@@ -126,7 +134,7 @@ final class TransferReport implements Progress {
     if (!chunks.isEmpty() && !info.getShared()) {
       describeSurvival(info, text, fields);
     }
-    long micros = (System.nanoTime() - started) / 1000;
+    long micros = (clock.nanos() - startedOnClock) / 1000;
     if (!info.getShared()
         && !context.isInLesson()
         && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
@@ -210,6 +218,12 @@ final class TransferReport implements Progress {
   private synchronized String summary() {
     double seconds = Math.max(0.001, seconds());
     String time = String.format(Locale.ROOT, "%.1f s", seconds);
+    if ((clock.lagNanos() - lagAtStart) / 1000 >= UploadTimeText.NOTABLE_LAG_MICROS) {
+      return time
+          + "; "
+          + ClockSentences.duration(clock.nanos() - startedOnClock)
+          + " of cluster time";
+    }
     String rate = ByteSizes.of(Math.round(moved / seconds)) + "/s";
     String size = ByteSizes.of(moved);
     return moved < MIN_BYTES_FOR_RATE ? time : size + " in " + time + ", " + rate;

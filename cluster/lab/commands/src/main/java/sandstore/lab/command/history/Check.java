@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
@@ -65,7 +66,7 @@ import sandstore.wire.error.ErrorText;
     })
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
-public final class Check implements LabCommand {
+public final class Check implements ImmediateCommand {
   private static final int WIDTH = 100;
   private static final int MIN_WIDTH = 60;
   private static final int MAX_KEYS_SHOWN = 6;

@@ -14,6 +14,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemainingProblems;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
@@ -59,7 +60,10 @@ public final class Heal implements LinkCommand {
     List<String> named = TypographicCharacters.arrows(words);
     if (named.equals(List.of("holds")) || named.equals(List.of("hold"))) {
       removeHolds(context, rule -> true);
-      context.note("the lab holds no more messages");
+      context.note(
+          context.view().clock().isNormal()
+              ? "the lab holds no more messages"
+              : "no rule holds messages now");
       return;
     }
     boolean all = named.equals(List.of("all"));
@@ -124,6 +128,14 @@ public final class Heal implements LinkCommand {
     var faults = context.cluster().faults();
     Collection<NodeId> updated =
         faults.changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
+    if (!context.view().clock().isNormal()) {
+      if (before > 0) {
+        context.note(
+            "the released messages have not arrived yet; "
+                + ClockAdvice.reason(context.view().clock()));
+      }
+      return;
+    }
     HoldRules left = HoldRules.of(context.view().heldMessages().rules());
     Predicate<ClusterView> released =
         view ->

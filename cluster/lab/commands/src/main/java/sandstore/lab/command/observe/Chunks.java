@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -66,6 +68,11 @@ public final class Chunks implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return MetadataLookup.clockUse(context);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     if (remote == null) {
       ofNodes(context);
@@ -103,7 +110,8 @@ public final class Chunks implements LabCommand {
 
   private void ofFile(CommandContext context, String path) throws InterruptedException {
     Cluster cluster = context.cluster();
-    ManifestResponse answer = cluster.client().manifest(path, options.call(context));
+    MetadataLookup lookup = MetadataLookup.of(context, options.call(context));
+    ManifestResponse answer = lookup.client().manifest(path, lookup.call());
     FileInfo info = answer.getManifest().getInfo();
     List<ChunkRef> chunks = answer.getManifest().getChunksList();
     ClusterView view = context.view();
@@ -159,12 +167,9 @@ public final class Chunks implements LabCommand {
       fields.put("policy", StorageText.fields(policy, spec));
       fields.put("storedBytes", StorageText.storedBytes(chunks));
     }
+    MetadataLookup lookup = MetadataLookup.of(context, options.call(context));
     OwnersResponse owners =
-        context
-            .cluster()
-            .client()
-            .versions()
-            .owners(file.getInfo().getPath(), options.call(context));
+        lookup.client().versions().owners(file.getInfo().getPath(), lookup.call());
     if (owners.getFiles() + owners.getOlderVersions() > 1) {
       text.add(sharing(owners, chunks.size()));
     }

@@ -29,6 +29,7 @@ final class CountedView {
 
   private static boolean isConclusive(ClusterView view) {
     return !Problems.awaitsCount(view)
+        || !view.clock().isNormal()
         || Problems.of(view).stream()
             .anyMatch(problem -> problem.severity() != ProblemKind.Severity.NOTICE);
   }

@@ -142,11 +142,11 @@ final class FaultToleranceText {
     if (node.isEmpty()) {
       return new Summary(List.of("no node is running: nothing can be read"), List.of());
     }
-    boolean leads = view.leader().isPresent();
+    boolean confirms = view.leader().isPresent() && cluster.clock().state().isNormal();
     var request =
         PromisesRequest.newBuilder()
             .addAllAlive(NodeId.names(counted))
-            .setConsistency(leads ? Consistency.LINEARIZABLE : Consistency.STALE);
+            .setConsistency(confirms ? Consistency.LINEARIZABLE : Consistency.STALE);
     PromisesResponse answer = cluster.calls().files(node.get().id()).promises(request.build());
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> files = new ArrayList<>();

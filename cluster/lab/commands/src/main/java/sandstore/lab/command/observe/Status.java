@@ -33,6 +33,7 @@ import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
@@ -107,6 +108,12 @@ public final class Status implements LabCommand {
     } else {
       RepairState repair = view.repairState();
       text.add(headline(view));
+      if (!view.clock().isNormal()) {
+        text.add(Style.WARN.of(ClockAdvice.reason(view.clock())));
+      }
+      if (!view.clock().until().isEmpty()) {
+        text.add("breakpoint: " + Style.sanitize(view.clock().until()));
+      }
       view.nodes().values().forEach(n -> text.add(line(view, n)));
       text.addAll(ProblemText.lines(problems));
       faults(view)
@@ -150,11 +157,9 @@ public final class Status implements LabCommand {
                 fields.put("bytes", usage.getFileBytes());
                 fields.put("storedBytes", usage.getStoredBytes());
               });
-      view.heldMessages()
-          .held()
-          .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
+      text.addAll(heldMessages(view));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.gracePeriod(view, System.nanoTime()).ifPresent(text::add);
+      RepairText.gracePeriod(view, context.clock().nanos()).ifPresent(text::add);
     }
     LabServer server = context.lab().server().get();
     if (server != null) {
@@ -162,6 +167,22 @@ public final class Status implements LabCommand {
       text.addAll(server.status());
     }
     context.result("status", fields, text);
+  }
+
+  /** The command {@code clock} lists the messages that only wait for the clock. */
+  private static List<String> heldMessages(ClusterView view) {
+    List<String> lines = new ArrayList<>();
+    ClockAdvice.heldByRules(view)
+        .forEach(h -> lines.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
+    long waiting =
+        view.heldMessages().held().stream().filter(h -> !h.message().getRoutine()).count()
+            - lines.size();
+    if (waiting > 0 && view.clock().isStopped()) {
+      lines.add(
+          Quantities.count(waiting, "message waits", "messages wait")
+              + " for the clock; \"clock\" shows what can happen next");
+    }
+    return lines;
   }
 
   private static String counts(Map<String, @Nullable Object> fields) {

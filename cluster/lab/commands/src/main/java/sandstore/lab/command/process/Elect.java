@@ -18,6 +18,8 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.health.ClockAdvice;
+import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
@@ -69,19 +71,23 @@ public final class Elect implements LabCommand {
     }
     var view = cluster.view();
     cluster.faults().keepLeader(view.term());
-    String open =
-        "no winner was seen in term "
-            + view.term()
-            + (view.heldMessages().held().stream()
-                    .anyMatch(h -> h.message().getKind().equals("RequestVote"))
-                ? " yet; step delivers the held messages"
-                : "");
+    String open = "no winner was seen in term " + view.term() + obstacle(view);
     text.add(
         view.leader()
             .filter(n -> n.term() == view.term())
             .map(n -> n.id() + " leads in term " + n.term())
             .orElse(open));
     context.result("elect", Map.of("nodes", NodeId.names(nodes)), text);
+  }
+
+  private static String obstacle(ClusterView view) {
+    if (!view.clock().isNormal()) {
+      return " yet; " + ClockAdvice.reason(view.clock());
+    }
+    return view.heldMessages().held().stream()
+            .anyMatch(h -> h.message().getKind().equals("RequestVote"))
+        ? " yet; step delivers the held messages"
+        : "";
   }
 
   /** Returns why the node started no election, or an empty text. */

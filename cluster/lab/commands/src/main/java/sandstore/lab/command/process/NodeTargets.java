@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.hosts.ProcessControl;
@@ -19,6 +20,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /** The nodes that follow a command's name, and changes to each of them. */
 public final class NodeTargets {
@@ -58,6 +60,18 @@ public final class NodeTargets {
     }
     refusals.forEach(refusal -> context.note("skipped: " + refusal.getMessage()));
     return passed;
+  }
+
+  /** A start needs messages only if the leader must admit the node. */
+  ClockUse clockUseOfStart(CommandContext context) {
+    if (words.isEmpty() || !context.view().runs(TopologyKind.RAFT)) {
+      return ClockUse.IMMEDIATE;
+    }
+    Cluster cluster = context.cluster();
+    return nodes(context).stream()
+            .anyMatch(node -> cluster.isWiped(node) || cluster.isJoining(node))
+        ? ClockUse.JOB
+        : ClockUse.IMMEDIATE;
   }
 
   /** Starts a node. A wiped one is first admitted again, which stays if its process then fails. */

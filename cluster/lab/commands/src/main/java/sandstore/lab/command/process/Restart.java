@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.Comparator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -20,6 +21,11 @@ import sandstore.wire.NodeId;
     footer = {"  restart node2", "", "Related words: reboot, bounce, cycle, reload."})
 public final class Restart implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return targets.clockUseOfStart(context);
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

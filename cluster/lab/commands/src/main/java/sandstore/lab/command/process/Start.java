@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -30,6 +31,11 @@ import sandstore.wire.settings.TopologyKind;
     })
 public final class Start implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return targets.clockUseOfStart(context);
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -29,6 +30,11 @@ import sandstore.wire.NodeId;
 public final class TransferLeader implements LabCommand {
   @Parameters(paramLabel = "NODE", description = "node3, follower ..")
   private String target = "";
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return ClockUse.JOB;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

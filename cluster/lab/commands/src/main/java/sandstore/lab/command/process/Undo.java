@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.FaultHistory;
 import sandstore.lab.LabCommand;
@@ -51,6 +52,17 @@ public final class Undo implements LabCommand {
           "skew",
           "unsafe",
           "inject");
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return context
+            .lab()
+            .cluster()
+            .filter(cluster -> cluster.nodes().stream().anyMatch(cluster::isJoining))
+            .isPresent()
+        ? ClockUse.JOB
+        : ClockUse.IMMEDIATE;
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
@@ -34,7 +35,7 @@ import sandstore.lab.view.ClusterView;
       "",
       "Related words: replicate, replication, factor."
     })
-public final class CopiesCommand implements LabCommand {
+public final class CopiesCommand implements ImmediateCommand {
   private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(3);
 
   @Parameters(paramLabel = "N", arity = "0..1", description = "the new number of copies")
@@ -49,7 +50,8 @@ public final class CopiesCommand implements LabCommand {
       cluster.raiseCopies(wanted);
       // A wait in the next line must not see the count from before. After a timeout the number
       // is raised all the same; only the count of under-replicated chunks is late.
-      var unused = context.await(CopiesCommand::hasWorkOrNoChunks, COUNT_TIMEOUT);
+      var unused =
+          context.await(view -> !view.clock().isNormal() || hasWorkOrNoChunks(view), COUNT_TIMEOUT);
     }
     context.result(
         "copies",

@@ -79,7 +79,9 @@ public final class Drain implements LabCommand {
     }
     SetDraining draining = SetDraining.newBuilder().setNode(node.name()).setOn(!off).build();
     var unused = RepairText.begin(context, BeginRequest.newBuilder().setDraining(draining));
-    var seen = context.await(v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
+    var seen =
+        context.awaitInClusterTime(
+            v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
     context.result(
         "drain",
         Map.of("node", node.name(), "on", !off),

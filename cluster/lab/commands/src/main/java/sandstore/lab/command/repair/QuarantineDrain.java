@@ -35,7 +35,8 @@ final class QuarantineDrain {
    * Throws a {@link DefiniteFailure} if repair stalls while chunks may still depend on the node.
    */
   void await() throws InterruptedException {
-    if (ProgressWait.await(() -> context.await(this::isDone, NO_PROGRESS), this::storedChunks, 1)) {
+    if (ProgressWait.await(
+        () -> context.awaitInClusterTime(this::isDone, NO_PROGRESS), this::storedChunks, 1)) {
       return;
     }
     long left =

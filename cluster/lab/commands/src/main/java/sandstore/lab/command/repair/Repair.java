@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
@@ -38,7 +39,7 @@ import sandstore.wire.NodeId;
       "",
       "Related words: rereplicate, replicate, rebuild, resync, sync, fix."
     })
-public final class Repair implements LabCommand {
+public final class Repair implements ImmediateCommand {
   private static final long DEFAULT_RATE = 128L << 20;
   private static final long DEFAULT_GRACE_MILLIS = 10_000;
   private static final long MIN_RATE = 64 << 10;
@@ -85,7 +86,7 @@ public final class Repair implements LabCommand {
         "the leader repairs at up to %s/s, and starts when a node has been missing for %s s"
             .formatted(ByteSizes.of(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
-    long nowNanos = System.nanoTime();
+    long nowNanos = cluster.clock().nanos();
     text.addAll(RepairText.obstacles(view, nowNanos));
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bytesPerSecond", bytes);

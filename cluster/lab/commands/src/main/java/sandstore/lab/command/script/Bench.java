@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.bench.BenchmarkLoad;
@@ -94,6 +96,11 @@ public final class Bench implements LabCommand {
   private @Nullable String csv;
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return ClockUse.FULL_SPEED;
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     Cluster cluster = context.cluster();
     if (threads > MAX_THREADS) {
@@ -107,7 +114,12 @@ public final class Bench implements LabCommand {
       LocalFiles.requireWritable(file);
     }
     BenchmarkLoad load = new BenchmarkLoad(work, threads, size, time, warmUp);
+    long lag = cluster.clock().lagNanos();
     BenchmarkResult result = new Measurement(cluster, load, new ProgressReport(context)).run();
+    if (cluster.clock().lagNanos() > lag) {
+      throw new ExpectationFailedException(
+          "the benchmark has run, but has no result: the clock was stopped or slow meanwhile");
+    }
     if (file != null) {
       append(file, result);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -18,7 +19,7 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Scripts",
     description = "Stops a background job, as Ctrl-C would.",
     footer = {"  cancel 1"})
-public final class Cancel implements LabCommand {
+public final class Cancel implements ImmediateCommand {
   @Parameters(
       paramLabel = "JOB",
       description = "the number of the job, which the command jobs shows")

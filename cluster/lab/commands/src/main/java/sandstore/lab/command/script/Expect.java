@@ -6,6 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 
@@ -19,7 +20,7 @@ import sandstore.lab.Rights;
       "  expect leader == 'node2'",
       "  expect nodes.filter(n, n.alive).size() == 4 within 5s"
     })
-public final class Expect implements LabCommand {
+public final class Expect implements ImmediateCommand {
   @Parameters(paramLabel = "CONDITION", arity = "1..*", description = "CONDITION [within 5s]")
   private List<String> words = List.of();
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -21,7 +22,7 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Scripts",
     description = "Lists the background jobs: the commands that you typed with & at the end.",
     footer = {"  put big.iso &", "  jobs", "  wait job 1", "  cancel 1"})
-public final class JobList implements LabCommand {
+public final class JobList implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
     List<String> text = new ArrayList<>();
@@ -31,7 +32,12 @@ public final class JobList implements LabCommand {
       String state =
           ending
               .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
-              .orElse("running, " + ByteSizes.of(job.bytes()) + " so far");
+              .orElse(
+                  (context.view().clock().isStopped()
+                          ? "waits for the stopped clock, "
+                          : "running, ")
+                      + ByteSizes.of(job.bytes())
+                      + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
       fields.add(
           Map.of(

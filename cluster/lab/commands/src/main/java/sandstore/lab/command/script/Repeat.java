@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -44,6 +45,15 @@ public final class Repeat implements LabCommand {
   @Override
   public boolean allowsDashArguments() {
     return true;
+  }
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return words.stream()
+        .findFirst()
+        .flatMap(context.lab()::spec)
+        .map(spec -> ((LabCommand) spec.userObject()).clockUse(context))
+        .orElse(ClockUse.JOB);
   }
 
   @Override

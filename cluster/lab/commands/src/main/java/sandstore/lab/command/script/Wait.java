@@ -7,7 +7,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
-import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -27,7 +27,7 @@ import sandstore.lab.Rights;
       "  wait job(1).bytes > 100000000",
       "  wait job 1"
     })
-public final class Wait implements LabCommand {
+public final class Wait implements ImmediateCommand {
   @Parameters(
       paramLabel = "CONDITION",
       arity = "1..*",
@@ -50,9 +50,13 @@ public final class Wait implements LabCommand {
 
   private static void awaitJob(CommandContext context, int number) throws InterruptedException {
     Job job = JobList.job(context, number);
-    Duration timeout = ConditionOptions.parse(context.typed(), Duration.ofDays(1)).timeout();
-    if (job.await(timeout).isEmpty()) {
-      throw new ExpectationFailedException("job " + number + " is still running: " + job.source());
+    if (!WaitLimit.byDefault(ConditionOptions.parse(context.typed(), Duration.ofDays(1)).timeout())
+        .await(context, time -> job.await(time).isPresent())) {
+      WaitLimit.fail(context, "job " + number + " is still running: " + job.source());
+    }
+    if (context.isRemote()) { // the request that started the job has ended without its result
+      job.lastReply()
+          .ifPresent(reply -> context.result(reply.kind(), reply.fields(), reply.text()));
     }
     context.result("wait", Map.of("job", number), "job " + number + " has ended");
     context.propagateFailure(job.result().orElseThrow());

@@ -24,4 +24,9 @@ public final class ReadOptions {
   public Call call(CommandContext context) {
     return call(context, 0);
   }
+
+  /** Whether the user accepts an answer that may be out of date. */
+  public boolean isStale() {
+    return stale;
+  }
 }

@@ -1,6 +1,5 @@
 package sandstore.lab.command.shared;
 
-import com.google.common.base.Stopwatch;
 import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
 import sandstore.proto.RepairBlocked;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.clock.ClusterClock;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -39,9 +39,10 @@ public final class RepairText {
    */
   public static BeginResponse begin(CommandContext context, BeginRequest.Builder request)
       throws InterruptedException {
-    Stopwatch waited = Stopwatch.createStarted();
+    ClusterClock clock = context.clock();
+    long deadline = clock.after(LEADER_WAIT.toNanos());
     while (true) {
-      boolean last = waited.elapsed().compareTo(LEADER_WAIT) > 0;
+      boolean last = clock.nanos() > deadline;
       NodeView leader = context.view().leader().orElse(null);
       try {
         if (leader != null) {

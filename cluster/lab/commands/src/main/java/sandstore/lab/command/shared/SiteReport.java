@@ -171,6 +171,7 @@ public final class SiteReport {
     boolean leads =
         QuorumState.of(view).hasMajority()
             && !context.cluster().spec().manual()
+            && view.clock().isNormal()
             && context.await(
                 now -> now.leader().isPresent(),
                 context.cluster().spec().electionTimeout().multipliedBy(4));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.Listener;
 import sandstore.client.StoreClient;
 import sandstore.lab.event.ClientEvents;
@@ -17,6 +18,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.LinkRules;
 import sandstore.wire.MessageHolds;
 import sandstore.wire.NodeId;
+import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 
@@ -36,6 +38,7 @@ public final class LabClients implements AutoCloseable {
   final LinkGate gate = new LinkGate();
   private final Channels channels;
   private final StoreClient own;
+  private @Nullable UnrecordedClient observer;
   volatile List<NodeRule> nodeRules = List.of();
   private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
 
@@ -78,6 +81,20 @@ public final class LabClients implements AutoCloseable {
     return own;
   }
 
+  /**
+   * A client for stale reads at a named node. Neither the clock nor a fault rule delays its calls,
+   * and they are not recorded.
+   */
+  public synchronized StoreClient observer() {
+    if (observer == null) {
+      Channels direct = new Channels(NodeId.LAB, token, new LinkGate(), RpcTap.SILENT, tls);
+      observer = new UnrecordedClient("observer", direct, nodes.get(), unrecorded::remove);
+      unrecorded.add(observer);
+      observer.follow(channels.book());
+    }
+    return observer.client();
+  }
+
   /** The held messages of all these clients. */
   public MessageHolds messageHolds() {
     return gate.holds();
@@ -102,6 +119,11 @@ public final class LabClients implements AutoCloseable {
   public void close() {
     gate.holds().setRules(HoldRules.NONE);
     own.close();
+    synchronized (this) {
+      if (observer != null) {
+        observer.close();
+      }
+    }
     channels.close();
   }
 }

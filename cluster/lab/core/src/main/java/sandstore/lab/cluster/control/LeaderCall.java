@@ -31,17 +31,17 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
   @Override
   public <T> T send(String what, Function<MemberServiceBlockingStub, T> call)
       throws InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = calls.clock().nanos() + TIMEOUT.toNanos();
     StoreException last = null;
     boolean begun = false;
     while (true) {
-      Duration left = Duration.ofNanos(deadline - System.nanoTime());
+      Duration left = Duration.ofNanos(deadline - calls.clock().nanos());
       NodeView leader = awaitLeader(left);
       if (leader == null) {
         throw timedOut(what, last, begun);
       }
       try {
-        return call.apply(calls.members(leader.id(), CALL_TIMEOUT));
+        return call.apply(calls.leader(leader.id(), CALL_TIMEOUT));
       } catch (StatusRuntimeException e) {
         last = Failures.fromStatus(e, true);
         if (last instanceof DefiniteFailure && !isNotLeader(last)) {
@@ -50,8 +50,8 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
         begun |= last instanceof UnknownOutcome;
       }
       long term = leader.term();
-      OptionalWait.await(
-          feed, view -> view.term() > term, RETRY_DELAY, "the same leader is asked again");
+      // After a timeout, the same leader is asked again.
+      var unused = waits().await(view -> view.term() > term, RETRY_DELAY);
     }
   }
 
@@ -68,8 +68,13 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
     }
   }
 
+  /** Waits for the effects of a step. */
+  public ClusterTimeWait waits() {
+    return new ClusterTimeWait(feed, calls.clock());
+  }
+
   private @Nullable NodeView awaitLeader(Duration within) throws InterruptedException {
-    if (within.isNegative() || !feed.await(view -> view.leader().isPresent(), within)) {
+    if (within.isNegative() || !waits().await(view -> view.leader().isPresent(), within)) {
       return null;
     }
     return feed.view().leader().orElse(null);

@@ -25,6 +25,7 @@ import sandstore.proto.OwnRaftServiceGrpc;
 import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.Failures;
 
 /**
@@ -84,7 +85,7 @@ public final class NodeCalls {
   }
 
   /**
-   * Starts repair work on the node. Waits at most 30 s.
+   * Starts repair work on the node. Waits at most 30 s of cluster time.
    *
    * @throws sandstore.wire.StoreException if the node refuses or does not answer
    */
@@ -103,6 +104,18 @@ public final class NodeCalls {
 
   public MemberServiceGrpc.MemberServiceBlockingStub members(NodeId node, Duration timeout) {
     return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  /**
+   * For a request that the leader answers after messages to others. The timeout is in cluster time.
+   */
+  MemberServiceGrpc.MemberServiceBlockingStub leader(NodeId node, Duration timeout) {
+    return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  /** The clock of the nodes. */
+  public ClusterClock clock() {
+    return channels.clock();
   }
 
   MemberServiceGrpc.MemberServiceFutureStub membersWithoutTimeout(NodeId node) {

@@ -40,7 +40,9 @@ public final class ForcedElection {
   public void awaitCurrentTerm(List<NodeId> nodes) throws InterruptedException {
     OptionalWait.await(
         feed,
-        view -> nodes.stream().allMatch(node -> term(view, node) >= view.term()),
+        view ->
+            !view.clock().isNormal()
+                || nodes.stream().allMatch(node -> term(view, node) >= view.term()),
         spec.electionTimeout(),
         "a node that is cut off may start an election too");
   }
@@ -77,7 +79,8 @@ public final class ForcedElection {
         !spec.manual() ? spec.electionTimeout() : votesHeld ? Duration.ZERO : MANUAL_WAIT;
     OptionalWait.await(
         feed,
-        view -> view.leader().filter(l -> l.term() > before).isPresent(),
+        view ->
+            !view.clock().isNormal() || view.leader().filter(l -> l.term() > before).isPresent(),
         wait,
         "an election need not have a winner");
     return "";

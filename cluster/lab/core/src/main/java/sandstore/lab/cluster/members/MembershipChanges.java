@@ -1,5 +1,6 @@
 package sandstore.lab.cluster.members;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -16,6 +17,8 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Consistency;
+import sandstore.proto.TableRequest;
 import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
@@ -50,6 +53,19 @@ public final class MembershipChanges {
   /** The leader's table of members, at least as new as this call. */
   public TableResponse table() throws InterruptedException {
     return steps.table();
+  }
+
+  /**
+   * The table as one node has applied it, which may be out of date. The node sends no message for
+   * it.
+   */
+  public TableResponse tableOn(NodeId node) {
+    steps.requireRaft();
+    return steps
+        .leader()
+        .calls()
+        .members(node, Duration.ofSeconds(5))
+        .table(TableRequest.newBuilder().setConsistency(Consistency.STALE).build());
   }
 
   /**

@@ -1,6 +1,5 @@
 package sandstore.lab.cluster.members;
 
-import com.google.common.base.Stopwatch;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import sandstore.proto.TransferRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.member.JoinProtocol;
 
@@ -140,7 +140,7 @@ record MembershipSteps(
       leader.send(
           "the transfer to " + to,
           stub -> stub.transfer(TransferRequest.newBuilder().setTo(to.name()).build()));
-      if (feed.await(view -> leads(view, to), TRANSFER_TIMEOUT)) {
+      if (await(view -> leads(view, to), TRANSFER_TIMEOUT)) {
         return;
       }
       // Retry only when a node leads. Until then the transfer may still succeed.
@@ -165,7 +165,15 @@ record MembershipSteps(
   }
 
   void awaitView(String otherwise, Predicate<ClusterView> condition) throws InterruptedException {
-    feed.awaitOrFail(condition, VIEW_TIMEOUT, otherwise);
+    if (!await(condition, VIEW_TIMEOUT)) {
+      throw new DefiniteFailure(
+          Failure.Code.TIMEOUT, otherwise + " after " + VIEW_TIMEOUT.toSeconds() + " s");
+    }
+  }
+
+  boolean await(Predicate<ClusterView> condition, Duration clusterTime)
+      throws InterruptedException {
+    return leader.waits().await(condition, clusterTime);
   }
 
   /**
@@ -179,17 +187,18 @@ record MembershipSteps(
             .addAllAlive(NodeId.names(stateFile.nodeList().nodes()))
             .build();
     long fewest = Long.MAX_VALUE;
-    Stopwatch stalled = Stopwatch.createStarted();
-    while (stalled.elapsed().compareTo(LISTING_TIMEOUT) < 0) {
+    ClusterClock clock = leader.calls().clock();
+    long deadline = clock.after(LISTING_TIMEOUT.toNanos());
+    while (clock.nanos() < deadline) {
       long unreadable = unreadableFiles(request).orElse(fewest);
       if (unreadable == 0) {
         return;
       }
       if (unreadable < fewest) {
         fewest = unreadable;
-        stalled.reset().start();
+        deadline = clock.after(LISTING_TIMEOUT.toNanos());
       }
-      Thread.sleep(LISTING_POLL.toMillis());
+      clock.sleep(LISTING_POLL);
     }
   }
 

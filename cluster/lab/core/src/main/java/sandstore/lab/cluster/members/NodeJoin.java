@@ -298,10 +298,10 @@ record NodeJoin(
         return true;
       }
       Predicate<ClusterView> changed = view -> applied(view, node) > before || hasEnded(view, node);
-      if (!feed.await(changed, BLOCKED) && obstacle(feed.view(), node).isPresent()) {
+      if (!steps.await(changed, BLOCKED) && obstacle(feed.view(), node).isPresent()) {
         return false;
       }
-      boolean moved = feed.await(changed, NO_PROGRESS.minus(BLOCKED));
+      boolean moved = steps.await(changed, NO_PROGRESS.minus(BLOCKED));
       if (hasEnded(feed.view(), node) || !(moved || installsSnapshot(feed.view(), node))) {
         return false;
       }

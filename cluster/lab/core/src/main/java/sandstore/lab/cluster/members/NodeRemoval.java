@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.lab.cluster.control.OptionalWait;
+import org.slf4j.LoggerFactory;
 import sandstore.lab.cluster.hosts.NodeControl;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
@@ -122,7 +122,9 @@ record NodeRemoval(
   }
 
   private void awaitHeartbeats(String otherwise) throws InterruptedException {
-    OptionalWait.await(feed, view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT, otherwise);
+    if (!steps.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT)) {
+      LoggerFactory.getLogger(NodeRemoval.class).debug("a node is silent; {}", otherwise);
+    }
   }
 
   /**
