@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import sandstore.wire.clock.ClockRegistration;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.NamedTimer;
 
 /**
  * Makes the chunks of one process wait for the bandwidth between two sites. A chunk waits before
@@ -46,15 +49,33 @@ public final class LinkBandwidth {
     link.lockInterruptibly();
     try {
       long left = bytes;
+      long sliceEnd = clock.nanos();
       for (long rate = rate(); left > 0 && rate > 0; rate = rate()) {
         long slice = Math.min(left, rate / SLICES_PER_SECOND + 1);
         Duration time = Duration.ofSeconds(slice).dividedBy(rate);
         spent.accept(time);
-        clock.sleep(time);
         left -= slice;
+        sliceEnd += time.toNanos();
+        sleepUntil(sliceEnd, to, Duration.ofSeconds(left).dividedBy(rate));
       }
     } finally {
       link.unlock();
+    }
+  }
+
+  /** Meanwhile, the list of timers has the arrival of the whole chunk. */
+  private void sleepUntil(long sliceEnd, NodeId to, Duration rest) throws InterruptedException {
+    var arrival =
+        new NamedTimer(NamedTimer.Kind.LINK_DELAY, to.name(), "chunk", sliceEnd + rest.toNanos());
+    ClockRegistration listed = clock.addTimers(() -> List.of(arrival));
+    try {
+      for (long wait = clock.realWaitNanos(sliceEnd);
+          wait > 0;
+          wait = clock.realWaitNanos(sliceEnd)) {
+        TimeUnit.NANOSECONDS.sleep(wait);
+      }
+    } finally {
+      listed.close();
     }
   }
 

@@ -13,6 +13,11 @@
  * delivers the message, the current link rules apply. When the lab drops it, the caller's timeout
  * starts. When its rule is removed, the message is delivered.
  *
+ * <p><b>The clock.</b> Deadlines, link delays and bandwidth count the time of {@link
+ * sandstore.wire.clock}. While that clock is stopped or slow, each request and each reply is a held
+ * message too, except for {@link RoutineTraffic}. It leaves when the clock runs normally, or after
+ * its {@link MessageTravel} in slow motion. Calls on {@link Channels#free} always pass.
+ *
  * <p><b>Names, not addresses.</b> {@link AddressBook} says where a node listens now. The lab sends
  * it with the link rules, in one versioned fault configuration. The system chooses the port when a
  * node starts, so two clusters never collide.
