@@ -96,6 +96,20 @@ final class ArchitectureTest {
                           resideInAnyPackage(METADATA, PLACEMENT, RULES))));
 
   @ArchTest
+  static final ArchRule EACH_USE_OF_TIME_CHOOSES_ITS_CLOCK =
+      classes()
+          .that()
+          .resideInAnyPackage(
+              "sandstore.wire..",
+              "sandstore.client..",
+              "sandstore.gateway..",
+              "sandstore.node..",
+              "sandstore.ownraft.node..")
+          .and()
+          .resideOutsideOfPackage("sandstore.wire.clock")
+          .should(new ClockChoice());
+
+  @ArchTest
   static final ArchRule NO_EXCEPTION_ENDS_A_PERIODIC_TASK =
       noClasses()
           .that()

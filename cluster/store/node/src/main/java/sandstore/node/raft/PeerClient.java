@@ -32,8 +32,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
+import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.clock.RealTime;
 
 /** Sends JRaft's requests to peers, over the connections of the node. */
+@RealTime("it only chooses threads and orders events; all its timeouts are cluster time")
 final class PeerClient implements RpcClient {
   private static final long GRACE_MILLIS = 200; // for gRPC to notice a deadline
 
@@ -101,7 +104,8 @@ final class PeerClient implements RpcClient {
             });
     invokeAsync(endpoint, request, context, callback, timeoutMillis);
     try {
-      return reply.get(timeoutMillis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
+      ClusterClock clock = Objects.requireNonNull(connections).channels().clock();
+      return clock.get(reply, timeoutMillis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new InvokeTimeoutException(e);
     } catch (ExecutionException e) {
@@ -170,7 +174,8 @@ final class PeerClient implements RpcClient {
           List<InvokeCallback> waiting = List.of(new DirectCallback(done));
           new Call(own, peer, request, timeout.toMillis(), () -> waiting, System.nanoTime()).send();
         };
-    return new EntrySender(transport, Duration.ofMillis(own.timeoutMillis()), System::nanoTime);
+    return new EntrySender(
+        transport, Duration.ofMillis(own.timeoutMillis()), own.channels().clock()::nanos);
   }
 
   /** Runs the callback outside the network thread. It must run, because JRaft waits for it. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.journal.Journal.Outcome;
 import sandstore.node.journal.JournalContext;
+import sandstore.node.observe.Breakpoints;
 import sandstore.proto.Address;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
@@ -38,6 +39,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
@@ -58,6 +60,7 @@ final class Group implements AutoCloseable {
   private final TreeMap<NodeId, Member> members = new TreeMap<>();
   private List<LinkRule> rules = List.of();
   private long starts;
+  private @Nullable Path clockFile;
 
   Group(Path folder, int nodes) {
     this(folder, nodes, SnapshotPolicy.DEFAULT);
@@ -72,7 +75,8 @@ final class Group implements AutoCloseable {
   /** One member; {@link #stop} and {@link #start} make a new one on the same folder. */
   static final class Member {
     final NodeId id;
-    final LinkGate gate = new LinkGate();
+    final ClusterClock clock;
+    final LinkGate gate;
     final List<Event> events = new CopyOnWriteArrayList<>();
     final AtomicBoolean fatal = new AtomicBoolean();
 
@@ -84,8 +88,15 @@ final class Group implements AutoCloseable {
     final Server server;
     private final ExecutorService handlers = Executors.newCachedThreadPool();
 
-    Member(NodeSettings settings, Token token, SnapshotPolicy policy, long incarnation)
+    Member(
+        NodeSettings settings,
+        Token token,
+        SnapshotPolicy policy,
+        long incarnation,
+        ClusterClock clock)
         throws IOException {
+      this.clock = clock;
+      this.gate = new LinkGate(clock);
       this.id = settings.node();
       RpcTap tap =
           new RpcTap() {
@@ -100,10 +111,12 @@ final class Group implements AutoCloseable {
               new JournalContext(
                   settings,
                   new SystemDisk(),
-                  e -> events.add(e.setNode(id.name()).build()),
+                  new Breakpoints(clock, id)
+                      .observing(e -> events.add(e.setNode(id.name()).build())),
                   effect -> {},
                   () -> fatal.set(true),
-                  incarnation),
+                  incarnation,
+                  clock),
               channels,
               policy);
       var builder = GrpcServers.open(id, 0, token, gate, RpcTap.SILENT, handlers);
@@ -127,6 +140,7 @@ final class Group implements AutoCloseable {
       server.awaitTermination();
       channels.close();
       handlers.shutdownNow();
+      clock.close();
     }
   }
 
@@ -153,6 +167,12 @@ final class Group implements AutoCloseable {
         ElectionMode.AUTOMATIC);
   }
 
+  /** Creates a clock for the members that start from now on. */
+  ClusterClock shareClock() throws IOException {
+    clockFile = folder.resolve(NodeSettings.CLOCK_FILE);
+    return ClusterClock.create(clockFile);
+  }
+
   void startAll() throws IOException {
     for (NodeId id : ids) {
       start(id);
@@ -160,7 +180,8 @@ final class Group implements AutoCloseable {
   }
 
   Member start(NodeId id) throws IOException {
-    Member member = new Member(settings(id), token, policy, ++starts);
+    ClusterClock clock = clockFile == null ? ClusterClock.REAL : ClusterClock.open(clockFile);
+    Member member = new Member(settings(id), token, policy, ++starts, clock);
     members.put(id, member);
     tellAll();
     try {
