@@ -57,7 +57,8 @@ final class LogProgressReporter {
     }
   }
 
-  private void report() {
+  /** Reports the indexes now, if they have changed. */
+  synchronized void report() {
     if (committed > reportedCommitted) {
       reportedCommitted = committed;
       reportedAt = System.nanoTime();

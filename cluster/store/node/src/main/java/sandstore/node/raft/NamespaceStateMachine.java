@@ -169,6 +169,7 @@ final class NamespaceStateMachine extends StateMachineAdapter {
 
   @Override
   public void onLeaderStart(long term) {
+    onCommit.run();
     roles.onLeaderStart(term);
   }
 

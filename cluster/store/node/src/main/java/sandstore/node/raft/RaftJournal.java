@@ -59,6 +59,7 @@ public final class RaftJournal implements Journal {
   private static final byte[] NO_CONTEXT = {};
   private static final int MAX_RPC_MILLIS = 3_000;
   private static final int TICK_MILLIS = 50;
+  private static final int STEP_TICK_MILLIS = 5;
   private static final int TICKS_AFTER_ACTIVITY = 20;
   private static final int IDLE_THREAD_SECONDS = 5;
 
@@ -74,6 +75,10 @@ public final class RaftJournal implements Journal {
   private final Executor executor;
   private final ScheduledExecutorService timer;
   private final ActivityPoll ticks;
+
+  /** Reports a commit within the step of a stopped clock that has caused it. */
+  private final ActivityPoll stepTicks;
+
   private final ProposalBatcher<Proposal> batcher;
   private final RaftConnections connections;
   private final ServerServiceDefinition service;
@@ -117,6 +122,8 @@ public final class RaftJournal implements Journal {
     this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("raft-watch"));
     Runnable tick = () -> Optional.ofNullable(member).ifPresent(RaftMember::tick);
     this.ticks = new ActivityPoll(timer, TICK_MILLIS, TICKS_AFTER_ACTIVITY, tick);
+    this.stepTicks =
+        new ActivityPoll(timer, STEP_TICK_MILLIS, TICKS_AFTER_ACTIVITY, this::reportProgressNow);
     this.batcher = new ProposalBatcher<>(timer, this::append);
     this.machine =
         new NamespaceStateMachine(
@@ -124,7 +131,7 @@ public final class RaftJournal implements Journal {
     Runnable onPreVote = () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted);
     var listener =
         new RaftMessageListener(
-            roles, replication, onPreVote, ticks::wake, this::checkCommit, context.clock());
+            roles, replication, onPreVote, this::onActivity, this::checkCommit, context.clock());
     long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
     JournalEvents events = new JournalEvents(reporter);
     var requests =
@@ -173,6 +180,19 @@ public final class RaftJournal implements Journal {
     return m == null ? null : m.stateReader();
   }
 
+  private void onActivity() {
+    ticks.wake();
+    if (context.clock().state().messagesWait()) {
+      stepTicks.wake();
+    }
+  }
+
+  private void reportProgressNow() {
+    checkCommit();
+    Optional.ofNullable(member).ifPresent(RaftMember::pollProgress);
+    progress.report();
+  }
+
   private void checkCommit() {
     CommitBreakpoint breakpoint = commits;
     if (breakpoint != null) {
@@ -193,7 +213,7 @@ public final class RaftJournal implements Journal {
   /** After an event, JRaft's state may change without a callback. */
   private void report(Event.Builder event) {
     if (!IdleEvents.includes(event)) {
-      ticks.wake();
+      onActivity();
     }
     context.reporter().report(event);
   }

@@ -183,10 +183,7 @@ final class RaftMember {
    */
   void tick() {
     try {
-      long applied = node.getLastAppliedLogIndex();
-      NamespaceStateMachine.State state = machine.state();
-      progress.advance(
-          node.getLastCommittedIndex(), Math.max(applied, state.index()), state.namespace());
+      pollProgress();
       reportCommit();
       oddTick = !oddTick;
       if (oddTick) {
@@ -195,7 +192,7 @@ final class RaftMember {
         learners = Peers.names(view.configuration().getLearners());
 
         replication.report(replication.of(internals.replications(), view.term()));
-        snapshotIfDue(applied);
+        snapshotIfDue(node.getLastAppliedLogIndex());
         internals.restoreReplicators();
       }
     } catch (RuntimeException e) {
@@ -203,6 +200,14 @@ final class RaftMember {
         LOG.warn("failed to poll the raft node", e);
       }
     }
+  }
+
+  /** Reads the commit index and the applied index. Some entries reach no callback of ours. */
+  void pollProgress() {
+    long applied = node.getLastAppliedLogIndex();
+    NamespaceStateMachine.State state = machine.state();
+    progress.advance(
+        node.getLastCommittedIndex(), Math.max(applied, state.index()), state.namespace());
   }
 
   /**

@@ -21,24 +21,24 @@ final class RaftMessageListener {
   private final ReplicationProgress replication;
   private final Runnable preVoteGranted;
   private final Runnable onActivity;
-  private final Runnable beforeAppend;
+  private final Runnable beforeSend;
   private final ClusterClock clock;
   private final PreVoteTie tie = new PreVoteTie();
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
   /**
    * @param preVoteGranted runs when this node grants a pre-vote
-   * @param onActivity runs for each request and reply, except for heartbeats
-   * @param beforeAppend runs before this node sends an AppendEntries
+   * @param onActivity runs for each request and reply, except for heartbeats at normal speed
+   * @param beforeSend runs before this node sends a request
    */
   RaftMessageListener(
       RoleReporter roles,
       ReplicationProgress replication,
       Runnable preVoteGranted,
       Runnable onActivity,
-      Runnable beforeAppend,
+      Runnable beforeSend,
       ClusterClock clock) {
-    this.beforeAppend = beforeAppend;
+    this.beforeSend = beforeSend;
     this.clock = clock;
     this.onActivity = onActivity;
     this.roles = roles;
@@ -47,16 +47,18 @@ final class RaftMessageListener {
   }
 
   void onSendRequest(NodeId to, Message request) {
+    beforeSend.run();
     if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
       roles.preVoteSent(to, vote.getTerm());
     } else if (request instanceof AppendEntriesRequest append) {
-      beforeAppend.run();
+
       roles.onLeading(append.getTerm());
     }
   }
 
   private void noteActivity(Message request) {
-    if (!(request instanceof AppendEntriesRequest append && RaftRpcDescriber.isHeartbeat(append))) {
+    if (!(request instanceof AppendEntriesRequest append && RaftRpcDescriber.isHeartbeat(append))
+        || !clock.state().isNormal()) {
       onActivity.run();
     }
   }

@@ -256,7 +256,7 @@ public final class ClusterClock implements AutoCloseable {
     return isControllable() ? watcher.add(listener) : () -> {};
   }
 
-  /** Adds a source for {@link #timers}. It may be called on any thread. */
+  /** Adds a source for {@link #timers}, at most until {@link #close}. Any thread may call it. */
   public ClockRegistration addTimers(Supplier<? extends Collection<NamedTimer>> source) {
     if (isControllable()) {
       timerSources.add(source);
