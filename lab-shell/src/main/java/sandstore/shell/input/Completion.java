@@ -121,6 +121,9 @@ public record Completion(
     if (words.before().equals(List.of("why", "request"))) {
       return events.get().map(S3Completion::requests).orElse(List.of());
     }
+    if (words.before().get(0).equals("clock")) {
+      return ClockCompletion.next(view.get(), words);
+    }
     List<CompletionOffer> offers = new ArrayList<>(ofKind(parameter, words));
     Iterable<String> candidates = parameter.completionCandidates();
     if (candidates != null) {

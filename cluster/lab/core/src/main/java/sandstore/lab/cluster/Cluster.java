@@ -21,6 +21,8 @@ import sandstore.client.StoreClient;
 import sandstore.lab.cluster.clients.LabClients;
 import sandstore.lab.cluster.clients.S3Access;
 import sandstore.lab.cluster.clients.UnrecordedClient;
+import sandstore.lab.cluster.clock.ClockControl;
+import sandstore.lab.cluster.clock.ClockStepper;
 import sandstore.lab.cluster.control.ClusterParts;
 import sandstore.lab.cluster.control.ClusterTimeWait;
 import sandstore.lab.cluster.control.FaultPublisher;
@@ -59,6 +61,7 @@ import sandstore.lab.process.Watchdog;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
+import sandstore.lab.view.HeldMessagesView;
 import sandstore.proto.Event;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.LoadMeasured;
@@ -109,6 +112,7 @@ public final class Cluster implements AutoCloseable {
 
   private final LabHome home;
   private final ClusterClock clock;
+  private final ClockControl clockControl;
   private final ClusterStateFile stateFile;
   private final ScheduledExecutorService timer;
   private final EventFeed feed;
@@ -153,6 +157,7 @@ public final class Cluster implements AutoCloseable {
     labEvents = new LocalEvents(NodeId.LAB, feed);
     channels = new Channels(NodeId.LAB, token, new LinkGate(), RpcTap.SILENT, endpoints.tls());
     survey = new ContentsSurvey(feed, labEvents, new NodeCalls(channels));
+    clockControl = new ClockControl(clock, feed, labEvents, new NodeCalls(channels));
     var clientEvents = new ClientEvents(new LocalEvents(NodeId.CLIENT, feed), unknownOutcomes);
     clients =
         new LabClients(
@@ -408,6 +413,17 @@ public final class Cluster implements AutoCloseable {
     mode.start(controls(), node);
   }
 
+  /** Stops and runs the clock. Not for a joined cluster. */
+  public ClockControl clockControl() {
+    return clockControl;
+  }
+
+  /** See {@link ClockStepper#step}. */
+  public ClockStepper.Outcome stepClock(Optional<HeldMessagesView.Held> picked)
+      throws InterruptedException {
+    return new ClockStepper(clock, clockControl, feed, heldMessages(), this::settle).step(picked);
+  }
+
   /** Delivers, drops and duplicates held messages. */
   public HeldMessages heldMessages() {
     return new HeldMessages(
@@ -565,6 +581,7 @@ public final class Cluster implements AutoCloseable {
    */
   @Override
   public void close() {
+    clockControl.close();
     LocalClock.resume(clock);
     survey.close();
     resources.close();

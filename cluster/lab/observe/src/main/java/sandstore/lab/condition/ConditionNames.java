@@ -46,6 +46,7 @@ public final class ConditionNames {
           new Name("elections", "list(Election)", "the latest elections, by term"),
           new Name("operations", "Operations", "what the lab's own clients did since up"),
           new Name("held", "list(Held)", "messages that wait to be released, oldest first"),
+          new Name("clock", "string", "the cluster's clock: running, slow or stopped"),
           new Name("health", "map(map(string))", "health[by][of]: alive, suspect, dead or ''"),
           new Name("unsafe", "list(string)", "what is switched off: fsync, reads, dedup, .."));
 

@@ -86,6 +86,7 @@ final class ConditionValues {
     values.put("operations", () -> operations(view.operations()));
     values.put(
         "held", () -> view.heldMessages().held().stream().map(ConditionValues::held).toList());
+    values.put("clock", () -> view.clock().state());
     values.put("health", () -> health(view));
     values.put("unsafe", () -> SafetySetting.off(view).stream().map(SafetySetting::word).toList());
     Map<String, Object> computed = new LinkedHashMap<>();

@@ -35,6 +35,7 @@ public final class EventNotifier {
 
   /** Kinds of notes, the most important first. */
   private enum Topic {
+    BREAKPOINT,
     LEADERSHIP,
     STEP_DOWN,
     LOST,
@@ -49,6 +50,7 @@ public final class EventNotifier {
 
     static Topic of(KindCase kind) {
       return switch (kind) {
+        case CLOCK_CHANGED -> BREAKPOINT;
         case ROLE_CHANGED -> LEADERSHIP;
         case LEADER_STEPPED -> STEP_DOWN;
         case ENTRIES_TRUNCATED -> LOST;
@@ -156,6 +158,9 @@ public final class EventNotifier {
 
   /** Not routine, and not a duplicate, which changes nothing in the view. */
   private boolean isNews(Event event, ClusterView after) {
+    if (after.clock().isStopped() && EventImportance.of(event) == EventImportance.NOTE) {
+      return event.hasClockChanged(); // each step has its own sentence
+    }
     return EventImportance.of(event) != EventImportance.ROUTINE
         && !event.hasOperationUnknown() // its command or job reports it
         && !(event.hasNodeStalled() && stallPrinted)

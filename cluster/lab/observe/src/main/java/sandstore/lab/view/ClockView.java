@@ -58,7 +58,17 @@ public record ClockView(
 
   /** The armed breakpoint or condition; empty if there is none. */
   public String until() {
-    return latest().getUntil();
+    return Style.sanitize(latest().getUntil());
+  }
+
+  /** The breakpoint or condition that has stopped the clock; empty once time passes again. */
+  public String reached() {
+    return latest().getReached();
+  }
+
+  /** What happened at {@link #reached}, as a sentence. */
+  public String cause() {
+    return Style.sanitize(latest().getCause());
   }
 
   /** A positive rate as {@code clock run} reads it: {@code 1}, {@code 1/10} or {@code 0.75}. */

@@ -131,7 +131,12 @@ public record ClusterView(
   }
 
   /** Counts of the lab's own operations. */
-  public record Operations(long invoked, long ok, long failed, long unknown) {}
+  public record Operations(long invoked, long ok, long failed, long unknown) {
+    /** The operations that have no outcome yet. */
+    public long open() {
+      return invoked - ok - failed - unknown;
+    }
+  }
 
   /** The running node that believes it leads, in the highest term. */
   public Optional<NodeView> leader() {

@@ -32,7 +32,7 @@ import sandstore.wire.NodeId;
       "  skew leader -2m",
       "  skew node2 0s",
       "",
-      "Related words: clock, time, drift, shift."
+      "Related words: time, drift, shift."
     })
 public final class Skew implements LabCommand {
   private static final String USAGE = "like this: skew node2 +5s";

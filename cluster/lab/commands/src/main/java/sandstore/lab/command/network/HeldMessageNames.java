@@ -37,9 +37,11 @@ public final class HeldMessageNames {
     if (view.held().isEmpty()) {
       throw new UsageException(
           "no message is held",
-          view.rules().isEmpty()
-              ? "hold a message first; help hold shows how"
-              : "no such message was sent yet; held shows which messages the lab will hold");
+          view.rules().isEmpty() && context.view().clock().isStopped()
+              ? "clock next lets time pass until a message is sent"
+              : view.rules().isEmpty()
+                  ? "hold a message first; help hold shows how"
+                  : "no such message was sent yet; held shows which messages the lab will hold");
     }
     if (Links.hasArrow(words)) {
       return onLinks(context, view.held(), words);

@@ -34,7 +34,7 @@ public record ConditionOptions(String condition, Duration timeout) {
    *
    * @throws UsageException if an option stands there, or if the duration is missing
    */
-  static ConditionOptions parse(List<String> typed, Duration defaultTimeout) {
+  public static ConditionOptions parse(List<String> typed, Duration defaultTimeout) {
     int n = typed.size();
     Optional<String> option = typed.stream().filter(w -> w.matches("--[a-z].*")).findFirst();
     if (option.isPresent() || typed.get(n - 1).equals("within")) {
@@ -89,7 +89,8 @@ public record ConditionOptions(String condition, Duration timeout) {
     }
   }
 
-  private void requireJobs(CommandContext context) {
+  /** Throws {@link UsageException} if the condition names a job that does not exist. */
+  public void requireJobs(CommandContext context) {
     Matcher job = JOB.matcher(condition);
     while (job.find()) {
       JobList.job(context, Integer.parseInt(job.group(1)));

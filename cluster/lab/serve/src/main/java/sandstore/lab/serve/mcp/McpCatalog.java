@@ -22,7 +22,7 @@ record McpCatalog(List<McpTool> tools) {
   private static final String LOOKING =
       "status events why log chunks describe votes messages metrics ls cat help";
   private static final String ACTING =
-      "put mkdir rm kill start pause resume partition cut slow heal";
+      "put mkdir rm kill start pause resume partition cut slow heal clock";
 
   static final List<PromptEntry> PROMPTS =
       List.of(

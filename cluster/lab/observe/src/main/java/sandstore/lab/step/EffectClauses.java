@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.step;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.ChunkId;
+import sandstore.proto.Event;
+import sandstore.proto.RoleChanged;
+import sandstore.wire.NodeId;
+
+/** What one process did during a step, as clauses that follow its name: {@code commits entry 7}. */
+final class EffectClauses {
+  private static final int MAX_CLAUSES = 3;
+
+  private EffectClauses() {}
+
+  /** Its changes of state, then the messages that it sent, except one reply. */
+  static List<String> of(StepEffects effects, NodeId process, Optional<Held> omitted) {
+    boolean leads = effects.view().hasNode(process, NodeView::leads);
+    // Of several events of one kind, the last one has the resulting state.
+    Map<Event.KindCase, String> changes = new LinkedHashMap<>();
+    effects
+        .by(process)
+        .filter(EffectClauses::isReported)
+        .forEach(event -> changes.put(event.getKindCase(), change(event, leads)));
+
+    Map<String, Set<String>> receivers = new LinkedHashMap<>();
+    for (Held held : effects.sent(process)) {
+      if (!omitted.equals(Optional.of(held))) {
+        receivers
+            .computeIfAbsent(MessagePhrases.sending(held.message()), phrase -> new TreeSet<>())
+            .add(name(held.to()));
+      }
+    }
+    return Stream.concat(
+            changes.values().stream().limit(MAX_CLAUSES),
+            receivers.entrySet().stream()
+                .limit(MAX_CLAUSES)
+                .map(
+                    sent ->
+                        sent.getKey()
+                            .replace(MessagePhrases.RECEIVER, and(List.copyOf(sent.getValue())))))
+        .toList();
+  }
+
+  static boolean isReported(Event event) {
+    return !change(event, false).isEmpty();
+  }
+
+  static boolean endsOperation(Event event) {
+    return event.hasOperationOk()
+        || event.hasOperationFailed()
+        || event.hasOperationUnknown()
+        || event.hasRequestServed();
+  }
+
+  private static String change(Event e, boolean leads) {
+    return switch (e.getKindCase()) {
+      case ELECTION_STARTED -> "starts an election for term " + e.getElectionStarted().getTerm();
+      case VOTE_CAST ->
+          e.getVoteCast().getCandidate().equals(e.getNode())
+              ? ""
+              : "votes for " + e.getVoteCast().getCandidate();
+      case ROLE_CHANGED -> role(e.getRoleChanged());
+      case LEADER_STEPPED -> "steps down";
+      case ENTRIES_APPENDED ->
+          "writes "
+              + entries(e.getEntriesAppended().getFirst(), e.getEntriesAppended().getLast())
+              + " to its log";
+      case ENTRIES_TRUNCATED ->
+          "removes its "
+              + entries(e.getEntriesTruncated().getFirst(), e.getEntriesTruncated().getLast());
+      case COMMIT_ADVANCED ->
+          leads
+              ? "commits entry " + e.getCommitAdvanced().getTo()
+              : "learns that entry " + e.getCommitAdvanced().getTo() + " is committed";
+      case SNAPSHOT_SAVED -> "saves a snapshot up to entry " + e.getSnapshotSaved().getIndex();
+      case SNAPSHOT_INSTALLED ->
+          "installs the snapshot up to entry " + e.getSnapshotInstalled().getIndex();
+      case CHUNK_STORED -> "stores " + chunk(e, e.getChunkStored().getId());
+      case REPLICA_REPAIRED -> "replaces its damaged " + chunk(e, e.getReplicaRepaired().getId());
+      case REPLICA_CORRUPT ->
+          "finds that its " + chunk(e, e.getReplicaCorrupt().getId()) + " is damaged";
+      case CHUNK_TRASHED -> "moves " + chunk(e, e.getChunkTrashed().getId()) + " to its trash";
+      case REPAIR_QUEUED -> "begins to repair " + chunk(e, e.getRepairQueued().getId());
+      case REPAIR_DONE -> "finishes the repair of " + chunk(e, e.getRepairDone().getId());
+      case PEER_SUSPECTED -> "suspects that " + e.getPeerSuspected().getPeer() + " is down";
+      case PEER_DEAD -> "considers " + e.getPeerDead().getPeer() + " dead";
+      case PEER_ALIVE ->
+          e.getPeerAlive().getAgain() ? "hears " + e.getPeerAlive().getPeer() + " again" : "";
+      case QUARANTINED -> "goes into quarantine";
+      case OPERATION_OK ->
+          outcome(e.getOperationOk().getKind(), e.getOperationOk().getPath(), "has succeeded");
+      case OPERATION_FAILED ->
+          outcome(
+              e.getOperationFailed().getKind(), e.getOperationFailed().getPath(), "did not happen");
+      case OPERATION_UNKNOWN ->
+          outcome(
+              e.getOperationUnknown().getKind(),
+              e.getOperationUnknown().getPath(),
+              "may have happened");
+      case REQUEST_SERVED ->
+          "answers "
+              + e.getRequestServed().getOperation()
+              + " with status "
+              + e.getRequestServed().getStatus();
+      default -> "";
+    };
+  }
+
+  private static String role(RoleChanged change) {
+    return switch (change.getRole()) {
+      case LEADER -> "wins term " + change.getTerm();
+      case PRIMARY -> "makes itself the primary of term " + change.getTerm();
+      default -> change.getLeader().isEmpty() ? "" : "follows " + change.getLeader();
+    };
+  }
+
+  private static String outcome(String kind, String path, String outcome) {
+    return "reports that " + (EventSentence.command(kind) + " " + path).strip() + " " + outcome;
+  }
+
+  private static String chunk(Event event, ChunkId id) {
+    return (id.getFragment() == 0 ? "" : "fragment " + id.getFragment() + " of ")
+        + "chunk "
+        + id.getIndex()
+        + (event.getPath().isEmpty() ? "" : " of " + event.getPath());
+  }
+
+  static String entries(long first, long last) {
+    return first == last ? "entry " + first : "entries " + first + ".." + last;
+  }
+
+  static String name(NodeId process) {
+    return process.isNode()
+        ? process.name()
+        : process.equals(NodeId.S3) ? "the S3 server" : "the " + process;
+  }
+
+  /** {@code a}, {@code a and b}, or {@code a, b and c}. */
+  static String and(List<String> parts) {
+    int last = parts.size() - 1;
+    return last < 1
+        ? String.join("", parts)
+        : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
+  }
+}

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import sandstore.lab.eventtext.ClockSentences;
+import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.proto.Event;
+import sandstore.proto.Role;
+import sandstore.proto.RpcDetail;
+import sandstore.proto.RpcHeld;
+import sandstore.wire.NodeId;
+
+/**
+ * Says in one sentence, without a full stop, what a step did and why. Each clause comes from an
+ * event. For a message of Raft, the sentence is the reason that the receiver has reported.
+ */
+public final class StepSummary {
+  private StepSummary() {}
+
+  /** The sentence for a delivered message. */
+  public static String ofDelivery(Held held, StepEffects effects) {
+    String receiver = EffectClauses.name(held.to());
+    String message =
+        MessagePhrases.noun(held.message()) + " from " + EffectClauses.name(held.from());
+    return Style.sanitize(
+        effects
+            .obstacle(held)
+            .map(why -> receiver + " does not get " + message + ", because " + why)
+            .or(() -> decision(held, effects))
+            .orElseGet(() -> receiver + " gets " + message + reaction(held, effects)));
+  }
+
+  private static Optional<String> decision(Held held, StepEffects effects) {
+    return effects.events().stream()
+        .filter(
+            event -> Decisions.isAbout(event, held) && !event.getRuleApplied().getRule().isEmpty())
+        // What an accepted heartbeat changes says more than why it is accepted.
+        .filter(
+            event ->
+                !held.message().getKind().equals("Heartbeat")
+                    || !event.getRuleApplied().getAccepted())
+        .findFirst()
+        .map(EventSentence::of)
+        .map(
+            reason ->
+                held.message().getReply()
+                    ? "on the reply of " + held.from() + ", " + reason
+                    : reason);
+  }
+
+  private static String reaction(Held held, StepEffects effects) {
+    boolean isReply = held.message().getReply();
+    Optional<Held> reply = isReply ? Optional.empty() : effects.replyTo(held);
+    String failure = effects.failure(held).isEmpty() ? "" : " (" + effects.failure(held) + ")";
+    List<String> clauses = new ArrayList<>(EffectClauses.of(effects, held.to(), reply));
+    if (held.message().getKind().equals("CommitFile")
+        && !isReply
+        && effects.has(held.to(), Event::hasEntriesAppended)
+        && effects.has(held.to(), event -> event.getRpcAnswered().getKind().equals("StatChunks"))) {
+      clauses.add(0, "verifies the copies");
+    }
+    reply.ifPresent(answer -> clauses.add(MessagePhrases.answering(answer.message()) + failure));
+    String error = isReply ? failure : "";
+    if (!clauses.isEmpty()) {
+      return error + ", so it " + EffectClauses.and(clauses);
+    }
+    if (!effects.completes(held)) {
+      return error + ", and has not reacted so far";
+    }
+    return error
+        + (held.to().isNode()
+            ? ", which changes nothing yet"
+            : error.isEmpty() ? ", and waits for more answers" : ", and will try again");
+  }
+
+  /**
+   * The sentence for a step in which time passed until something changed.
+   *
+   * @param nanos the cluster time that has passed
+   * @param fired the timers that became due in that time, earliest first
+   */
+  public static String ofTime(long nanos, List<NextSteps.Timer> fired, StepEffects effects) {
+    List<String> parts =
+        effects.events().stream()
+            .filter(StepEffects::isChange)
+            .map(event -> new NodeId(event.getNode()))
+            .distinct()
+            .limit(2)
+            .map(process -> timedAction(process, fired, effects))
+            .toList();
+    return Style.sanitize(
+        (nanos > 0 ? "after " + ClockSentences.duration(nanos) + ", " : "")
+            + String.join("; ", parts));
+  }
+
+  private static String timedAction(
+      NodeId process, List<NextSteps.Timer> fired, StepEffects effects) {
+    return effects
+        .by(process)
+        .filter(event -> event.getRuleApplied().getStepsDown())
+        .findFirst()
+        .map(EventSentence::of)
+        .orElseGet(
+            () ->
+                EffectClauses.name(process)
+                    + " "
+                    + EffectClauses.and(EffectClauses.of(effects, process, Optional.empty()))
+                    + cause(process, fired, effects));
+  }
+
+  private static String cause(NodeId process, List<NextSteps.Timer> fired, StepEffects effects) {
+    Predicate<String> expired =
+        kind ->
+            fired.stream()
+                .anyMatch(timer -> timer.node().equals(process) && timer.kind().equals(kind));
+    if (effects.has(
+        process,
+        event ->
+            event.hasPreVoteStarted()
+                || (event.hasElectionStarted() && !event.getElectionStarted().getForced()))) {
+      return expired.test("vote")
+          ? ", because its election had no winner in time"
+          : ", because it has heard no leader within its election timeout";
+    }
+    if (effects.has(process, event -> event.getRoleChanged().getRole() == Role.PRIMARY)) {
+      return ", because it has heard no primary within its timeout";
+    }
+    if (effects.has(process, event -> event.hasPeerSuspected() || event.hasPeerDead())) {
+      return ", because the heartbeats of that node are missing";
+    }
+    if (effects.has(process, Event::hasRepairQueued)) {
+      return ", because a copy is missing or damaged";
+    }
+    Optional<RpcHeld> heartbeat =
+        effects.sent(process).stream()
+            .map(Held::message)
+            .filter(message -> message.getKind().equals("Heartbeat") && !message.getReply())
+            .findFirst();
+    if (heartbeat.isPresent()) {
+      RpcDetail detail = heartbeat.get().getDetail();
+      return ", to announce its term "
+          + detail.getTerm()
+          + " and its commit index "
+          + detail.getCommitted();
+    }
+    return expired.test("request-timeout")
+        ? ", because a request got no answer in time"
+        : expired.test("retry") ? ", because its last attempt has failed" : "";
+  }
+
+  /** The sentence for a step in which this much cluster time passed without a change. */
+  public static String ofSilence(long nanos, NextSteps next, ClusterView view) {
+    String passed = "nothing has changed in " + ClockSentences.duration(nanos);
+    if (!next.timers().isEmpty() && !next.timers().get(0).routine()) {
+      return passed + "; next: " + next.timers().get(0).line();
+    }
+    if (view.operations().open() > 0) {
+      return passed + ", and the client still waits";
+    }
+    return "nothing is left to happen"
+        + (view.leader().isPresent()
+            ? " until you write a file or cause a fault"
+            : ", and no node leads; why explains it");
+  }
+}
