@@ -155,7 +155,7 @@ public final class Cluster implements AutoCloseable {
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
     labEvents = new LocalEvents(NodeId.LAB, feed);
-    channels = new Channels(NodeId.LAB, token, new LinkGate(), RpcTap.SILENT, endpoints.tls());
+    channels = new Channels(NodeId.LAB, token, new LinkGate(clock), RpcTap.SILENT, endpoints.tls());
     survey = new ContentsSurvey(feed, labEvents, new NodeCalls(channels));
     clockControl = new ClockControl(clock, feed, labEvents, new NodeCalls(channels));
     var clientEvents = new ClientEvents(new LocalEvents(NodeId.CLIENT, feed), unknownOutcomes);
@@ -164,6 +164,7 @@ public final class Cluster implements AutoCloseable {
             NodeId.CLIENT,
             token,
             endpoints.tls(),
+            clock,
             clientEvents,
             this::nodes,
             stateFile.spec().manual());
@@ -176,7 +177,8 @@ public final class Cluster implements AutoCloseable {
             labEvents,
             this::applyFaults,
             timer);
-    s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
+    s3Factory =
+        () -> new S3Access(token, endpoints.tls(), clock, feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
     mode =
         modeFactory.apply(

@@ -21,6 +21,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * The store clients of this process: the lab's own, whose operations become events, and the
@@ -35,7 +36,7 @@ public final class LabClients implements AutoCloseable {
   private final Tls tls;
   final ClientEvents events;
   private final Supplier<List<NodeId>> nodes;
-  final LinkGate gate = new LinkGate();
+  final LinkGate gate;
   private final Channels channels;
   private final StoreClient own;
   private @Nullable UnrecordedClient observer;
@@ -46,6 +47,7 @@ public final class LabClients implements AutoCloseable {
       NodeId self,
       Token token,
       Tls tls,
+      ClusterClock clock,
       ClientEvents events,
       Supplier<List<NodeId>> nodes,
       boolean manual) {
@@ -53,6 +55,7 @@ public final class LabClients implements AutoCloseable {
     this.tls = tls;
     this.events = events;
     this.nodes = nodes;
+    gate = new LinkGate(clock);
     channels = new Channels(self, token, gate, events, tls);
     Listener listener = self.equals(NodeId.CLIENT) ? events : Listener.NONE;
     own =

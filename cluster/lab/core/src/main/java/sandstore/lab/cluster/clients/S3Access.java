@@ -16,6 +16,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -33,6 +34,7 @@ public final class S3Access {
   public S3Access(
       Token token,
       Tls tls,
+      ClusterClock clock,
       EventFeed feed,
       ClusterStateFile stateFile,
       FaultPublisher faults,
@@ -45,6 +47,7 @@ public final class S3Access {
             NodeId.S3,
             token,
             tls,
+            clock,
             new ClientEvents(events, new AtomicLong()),
             () -> stateFile.nodeList().nodes(),
             stateFile.spec().manual());
