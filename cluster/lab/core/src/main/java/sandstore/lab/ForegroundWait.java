@@ -108,7 +108,7 @@ final class ForegroundWait {
 
   private static Reply.Result announcement(Job job, boolean json) {
     return new Reply.Result(
-        Job.RESULT_KIND,
+        "job",
         Map.of(
             "number", job.number(), "command", job.source(), "running", true, "waitsFor", "clock"),
         List.of(

@@ -20,9 +20,6 @@ import sandstore.wire.transport.DaemonThreads;
  * and in the background from then on. Safe for use by any thread.
  */
 public final class Job {
-  /** The kind of the result that says that a command has become a job. */
-  public static final String RESULT_KIND = "job";
-
   /** Reused, because each file command of a script needs one. */
   private static final Executor THREADS = Executors.newCachedThreadPool(new DaemonThreads("job"));
 

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CurrentFolder;
-import sandstore.lab.Job;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
@@ -174,7 +173,7 @@ public final class AttachedLab implements LabSession {
     AtomicBoolean becameJob = new AtomicBoolean();
     Consumer<Reply> noticeJob =
         reply -> {
-          if (reply instanceof Reply.Result result && result.kind().equals(Job.RESULT_KIND)) {
+          if (reply instanceof Reply.Result result && result.kind().equals("job")) {
             becameJob.set(true);
           }
         };

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.CommandContext;
-import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Job;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.condition.Condition;
@@ -25,8 +24,10 @@ import sandstore.lab.view.ClusterView;
  * A condition, and how long a command waits for it.
  *
  * @param condition CEL, as typed
+ * @param timeout in cluster time
+ * @param explicit whether the user has typed the timeout
  */
-public record ConditionOptions(String condition, Duration timeout) {
+public record ConditionOptions(String condition, Duration timeout, boolean explicit) {
   private static final Pattern JOB = Pattern.compile("\\bjob\\(\\s*([0-9]{1,9})\\s*\\)");
 
   /**
@@ -44,16 +45,16 @@ public record ConditionOptions(String condition, Duration timeout) {
     }
     if (n > 2 && typed.get(n - 2).equals("within")) {
       return new ConditionOptions(
-          String.join(" ", typed.subList(0, n - 2)), Quantities.duration(typed.get(n - 1)));
+          String.join(" ", typed.subList(0, n - 2)), Quantities.duration(typed.get(n - 1)), true);
     }
-    return new ConditionOptions(String.join(" ", typed), defaultTimeout);
+    return new ConditionOptions(String.join(" ", typed), defaultTimeout, false);
   }
 
-  /**
-   * Waits until the condition is true.
-   *
-   * @throws ExpectationFailedException with the last values if it does not become true in time
-   */
+  WaitLimit limit() {
+    return explicit ? WaitLimit.typed(timeout) : WaitLimit.byDefault(timeout);
+  }
+
+  /** Waits until the condition is true. After the limit, the command fails with the last values. */
   void await(CommandContext context, String verb) throws InterruptedException {
     Condition compiled = compiled(condition);
     requireJobs(context);
@@ -64,15 +65,15 @@ public record ConditionOptions(String condition, Duration timeout) {
           last.set(result);
           return result.isTrue();
         };
-    if (!met.test(context.view()) && !context.await(met, timeout)) {
+    if (!met.test(context.view()) && !limit().await(context, time -> context.await(met, time))) {
       String within = "";
-      if (!timeout.isZero()) {
+      if (!timeout.isZero() && (explicit || !context.clock().state().messagesWait())) {
         context.cluster(); // refuses if no cluster is up: nothing could become true
         within = " within " + timeout.toMillis() + " ms";
       }
       String saw = Objects.requireNonNull(last.get()).saw();
-      throw new ExpectationFailedException(
-          "not true" + within + ": " + condition + (saw.isEmpty() ? "" : "; saw " + saw));
+      WaitLimit.fail(
+          context, "not true" + within + ": " + condition + (saw.isEmpty() ? "" : "; saw " + saw));
     }
     context.result(verb, Map.of("condition", condition), "true: " + condition);
   }

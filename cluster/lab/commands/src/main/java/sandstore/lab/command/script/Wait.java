@@ -50,7 +50,8 @@ public final class Wait implements ImmediateCommand {
 
   private static void awaitJob(CommandContext context, int number) throws InterruptedException {
     Job job = JobList.job(context, number);
-    if (!WaitLimit.byDefault(ConditionOptions.parse(context.typed(), Duration.ofDays(1)).timeout())
+    if (!ConditionOptions.parse(context.typed(), Duration.ofDays(1))
+        .limit()
         .await(context, time -> job.await(time).isPresent())) {
       WaitLimit.fail(context, "job " + number + " is still running: " + job.source());
     }

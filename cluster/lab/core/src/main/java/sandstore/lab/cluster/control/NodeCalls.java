@@ -91,7 +91,7 @@ public final class NodeCalls {
    */
   public BeginResponse startRepair(NodeId node, BeginRequest request) {
     try {
-      return withTimeout(RepairServiceGrpc.newBlockingStub(channels.free(node)), REPAIR_TIMEOUT)
+      return withTimeout(RepairServiceGrpc.newBlockingStub(channels.control(node)), REPAIR_TIMEOUT)
           .begin(request);
     } catch (StatusRuntimeException e) {
       throw Failures.fromStatus(e, true);
@@ -110,7 +110,7 @@ public final class NodeCalls {
    * For a request that the leader answers after messages to others. The timeout is in cluster time.
    */
   MemberServiceGrpc.MemberServiceBlockingStub leader(NodeId node, Duration timeout) {
-    return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+    return withTimeout(MemberServiceGrpc.newBlockingStub(channels.control(node)), timeout);
   }
 
   /** The clock of the nodes. */
