@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,6 +123,17 @@ final class AttemptHistory {
     long longest = electing ? LONGEST_PAUSE_WITHOUT_LEADER_MILLIS : LONGEST_PAUSE_MILLIS;
     long full = Math.min(longest, FIRST_PAUSE_MILLIS << Math.min(10, Math.max(0, pauses - 1)));
     return Duration.ofNanos((long) (full * 1e6 * (1 - chance / 2)));
+  }
+
+  /**
+   * Like {@link #pause}, while the user delivers each message. A refusal then costs three steps, so
+   * the client waits for an election with its longest backoff.
+   *
+   * @param remaining the time that the operation has left
+   */
+  Duration pauseWhileStepping(double chance, Duration remaining) {
+    long millis = electing ? Math.min(LONGEST_PAUSE_MILLIS, remaining.toMillis() / 4) : 0;
+    return Comparators.max(pause(chance), Duration.ofMillis(millis));
   }
 
   /** Returns the failure of the operation after {@link Next#STOP}. */

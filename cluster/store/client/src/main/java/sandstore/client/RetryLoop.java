@@ -131,7 +131,11 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget, Sil
     if (!budget.enabled) {
       return;
     }
-    Duration backoff = history.pause(ThreadLocalRandom.current().nextDouble());
+    double chance = ThreadLocalRandom.current().nextDouble();
+    Duration backoff =
+        channels.clock().state().messagesWait()
+            ? history.pauseWhileStepping(chance, call.deadline().remaining())
+            : history.pause(chance);
     Duration budgeted = budget.take(channels.clock().nanos());
     try {
       call.deadline().pause(backoff.compareTo(budgeted) > 0 ? backoff : budgeted);

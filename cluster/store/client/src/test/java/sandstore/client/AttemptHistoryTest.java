@@ -109,4 +109,14 @@ class AttemptHistoryTest {
             .setLeader(words.length > 1 ? words[1] : "")
             .build());
   }
+
+  @Test
+  void whileSteppingAnElectionGetsFewRetries() {
+    AttemptHistory stepped = new AttemptHistory(true, false);
+    stepped.failed(new DefiniteFailure(Failure.Code.UNREACHABLE, "not up"));
+    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(10))).hasMillis(50);
+    stepped.failed(new DefiniteFailure(Failure.Code.NO_LEADER, "no leader"));
+    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(10))).hasSeconds(1);
+    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(1))).hasMillis(250);
+  }
 }
