@@ -3,13 +3,15 @@ package sandstore.wire;
 
 import java.util.Set;
 import java.util.function.Supplier;
+import sandstore.proto.ReportRequest;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.WriteFrame;
 import sandstore.wire.clock.ClockState;
 
 /**
- * Decides which messages are not worth a step while the clock is stopped. Monitoring always passes.
- * A Raft heartbeat passes unless it brings a new term or commit index, or is refused.
+ * Decides which messages are not worth a step while the clock is stopped. Monitoring always passes,
+ * and so does a call of a node to itself. A Raft heartbeat passes unless it brings a new term or
+ * commit index, or is refused.
  *
  * <p>An instance remembers what one peer has acknowledged. Thread-safe.
  */
@@ -48,6 +50,8 @@ public final class RoutineTraffic {
   public static boolean alwaysPasses(RpcTap.Rpc rpc, Object request) {
     return MONITORING.contains(rpc.kind())
         || rpc.from().equals(NodeId.LAB)
+        || rpc.from().equals(rpc.to())
+        || (request instanceof ReportRequest report && report.getFaultyCount() == 0)
         || (request instanceof WriteFrame frame && frame.getHeader().getDryRun());
   }
 

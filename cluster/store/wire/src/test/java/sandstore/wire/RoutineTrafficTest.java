@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sandstore.proto.ChunkId;
 import sandstore.proto.LinkRule;
+import sandstore.proto.ReportRequest;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.clock.ClusterClock;
 
@@ -67,6 +69,17 @@ class RoutineTrafficTest {
         .isEqualTo(ClockWait.FULL);
     gate.obey(LinkRules.NONE);
     assertThat(decide("Heartbeat", news)).isEqualTo(ClockWait.FULL);
+  }
+
+  @Test
+  void aReportWaitsOnlyIfItTellsAnotherNodeOfDamage() {
+    var toLeader = new RpcTap.Rpc(1, LINK.from(), LINK.to(), "Report");
+    var toItself = new RpcTap.Rpc(2, LINK.to(), LINK.to(), "Report");
+    ReportRequest damage =
+        ReportRequest.newBuilder().addFaulty(ChunkId.getDefaultInstance()).build();
+    assertThat(RoutineTraffic.alwaysPasses(toLeader, damage)).isFalse();
+    assertThat(RoutineTraffic.alwaysPasses(toLeader, ReportRequest.getDefaultInstance())).isTrue();
+    assertThat(RoutineTraffic.alwaysPasses(toItself, damage)).isTrue();
   }
 
   @Test
