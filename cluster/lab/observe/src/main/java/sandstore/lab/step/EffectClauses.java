@@ -30,6 +30,8 @@ final class EffectClauses {
     effects
         .by(process)
         .filter(EffectClauses::isReported)
+        // Commands look up a path first. That outcome is not the outcome of the command.
+        .filter(event -> !(endsLookup(event) && !effects.sent(process).isEmpty()))
         .forEach(event -> changes.put(event.getKindCase(), change(event, leads)));
 
     Map<String, Set<String>> receivers = new LinkedHashMap<>();
@@ -60,6 +62,11 @@ final class EffectClauses {
         || event.hasOperationFailed()
         || event.hasOperationUnknown()
         || event.hasRequestServed();
+  }
+
+  private static boolean endsLookup(Event event) {
+    return event.getOperationOk().getKind().equals("stat")
+        || event.getOperationFailed().getKind().equals("stat");
   }
 
   private static String change(Event e, boolean leads) {

@@ -74,6 +74,8 @@ final class MessagePhrases {
       case "GetFile" -> "a part of the snapshot";
       case "Manifest" -> "the locations of the chunks";
       case "ReadIndex" -> "the commit index";
+      case "Stat" -> "the result of the lookup";
+      case "List", "ListObjects", "Versions" -> "the list";
       case "CommitFile", "Propose" -> "the result of the commit";
       case "Fetch" -> "the result of the copy";
       default -> "the answer to " + reply.getKind();

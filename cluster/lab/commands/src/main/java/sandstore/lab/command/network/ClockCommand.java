@@ -76,9 +76,11 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
           "clock needs the lab's own cluster, because joined nodes share no clock");
     }
     if (!cluster.clock().isControllable()) {
-throw new UsageException("this cluster runs on real time, because the lab could not write the clock's file", "make room in the home folder, and start the cluster again");
-}
-String action = arguments.isEmpty() ? "" : arguments.get(0);
+      throw new UsageException(
+          "this cluster runs on real time, because the lab could not write the clock's file",
+          "make room in the home folder, and start the cluster again");
+    }
+    String action = arguments.isEmpty() ? "" : arguments.get(0);
     List<String> words = arguments.stream().skip(1).toList();
     var reply = new ClockReply(context);
     switch (action) {
@@ -173,15 +175,20 @@ String action = arguments.isEmpty() ? "" : arguments.get(0);
   }
 
   private static void requirePossible(ClusterView view, Breakpoint breakpoint) {
-    boolean possible = switch (breakpoint) {
-case ELECTION, TRUNCATION -> !view.runs(TopologyKind.BASIC);
-case SNAPSHOT -> !view.runs(TopologyKind.REPLICATED) && !view.admin().getOwnRaft();
-case COMMIT, REPAIR -> true;
-};
-if (!possible) { throw new UsageException("no " + ClockControl.word(breakpoint) + " can happen in this cluster", "a cluster from \"up raft\" has all breakpoints"); }
-}
+    boolean possible =
+        switch (breakpoint) {
+          case ELECTION, TRUNCATION -> !view.runs(TopologyKind.BASIC);
+          case SNAPSHOT -> !view.runs(TopologyKind.REPLICATED) && !view.admin().getOwnRaft();
+          case COMMIT, REPAIR -> true;
+        };
+    if (!possible) {
+      throw new UsageException(
+          "no " + ClockControl.word(breakpoint) + " can happen in this cluster",
+          "a cluster from \"up raft\" has all breakpoints");
+    }
+  }
 
-/** After a timeout or Ctrl-C, no forgotten breakpoint may stop the clock later. */
+  /** After a timeout or Ctrl-C, no forgotten breakpoint may stop the clock later. */
   private static void awaitStop(CommandContext context, ConditionOptions options)
       throws InterruptedException {
     Cluster cluster = context.cluster();
