@@ -32,7 +32,6 @@ final class ClockStepsTest {
     while (!goal.test(lab.view())) {
       assertThat(sentences).hasSizeLessThan(MAX_STEPS);
       String sentence = sentence(lab, "clock next");
-      System.err.println("STEP " + sentence);
       assertThat(lab.view().clock().sentence()).isNotEmpty().isEqualTo(sentence);
       sentences.add(sentence);
     }
@@ -40,9 +39,11 @@ final class ClockStepsTest {
   }
 
   private static List<String> stepThroughPut(TestLab lab) {
+    lab.ok("mkdir /session"); // the first write of a client also opens its session
     lab.awaitQuiet();
+    stepToRest(lab);
     long before = lastIndex(lab);
-    lab.ok("clock stop; put --text hello /a &");
+    lab.ok("put --text hello /a &");
     List<String> steps =
         stepUntil(
             lab,
@@ -59,13 +60,16 @@ final class ClockStepsTest {
     return steps;
   }
 
+  private static void stepToRest(TestLab lab) {
+    stepUntil(lab, view -> view.clock().sentence().startsWith("nothing is left to happen"));
+  }
+
   private static long lastIndex(TestLab lab) {
     return lab.view().leader().orElseThrow().lastIndex();
   }
 
   private static String awaitBreakpoint(TestLab lab, String goal) {
     String sentence = sentence(lab, "wait clock == 'stopped' within 60s; clock");
-    System.err.println("STEP hit " + sentence);
     assertThat(lab.view().clock().reached()).isEqualTo(goal);
     assertThat(lab.view().clock().until()).isEmpty();
     return sentence;
@@ -76,12 +80,12 @@ final class ClockStepsTest {
     try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up raft");
       assertThat(stepThroughPut(lab)).anyMatch(step -> step.endsWith("(Raft 5.3)"));
-      stepUntil(lab, view -> view.clock().sentence().startsWith("nothing is left to happen"));
+      stepToRest(lab);
       assertThat(lab.result("clock").fields().get("idle")).isEqualTo(true);
 
-      long index = lastIndex(lab) + 1;
-      assertThat(sentence(lab, "mkdir /b &\nclock until commit within 60s"))
-          .contains("entry " + index);
+      String commit = sentence(lab, "mkdir /b &\nclock until commit within 60s");
+      assertThat(commit).contains("committed entry");
+      long index = Long.parseLong(commit.substring(commit.lastIndexOf(' ') + 1));
       assertThat(lab.view().nodeIds(node -> !node.leads() && node.commitIndex() == index))
           .isEmpty();
       assertThat(sentence(lab, "clock until job(2).done within 60s")).contains("late");
@@ -94,14 +98,15 @@ final class ClockStepsTest {
       assertThat(
               stepUntil(
                   lab, view -> view.running().stream().allMatch(node -> node.corruptChunks() == 0)))
-          .anyMatch(step -> step.startsWith("node3 gets a request to restore"));
+          .anyMatch(
+              step -> step.startsWith("node3 gets") && step.contains("restore a missing copy"));
     }
   }
 
   @Test
   void anEntryOnOneFollowerSurvivesTheLeaderAndAnEntryOnNoneIsRemoved() throws Exception {
     try (TestLab lab = new TestLab(home)) {
-      lab.ok("up raft");
+      lab.ok("up raft; mkdir /session");
       lab.awaitQuiet();
       lab.ok("clock stop");
       long index = propose(lab, "/kept");
@@ -133,11 +138,13 @@ final class ClockStepsTest {
 
   /** Steps until only the leader has the new entry, and returns its index. */
   private static long propose(TestLab lab, String folder) {
-    stepUntil(lab, view -> view.clock().sentence().startsWith("nothing is left to happen"));
-    long index = lastIndex(lab) + 1;
+    stepToRest(lab);
     lab.ok("mkdir " + folder + " --timeout 60s &");
-    stepUntil(lab, view -> lastIndex(lab) == index);
-    return index;
+    long before = lastIndex(lab);
+    lab.ok("wait held.exists(h, h.kind == 'Propose') within 60s");
+    stepUntil(lab, view -> lastIndex(lab) > before);
+    lab.ok("wait held.filter(h, h.kind == 'AppendEntries').size() == 2 within 60s");
+    return lastIndex(lab);
   }
 
   @Test

@@ -9,10 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkId;
+import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
+import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
 
@@ -24,7 +27,7 @@ final class EffectClauses {
 
   /** Its changes of state, then the messages that it sent, except one reply. */
   static List<String> of(StepEffects effects, NodeId process, Optional<Held> omitted) {
-    boolean leads = effects.view().hasNode(process, NodeView::leads);
+    Role role = effects.view().node(process).map(NodeView::role).orElse(Role.ROLE_UNKNOWN);
     // Of several events of one kind, the last one has the resulting state.
     Map<Event.KindCase, String> changes = new LinkedHashMap<>();
     effects
@@ -32,7 +35,11 @@ final class EffectClauses {
         .filter(EffectClauses::isReported)
         // Commands look up a path first. That outcome is not the outcome of the command.
         .filter(event -> !(endsLookup(event) && !effects.sent(process).isEmpty()))
-        .forEach(event -> changes.put(event.getKindCase(), change(event, leads)));
+        .forEach(event -> changes.put(event.getKindCase(), change(event, role)));
+
+    if (changes.containsKey(Event.KindCase.REPLICA_REPAIRED)) {
+      changes.remove(Event.KindCase.CHUNK_STORED);
+    }
 
     Map<String, Set<String>> receivers = new LinkedHashMap<>();
     for (Held held : effects.sent(process)) {
@@ -54,7 +61,7 @@ final class EffectClauses {
   }
 
   static boolean isReported(Event event) {
-    return !change(event, false).isEmpty();
+    return !change(event, Role.ROLE_UNKNOWN).isEmpty();
   }
 
   static boolean endsOperation(Event event) {
@@ -69,7 +76,7 @@ final class EffectClauses {
         || event.getOperationFailed().getKind().equals("stat");
   }
 
-  private static String change(Event e, boolean leads) {
+  private static String change(Event e, Role role) {
     return switch (e.getKindCase()) {
       case ELECTION_STARTED -> "starts an election for term " + e.getElectionStarted().getTerm();
       case VOTE_CAST ->
@@ -78,17 +85,11 @@ final class EffectClauses {
               : "votes for " + e.getVoteCast().getCandidate();
       case ROLE_CHANGED -> role(e.getRoleChanged());
       case LEADER_STEPPED -> "steps down";
-      case ENTRIES_APPENDED ->
-          "writes "
-              + entries(e.getEntriesAppended().getFirst(), e.getEntriesAppended().getLast())
-              + " to its log";
+      case ENTRIES_APPENDED -> appended(e.getEntriesAppended());
       case ENTRIES_TRUNCATED ->
           "removes its "
               + entries(e.getEntriesTruncated().getFirst(), e.getEntriesTruncated().getLast());
-      case COMMIT_ADVANCED ->
-          leads
-              ? "commits entry " + e.getCommitAdvanced().getTo()
-              : "learns that entry " + e.getCommitAdvanced().getTo() + " is committed";
+      case COMMIT_ADVANCED -> commit(e.getCommitAdvanced().getTo(), role);
       case SNAPSHOT_SAVED -> "saves a snapshot up to entry " + e.getSnapshotSaved().getIndex();
       case SNAPSHOT_INSTALLED ->
           "installs the snapshot up to entry " + e.getSnapshotInstalled().getIndex();
@@ -123,6 +124,21 @@ final class EffectClauses {
     };
   }
 
+  private static String appended(EntriesAppended added) {
+    return "appends "
+        + entries(added.getFirst(), added.getLast())
+        + (added.getOperationsCount() == 1 ? " (" + added.getOperations(0) + ")" : "");
+  }
+
+  /** A backup applies each entry at once, before the primary commits it. */
+  private static String commit(long index, Role role) {
+    return ClusterView.leads(role)
+        ? "commits entry " + index
+        : role == Role.BACKUP
+            ? "applies entry " + index
+            : "learns that entry " + index + " is committed";
+  }
+
   private static String role(RoleChanged change) {
     return switch (change.getRole()) {
       case LEADER -> "wins term " + change.getTerm();
@@ -143,7 +159,7 @@ final class EffectClauses {
   }
 
   static String entries(long first, long last) {
-    return first == last ? "entry " + first : "entries " + first + ".." + last;
+    return first == last ? "entry " + first : "entries " + first + " to " + last;
   }
 
   static String name(NodeId process) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.step;
 
+import java.util.Optional;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 
@@ -19,31 +20,41 @@ final class MessagePhrases {
     return switch (message.getKind()) {
       case "PreVote" -> "asks {to} for a pre-vote";
       case "RequestVote" -> "asks {to} for a vote";
-      case "AppendEntries", "Replicate", "Heartbeat", "WriteChunk", "StageEntries" ->
-          "sends " + noun(message) + " to {to}";
-      default -> "asks {to} to " + task(message.getKind());
+      default ->
+          content(message)
+              .map(noun -> "sends " + noun + " to {to}")
+              .orElse("asks {to} to " + task(message.getKind()));
     };
   }
 
-  /** What the receiver gets, such as "entry 7" or "a request to commit the file". */
-  static String noun(RpcHeld message) {
-    if (message.getReply()) {
-      return reply(message);
-    }
-    RpcDetail detail = message.getDetail();
+  /**
+   * What the receiver gets, such as "entry 7 from node1" or "the client's request to list a
+   * folder".
+   */
+  static String received(RpcHeld message, String sender) {
+    return (message.getReply() ? Optional.of(reply(message)) : content(message))
+        .map(noun -> noun + " from " + sender)
+        .orElse(sender + "'s request to " + task(message.getKind()));
+  }
+
+  /** Empty for a request that is best named by its task. */
+  private static Optional<String> content(RpcHeld request) {
+    RpcDetail detail = request.getDetail();
     long previous = detail.getPreviousIndex();
-    return switch (message.getKind()) {
-      case "PreVote" -> "a pre-vote request";
-      case "RequestVote" -> "a vote request for term " + detail.getTerm();
-      case "AppendEntries", "Replicate" ->
-          detail.getEntries() == 0
-              ? "a probe for entry " + previous
-              : EffectClauses.entries(previous + 1, previous + detail.getEntries());
-      case "Heartbeat", "MemberHeartbeat" -> "a heartbeat";
-      case "StageEntries" -> "a part of a large entry";
-      case "WriteChunk" -> "the data";
-      default -> "a request to " + task(message.getKind());
-    };
+    return Optional.ofNullable(
+        switch (request.getKind()) {
+          case "PreVote" -> "a pre-vote request";
+          case "RequestVote" -> "a vote request for term " + detail.getTerm();
+          case "AppendEntries", "Replicate" ->
+              detail.getEntries() == 0
+                  ? "a probe for entry " + previous
+                  : EffectClauses.entries(previous + 1, previous + detail.getEntries());
+          case "Heartbeat", "MemberHeartbeat" -> "a heartbeat";
+          case "StageEntries" -> "a part of a large entry";
+          case "WriteChunk" -> "the data";
+          case "Report" -> "a report on stored chunks";
+          default -> null;
+        });
   }
 
   /** What the receiver of a request does when it sends this reply. */
@@ -53,8 +64,8 @@ final class MessagePhrases {
     }
     return switch (reply.getKind()) {
       case "PlanUpload" -> "chooses the nodes for the data";
-      case "WriteChunk", "AppendEntries", "Replicate", "Heartbeat" -> "acknowledges it";
-      case "ReadChunk", "GetFile" -> "reads it from its disk";
+      case "WriteChunk", "AppendEntries", "Replicate", "Heartbeat", "Report" -> "acknowledges it";
+      case "ReadChunk", "GetFile" -> "sends the data from its disk";
       default -> "answers";
     };
   }
@@ -66,7 +77,14 @@ final class MessagePhrases {
     return switch (reply.getKind()) {
       case "PreVote" -> "a pre-vote";
       case "RequestVote" -> "a vote";
-      case "AppendEntries", "Replicate", "Heartbeat", "InstallSnapshot", "StageEntries" ->
+      case "AppendEntries",
+          "Replicate",
+          "Heartbeat",
+          "InstallSnapshot",
+          "StageEntries",
+          "Report",
+          "Drop",
+          "TimeoutNow" ->
           "an acknowledgement";
       case "PlanUpload" -> "the upload plan";
       case "WriteChunk" -> "the acknowledgement of the data";
@@ -110,7 +128,7 @@ final class MessagePhrases {
       case "TimeoutNow" -> "take over as leader";
       case "Fetch" -> "restore a missing copy";
       case "Drop" -> "delete an unneeded copy";
-      case "Report" -> "note a damaged or missing copy";
+
       case "Decide", "Configure" -> "change the members";
       default -> "handle " + kind;
     };

@@ -3,6 +3,7 @@ package sandstore.lab.step;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.Decisions;
@@ -102,6 +103,24 @@ public record StepEffects(List<Event> events, ClusterView view) {
     return has(
         new NodeId(held.message().getFrom()),
         event -> event.getRpcAnswered().getId() == id || event.getRpcFailed().getId() == id);
+  }
+
+  /**
+   * The successful reply to a client's lookup or plan. It changes no node, so it needs no step of
+   * its own.
+   */
+  public Optional<Held> routineAnswer(Held request) {
+    boolean onlyAsks =
+        !request.message().getReply()
+            && Set.of("Stat", "PlanUpload").contains(request.message().getKind());
+    return replyTo(request)
+        .filter(
+            reply ->
+                onlyAsks
+                    && failure(reply).isEmpty()
+                    && obstacle(reply).isEmpty()
+                    && view.heldMessages().rules().isEmpty())
+        .flatMap(reply -> view.heldMessages().held(reply.id()));
   }
 
   /** Why the message has not reached its receiver. */

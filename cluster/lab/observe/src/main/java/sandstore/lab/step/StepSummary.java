@@ -27,14 +27,29 @@ public final class StepSummary {
   /** The sentence for a delivered message. */
   public static String ofDelivery(Held held, StepEffects effects) {
     String receiver = EffectClauses.name(held.to());
-    String message =
-        MessagePhrases.noun(held.message()) + " from " + EffectClauses.name(held.from());
+    String message = described(held);
     return Style.sanitize(
         effects
             .obstacle(held)
             .map(why -> receiver + " does not get " + message + ", because " + why)
             .or(() -> decision(held, effects))
             .orElseGet(() -> receiver + " gets " + message + reaction(held, effects)));
+  }
+
+  /** The sentence for a request whose {@link StepEffects#routineAnswer} was delivered too. */
+  public static String ofRoundTrip(Held request, StepEffects effects) {
+    List<String> clauses = EffectClauses.of(effects, request.from(), Optional.empty());
+    return Style.sanitize(
+        request.to()
+            + " answers "
+            + described(request)
+            + (clauses.isEmpty()
+                ? ""
+                : ", so " + EffectClauses.name(request.from()) + " " + EffectClauses.and(clauses)));
+  }
+
+  private static String described(Held held) {
+    return MessagePhrases.received(held.message(), EffectClauses.name(held.from()));
   }
 
   private static Optional<String> decision(Held held, StepEffects effects) {
@@ -133,7 +148,7 @@ public final class StepSummary {
       return ", because it has heard no primary within its timeout";
     }
     if (effects.has(process, event -> event.hasPeerSuspected() || event.hasPeerDead())) {
-      return ", because the heartbeats of that node are missing";
+      return ", because no heartbeat has arrived in time";
     }
     if (effects.has(process, Event::hasRepairQueued)) {
       return ", because a copy is missing or damaged";

@@ -89,7 +89,8 @@ public final class ClockStepper {
       control.stop();
       catchUp.run();
       Optional<Held> message = picked.or(() -> next().messages().stream().findFirst());
-      Outcome outcome = message.isPresent() ? deliver(message.get()) : passTime();
+      Outcome outcome =
+          message.isPresent() ? deliver(message.get(), picked.isPresent()) : passTime();
       control.reportStep(
           ClockStepped.newBuilder()
               .setSentence(outcome.sentence())
@@ -101,7 +102,7 @@ public final class ClockStepper {
     }
   }
 
-  private Outcome deliver(Held held) throws InterruptedException {
+  private Outcome deliver(Held held, boolean picked) throws InterruptedException {
     readOrder = feed.view().order();
     if (messages.deliver(List.of(held)).isEmpty()) {
       return new Outcome(
@@ -111,6 +112,11 @@ public final class ClockStepper {
           false);
     }
     settle(effects -> effects.completes(held));
+    Optional<Held> answer = picked ? Optional.empty() : effects().routineAnswer(held);
+    if (answer.isPresent() && !messages.deliver(List.of(answer.get())).isEmpty()) {
+      settle(effects -> effects.completes(answer.get()));
+      return new Outcome(StepSummary.ofRoundTrip(held, effects()), Optional.of(held), 0, false);
+    }
     return new Outcome(StepSummary.ofDelivery(held, effects()), Optional.of(held), 0, false);
   }
 
