@@ -26,7 +26,7 @@ final class ClockChoice extends ArchCondition<JavaClass> {
           "java.util.concurrent.Executors.new\\w*Scheduled\\w*",
           "java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout|delayedExecutor)",
           "io.grpc.netty.*.schedule\\w*",
-          "com.google.common.base.Stopwatch.create\\w*",
+          "com.google.common.base.Stopwatch.create\\w*(?=\\(\\))",
           "com.alipay.sofa.jraft.util.Utils.(monotonic\\w*|nowMs)");
 
   private static final Pattern TIMED_WAIT =

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import sandstore.wire.clock.RealTime;
 
 /**
  * What conditional requests compare (RFC 9110, section 13).
@@ -117,6 +118,7 @@ public record Validators(String etag, long modifiedMillis) {
   /**
    * The preferred form, and the two obsolete forms that a recipient must accept (section 5.6.7).
    */
+  @RealTime("HTTP dates are the time of day")
   private static List<DateTimeFormatter> dateForms() {
     return List.of(
         DateTimeFormatter.RFC_1123_DATE_TIME,
