@@ -35,6 +35,7 @@ class FirstElectionTest {
 
       assertThat(runningAtElections).containsExactly(7, 7);
       assertThat(lab.cluster().faults().config().getStarting()).isFalse();
+      assertThat(lab.view().running()).noneMatch(lab.view()::pending);
     }
   }
 

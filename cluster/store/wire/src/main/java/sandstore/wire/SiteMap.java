@@ -26,7 +26,7 @@ public record SiteMap(Sites proto) {
 
   /** The site of a node or a client; empty if it has none. */
   public String siteOf(NodeId process) {
-    return proto.getSiteOfOrDefault(process.name(), "");
+    return isEmpty() ? "" : proto.getSiteOfOrDefault(process.name(), "");
   }
 
   /** The nodes and clients in a site, sorted. */

@@ -28,7 +28,9 @@ final class MemberEventCases {
 
   static void faultsApplied(ViewDraft view, NodeDraft node, Event event) {
     node.faultVersion = event.getOrdersObeyed().getVersion();
-    view.raiseFaultVersion(node.faultVersion);
+    if (view.before().admin().getJoined()) {
+      view.raiseFaultVersion(node.faultVersion); // another lab may have set it
+    }
   }
 
   static void quarantined(ViewDraft view, NodeDraft node, Event event) {

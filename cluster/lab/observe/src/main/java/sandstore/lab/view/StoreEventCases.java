@@ -122,7 +122,8 @@ final class StoreEventCases {
   }
 
   private static boolean runsAsCounted(NodeView node, ReplicationCounted count) {
-    return count.getRisks().containsUnsaved(node.id().name())
+    return count.getRisks().getUnsavedList().stream()
+            .anyMatch(unsaved -> unsaved.getNode().equals(node.id().name()))
         ? node.process() == NodeView.Process.QUARANTINED
         : node.alive();
   }

@@ -12,6 +12,7 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.proto.ChunkRisks;
 import sandstore.proto.RepairBlocked;
+import sandstore.proto.UnsavedChunks;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.FaultTolerance;
@@ -105,7 +106,9 @@ final class ReplicaHealth {
         ChunkRisks.newBuilder()
             .setNoSpare(noSpare)
             .addAllAbsentHolders(NodeId.names(absentHolders));
-    unsaved.forEach((node, chunks) -> risks.putUnsaved(node.name(), chunks));
+    unsaved.forEach(
+        (node, chunks) ->
+            risks.addUnsaved(UnsavedChunks.newBuilder().setNode(node.name()).setChunks(chunks)));
     return risks.build();
   }
 

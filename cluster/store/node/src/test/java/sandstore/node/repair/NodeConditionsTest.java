@@ -19,6 +19,7 @@ import sandstore.node.placement.SpreadPlacement;
 import sandstore.node.service.Acknowledgements;
 import sandstore.proto.ChunkRisks;
 import sandstore.proto.Sites;
+import sandstore.proto.UnsavedChunks;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.member.NodeAbilities;
@@ -74,10 +75,11 @@ final class NodeConditionsTest {
   @Test
   void theCountNamesTheNodesThatChunksDependOn() {
     ChunkRisks only = health(cluster(NodeCondition.QUARANTINED, 3), 1).risks();
-    assertThat(only.getUnsavedMap()).containsEntry("node1", 1L);
+    assertThat(only.getUnsavedList())
+        .contains(UnsavedChunks.newBuilder().setNode("node1").setChunks(1).build());
     assertThat(only.getNoSpare()).isOne();
-    assertThat(health(cluster(NodeCondition.QUARANTINED, 3), 1, 2, 3).risks().getUnsavedMap())
-        .containsEntry("node1", 0L);
+    assertThat(health(cluster(NodeCondition.QUARANTINED, 3), 1, 2, 3).risks().getUnsavedList())
+        .contains(UnsavedChunks.newBuilder().setNode("node1").build());
     assertThat(health(cluster(NodeCondition.AWAY, 3), 1).risks().getAbsentHoldersList())
         .containsExactly("node1");
     assertThat(health(cluster(NodeCondition.FSYNC_FAILED, 3), 2, 3).blocked().getNoTarget())

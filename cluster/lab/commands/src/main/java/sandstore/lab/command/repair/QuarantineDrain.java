@@ -10,6 +10,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.Failure;
+import sandstore.proto.UnsavedChunks;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
@@ -58,7 +59,12 @@ final class QuarantineDrain {
   /** Done when no chunk depends on the node, and repair has made all copies that it can make. */
   private boolean isDone(ClusterView view) {
     RepairState.ChunkHealth health = view.repairState().health();
-    long left = health.risks().getUnsavedOrDefault(node.name(), -1);
+    long left =
+        health.risks().getUnsavedList().stream()
+            .filter(count -> count.getNode().equals(node.name()))
+            .mapToLong(UnsavedChunks::getChunks)
+            .findAny()
+            .orElse(-1);
     if (left >= 0) {
       unsaved = OptionalLong.of(left);
     }

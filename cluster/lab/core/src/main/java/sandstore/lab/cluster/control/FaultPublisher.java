@@ -246,12 +246,12 @@ public final class FaultPublisher {
 
   /**
    * Sets whether the Raft cluster is starting. While it is, no timer of a node changes the leader.
+   * It does not wait for the nodes, because each later change reaches them after this one.
    */
-  public void setStarting(boolean now) throws InterruptedException {
+  public void setStarting(boolean now) {
     if (config().getStarting() != now) {
       startupVersion = publish(() -> starting = now);
     }
-    awaitApplied(startupVersion);
   }
 
   /**
@@ -381,6 +381,11 @@ public final class FaultPublisher {
     mergeHidden(ofLinks, ofNodes);
     CopyCounts counts = copies.get();
     Orders.Builder orders = Orders.newBuilder();
+    Sites layout = sites.get();
+    if (layout.getNamesCount() > 0) {
+      orders.setSites(layout);
+    }
+
     return (counts.getWanted() == 0 ? orders : orders.setCopies(counts))
         .setVersion(version)
         .addAllRules(ofLinks.values())
@@ -389,7 +394,6 @@ public final class FaultPublisher {
         .addAllAddresses(addresses.values())
         .setRepair(repair)
         .setFormat(format)
-        .setSites(sites.get())
         .setChosenTerm(chosenTerm)
         .setStarting(starting)
         .build();
@@ -400,8 +404,12 @@ public final class FaultPublisher {
     if (!next.getSites().equals(config.getSites())) {
       labEvents.report(Event.newBuilder().setSitesSet(next.getSites()));
     }
+    boolean endsStart = config.getStarting() && !next.getStarting();
     config = next;
     applyLocally.accept(config);
+    if (endsStart) {
+      return; // this version has no new fault, so the view must not show one as pending
+    }
     var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());
     labEvents.report(Event.newBuilder().setOrdersObeyed(applied));
   }

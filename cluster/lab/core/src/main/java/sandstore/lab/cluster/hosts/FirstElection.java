@@ -50,12 +50,12 @@ public final class FirstElection {
   }
 
   /** Call it before the first node starts. Other topologies than Raft keep their timers. */
-  void suspendTimers() throws InterruptedException {
+  void suspendTimers() {
     faults.setStarting(spec.isRaft());
   }
 
-  /** Waits until the running nodes have their timers again. */
-  void resumeTimers() throws InterruptedException {
+  /** Tells the nodes to use their timers again. */
+  void resumeTimers() {
     faults.setStarting(false);
   }
 

@@ -140,9 +140,12 @@ public record SiteLayout(List<Integer> sizes, Sites settings) {
 
   /** What the nodes and clients get. */
   Sites published(Map<NodeId, String> members) {
+    if (isEmpty()) {
+      return settings;
+    }
     Sites.Builder sites = settings.toBuilder();
     members.forEach((node, site) -> sites.putSiteOf(node.name(), site));
-    return isEmpty() ? settings : sites.build();
+    return sites.build();
   }
 
   void write(Properties p) {
