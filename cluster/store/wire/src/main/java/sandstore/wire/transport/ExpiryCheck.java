@@ -21,6 +21,8 @@ public final class ExpiryCheck {
   private final AtomicLong next = new AtomicLong(NEVER);
 
   /**
+   * Creates a check that is idle until {@link #runAt}.
+   *
    * @param expire ends the calls that are due at a cluster time, and returns the earliest deadline
    *     of the others
    */
