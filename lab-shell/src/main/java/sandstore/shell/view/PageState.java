@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the web page shows, and the changes since the last frame as a JSON merge patch (RFC 7396).
  * The state has named sections, and each section has named items. An item is a number, a string, a
- * boolean, or a list or map of them; it is never null, and never changed in place. Not thread-safe.
+ * boolean, or a list, map or record of them; it is never null, and never changed in place. Not
+ * thread-safe.
  */
 public final class PageState {
   private final long originNanos;
@@ -29,6 +30,13 @@ public final class PageState {
   /** Converts a time of the lab to the page's clock: milliseconds since the first event. */
   public long millis(long nanos) {
     return (nanos - originNanos) / 1_000_000;
+  }
+
+  /**
+   * The same to a microsecond. In slow motion, a millisecond of cluster time is a visible distance.
+   */
+  public double exactMillis(long nanos) {
+    return Math.round((nanos - originNanos) / 1e3) / 1e3;
   }
 
   private Map<String, Object> items(String section) {

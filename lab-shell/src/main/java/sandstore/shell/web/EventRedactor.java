@@ -15,6 +15,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
+import sandstore.proto.ClockChanged;
 import sandstore.proto.Event;
 import sandstore.proto.FileRenamed;
 
@@ -87,6 +88,10 @@ public final class EventRedactor {
 
   private String redact(FieldDescriptor field, String text, String stored) {
     String name = field.getName();
+    if (field.getFile().equals(ClockChanged.getDescriptor().getFile())) {
+      // A step names files of the store, but only a condition can quote their contents.
+      return !contents && text.matches("(?s).*(?<!\\w)['\"].*") ? REMOVED : withoutSecrets(text);
+    }
     if (!contents && (name.equals("shown") || name.equals("sentence"))) {
       return name.equals("shown") ? "" : REMOVED; // a verdict can quote contents
     }
@@ -95,15 +100,17 @@ public final class EventRedactor {
     }
     boolean typed =
         TYPED.contains(name) || field.getContainingType().equals(FileRenamed.getDescriptor());
-    return typed
-        ? secrets
-            .matcher(text)
-            .replaceAll(
-                found ->
-                    "(removed "
-                        + numbers.computeIfAbsent(found.group(), secret -> numbers.size() + 1)
-                        + ")")
-        : text;
+    return typed ? withoutSecrets(text) : text;
+  }
+
+  private String withoutSecrets(String text) {
+    return secrets
+        .matcher(text)
+        .replaceAll(
+            found ->
+                "(removed "
+                    + numbers.computeIfAbsent(found.group(), secret -> numbers.size() + 1)
+                    + ")");
   }
 
   /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +12,11 @@ import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.StoreContents;
+import sandstore.proto.ClockStepped;
 import sandstore.proto.Event;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
@@ -22,8 +26,10 @@ import sandstore.shell.view.events.EventSection;
 import sandstore.shell.view.events.MetricSection;
 import sandstore.shell.view.network.ClusterSection;
 import sandstore.shell.view.network.MessageSection;
+import sandstore.shell.view.network.WaitingSection;
 import sandstore.shell.view.storage.ChunkSection;
 import sandstore.shell.view.storage.LogSection;
+import sandstore.wire.NodeId;
 
 /**
  * Turns the events of one cluster into frames. Not thread-safe. A frame has these fields:
@@ -54,9 +60,11 @@ final class FrameWriter {
   private final Consumer<byte[]> frames;
   private final Walkthrough walkthrough = new Walkthrough();
   private final List<PageSection> sections =
-      List.of(
+      Lists.newArrayList(
           new ClusterSection(),
           new MessageSection(),
+          new WaitingSection(),
+          new ClockSection(), // it lists the waiting messages
           new LogSection(),
           new ChunkSection(),
           new StorySection(),
@@ -78,6 +86,12 @@ final class FrameWriter {
     nanos = originNanos;
     this.history = history;
     this.frames = frames;
+  }
+
+  /** Adds a section that only the live page has. Call it before the first event. */
+  FrameWriter with(PageSection section) {
+    sections.add(section);
+    return this;
   }
 
   /** The last event that was added. */
@@ -114,6 +128,17 @@ final class FrameWriter {
             nanos,
             Event.newBuilder().setContentsSurveyed(view.contents().toProto()).build());
     view = view.with(StoreContents.NONE.plus(redactor.apply(survey).event().getContentsSurveyed()));
+    ClockView clock = view.clock();
+    if (!clock.changes().isEmpty()) {
+      for (Event.Builder repeated :
+          List.of(
+              Event.newBuilder().setClockChanged(Iterables.getLast(clock.changes())),
+              Event.newBuilder()
+                  .setClockStepped(ClockStepped.newBuilder().setSentence(clock.sentence())))) {
+        LabEvent event = new LabEvent(order, nanos, repeated.setNode(NodeId.LAB.name()).build());
+        view = EventFold.fold(view, redactor.apply(event).event());
+      }
+    }
   }
 
   /** Adds an event to the state, without a frame and without a place in the lists. */

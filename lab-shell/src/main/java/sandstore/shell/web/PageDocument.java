@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
  */
 public final class PageDocument {
   private static final String COMMON =
-      "dom frames player timeline site-layout overview logs messages chunks metrics ";
+      "dom frames player timeline keys clock flights site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
-      script(COMMON + "stream lab-source lesson actions main");
+      script(COMMON + "stream lab-source lesson command-runner command-line actions gestures main");
   private static final String STYLE = resource("page.css");
 
   /** The policy of the live page: it may call its own server. */
@@ -45,14 +45,14 @@ public final class PageDocument {
 
   /**
    * Joins scripts, without their comment lines and indentation. No string in them has several
-   * lines.
+   * lines, and no line of code begins with an asterisk.
    */
   private static String script(String names) {
     return Splitter.on(' ')
         .splitToStream(names)
         .flatMap(name -> resource(name + ".js").lines())
         .map(String::strip)
-        .filter(line -> !line.matches("|//.*|/\\*.*\\*/"))
+        .filter(line -> !line.matches("|//.*|/\\*.*\\*/|/\\*\\*|\\*( .*|/)?"))
         .collect(Collectors.joining("\n", "'use strict';\n", ""));
   }
 

@@ -4,6 +4,7 @@ package sandstore.shell.web;
 import com.google.common.primitives.Longs;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,11 +15,16 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventTimeline;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.action.FreePaths;
+import sandstore.shell.view.action.LabAction;
+import sandstore.shell.view.action.LabActions;
+import sandstore.shell.view.storage.ChunkRows;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Records the lab's cluster as frames, and sends them to the viewers. One thread makes each frame
- * once. A new cluster begins a new run.
+ * Records the lab's cluster as frames, and sends them to the viewers. It makes each frame once. A
+ * new cluster begins a new run.
  */
 final class PageFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PageFeed.class);
@@ -30,14 +36,17 @@ final class PageFeed implements AutoCloseable {
   private static final long CLOCK_NANOS = 1_000_000_000;
 
   final Broadcast viewers = new Broadcast();
+  final JobOutput jobs = new JobOutput();
   private final Lab lab;
   private final LessonSection lesson;
   private final Thread thread = new DaemonThreads("web-feed").newThread(this::record);
   private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
   private FrameHistory history = new FrameHistory(HISTORY_BYTES);
-  private FrameWriter writer = new FrameWriter(System.nanoTime(), history, batch::writeBytes);
+  private FreePaths paths = new FreePaths();
+  private FrameWriter writer = newWriter(System.nanoTime());
   private String run = UUID.randomUUID().toString();
   private @Nullable Cluster cluster;
+  private long jobRepliesSent;
   private long clockSentNanos = System.nanoTime();
   private long lessonReadNanos = System.nanoTime() - POLL.toNanos();
 
@@ -46,6 +55,10 @@ final class PageFeed implements AutoCloseable {
     lesson = new LessonSection(lab);
     advance();
     thread.start();
+  }
+
+  private FrameWriter newWriter(long originNanos) {
+    return new FrameWriter(originNanos, history, batch::writeBytes).with(new ActionSection(paths));
   }
 
   private void record() {
@@ -86,7 +99,8 @@ final class PageFeed implements AutoCloseable {
     boolean begins = up != null && up != cluster;
     if (up != null && begins) {
       history = new FrameHistory(HISTORY_BYTES);
-      writer = new FrameWriter(up.events().originNanos(), history, batch::writeBytes);
+      paths = new FreePaths();
+      writer = newWriter(up.events().originNanos());
       run = UUID.randomUUID().toString();
     } else if (up == null && cluster != null) {
       addEvents(cluster.events());
@@ -109,6 +123,10 @@ final class PageFeed implements AutoCloseable {
       batch.writeBytes(
           PageJson.line(Map.of("now", writer.state.millis(now), "begin", history.firstMillis())));
     }
+    if (jobs.count() != jobRepliesSent) {
+      jobRepliesSent = jobs.count();
+      batch.writeBytes(PageJson.line(Map.of("jobReplies", jobRepliesSent)));
+    }
     if (batch.size() > 0) {
       viewers.send(begins ? whole() : batch.toByteArray(), this::whole);
       batch.reset();
@@ -128,8 +146,16 @@ final class PageFeed implements AutoCloseable {
   private byte[] whole() {
     Map<String, Object> frame = writer.whole();
     frame.put("run", run);
+    frame.put("jobReplies", jobRepliesSent);
     frame.put("now", writer.state.millis(System.nanoTime()));
     return PageJson.line(frame);
+  }
+
+  /** See {@link PageActions#on}. The result follows all commands that have ended. */
+  synchronized List<LabAction> actions(Map<String, String> query) {
+    advance();
+    return new PageActions(new LabActions(lab.view(), paths), () -> ChunkRows.at(Moment.live(lab)))
+        .on(query);
   }
 
   /** Adds a viewer. Remove it with {@link Broadcast#leave}. */

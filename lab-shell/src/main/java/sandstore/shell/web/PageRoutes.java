@@ -13,17 +13,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
-import sandstore.lab.CommandCatalog;
-import sandstore.lab.CurrentFolder;
 import sandstore.lab.Lab;
-import sandstore.lab.Rights;
 import sandstore.lab.serve.WebPage;
 import sandstore.lab.serve.rest.RemoteLine;
 import sandstore.lab.serve.rest.RestApi;
 import sandstore.lab.syntax.UsageException;
-import sandstore.shell.input.Completion;
-import sandstore.shell.input.FolderListing;
-import sandstore.shell.input.RemoteFolder;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.storage.ChunkRows;
 import sandstore.shell.view.storage.ChunkSection;
@@ -36,12 +30,12 @@ public final class PageRoutes implements WebPage {
   /** Each stream has a thread of the server. */
   private static final int MAX_STREAMS = 200;
 
-  private static final int MAX_OFFERS = 100;
   private static final String JSON = "application/json";
   private static final String LINES = "application/x-ndjson";
 
   private final Lab lab;
   private final PageFeed feed;
+  private final PageCompletion completion;
   private final byte[] page = PageDocument.live();
   private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
@@ -57,6 +51,7 @@ public final class PageRoutes implements WebPage {
   private PageRoutes(Lab lab) {
     this.lab = lab;
     feed = new PageFeed(lab);
+    completion = new PageCompletion(lab);
   }
 
   @Override
@@ -105,13 +100,13 @@ public final class PageRoutes implements WebPage {
                       ChunkRows.at(Moment.live(lab)),
                       Integer.parseInt(query.getOrDefault("from", "0")))));
       case "POST /web/answer" -> answer(exchange, query);
-      case "POST /web/run", "GET /web/complete" -> {
+      case "POST /web/run", "GET /web/complete", "GET /web/actions", "GET /web/jobs" -> {
         if (!act) {
           RestApi.refuse(exchange, 403, "this key is read-only; nothing ran");
         } else if (exchange.onlyReads()) {
-          complete(exchange, query.getOrDefault("line", ""));
+          exchange.send(200, JSON, PageJson.line(lookUp(route, query)));
         } else {
-          RemoteLine.runAsText(lab, exchange);
+          RemoteLine.runAsText(lab, exchange, feed.jobs::add);
         }
       }
       default -> RestApi.refuse(exchange, 404, "the page is at /web");
@@ -167,36 +162,16 @@ public final class PageRoutes implements WebPage {
     exchange.send(200, JSON, PageJson.line(Map.of()));
   }
 
-  private void complete(Exchange exchange, String line) throws IOException {
-    List<String> commands =
-        lab.commands().stream()
-            .filter(
-                name ->
-                    lab.spec(name)
-                        .filter(c -> CommandCatalog.rights(c).remote() != Rights.Remote.REFUSED)
-                        .isPresent())
-            .toList();
-    var completion =
-        new Completion(
-            () -> commands,
-            lab::spec,
-            lab::view,
-            (path, begin) -> new RemoteFolder(lab).names(CurrentFolder.ROOT.resolve(path), begin),
-            (path, begin) -> new FolderListing.Names(List.of(), false),
-            lab::timeline);
-    var offers =
-        completion.offers(line).stream()
-            .limit(MAX_OFFERS)
-            .map(
-                offer ->
-                    Map.of(
-                        "line",
-                        offer.applyTo(line),
-                        "word",
-                        offer.shown(),
-                        "about",
-                        offer.about()));
-    exchange.send(200, JSON, PageJson.line(offers.toList()));
+  /** What only the acting key may read. */
+  private List<?> lookUp(String route, Map<String, String> query) {
+    return switch (route) {
+      case "GET /web/actions" -> feed.actions(query);
+      case "GET /web/jobs" ->
+          feed.jobs.between(
+              Long.parseLong(query.getOrDefault("from", "")),
+              Long.parseLong(query.getOrDefault("to", "")));
+      default -> completion.offers(query.getOrDefault("line", ""));
+    };
   }
 
   @Override

@@ -8,6 +8,10 @@
  * PageFeed}, and earlier ones segment by segment. A replay is the same page with its segments
  * inside.
  *
+ * <p>The page offers the actions of {@link sandstore.shell.view.action}, as the terminal does. Live
+ * frames have the general ones; for those on a node or another object, the page asks {@code
+ * PageActions}.
+ *
  * <p>The page is in the resources of this package. It has no build step and no library, and it
  * never turns text into HTML.
  */

@@ -67,6 +67,5 @@ function drawCopy(row, node, actions) {
   const sign = row.copies[node] ?? '·';
   const [meaning, tone] = COPIES[sign] ?? [`fragment ${sign}`, 'good'];
   const details = `Chunk ${parseInt(row.positions)} of ${row.file}: ${row.summary}. On ${node}: ${meaning}.`;
-  const lines = tone === 'good' ? [`corrupt ${node} ${row.chunk}`, `scrub now ${node}`] : [];
-  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: () => showDetails(details, actions, lines)}, sign));
+  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: () => showDetails(details, actions, `copy=${node},${row.chunk}`)}, sign));
 }

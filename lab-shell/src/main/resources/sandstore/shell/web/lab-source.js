@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frames of a running lab.
 
+/** By this much in a second, the browser's clock may run ahead of the lab's. */
+const DRIFT_MILLIS = 5;
+
 class LabSource {
   isLive = true;
   newest = {n: 0, t: 0, e: 0, view: {}};
@@ -8,6 +11,7 @@ class LabSource {
   marks = [];
   election = [];
   problem = '';
+  jobReplies = 0;
   #key;
   #clockOffset = 0;
 
@@ -20,13 +24,21 @@ class LabSource {
   }
 
   /** Like `fetch`, but a refusal is an error. */
-  async call(path, query, method = 'GET') {
+  async call(path, query, options) {
     const search = new URLSearchParams(query).toString().replaceAll('+', '%20');
-    const response = await this.fetch(`${path}?${search}`, {method}).catch(() => {
+    const response = await this.fetch(`${path}?${search}`, options).catch(() => {
       throw new Error('The lab does not answer.');
     });
     if (response.ok) return response;
     throw new Error(response.status === 410 ? GONE : `The lab refused: ${(await response.json()).message}.`);
+  }
+
+  /**
+   * Runs a command line, and returns its replies.
+   * @param {string} line
+   */
+  async execute(line) {
+    return parseLines(await (await this.fetch('run', {method: 'POST', body: JSON.stringify({line})})).text());
   }
 
   async open() {
@@ -47,11 +59,19 @@ class LabSource {
   #receive({lines = [], problem}) {
     this.problem = problem ? `This picture is not live: ${problem}. The page tries again.` : '';
     for (const frame of lines.map(line => JSON.parse(line))) {
-      for (const field of ['run', 'begin', 'marks', 'election']) this[field] = frame[field] ?? this[field];
+      for (const field of ['run', 'begin', 'marks', 'election', 'jobReplies']) this[field] = frame[field] ?? this[field];
       if (frame.mark) this.marks = [...this.marks.slice(-999), frame.mark];
-      if ('now' in frame) this.#clockOffset = frame.now - performance.now();
+      if ('now' in frame) this.#setClock(frame);
       if (frame.n) this.newest = momentAfter(this.newest, frame);
     }
+  }
+
+  /**
+   * A frame that arrives late must not set the time back, or a travelling message would jump.
+   * @param {{now: number, run?: string}} frame
+   */
+  #setClock({now, run}) {
+    this.#clockOffset = Math.max(now - performance.now(), run ? -Infinity : this.#clockOffset - DRIFT_MILLIS);
   }
 
   /** The newest time, in milliseconds. */

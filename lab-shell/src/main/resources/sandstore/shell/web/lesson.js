@@ -87,7 +87,7 @@ class Polls {
 
   async #answer(poll, choice) {
     try {
-      await this.#source.call('answer', {poll, choice, voter: this.#voter}, 'POST');
+      await this.#source.call('answer', {poll, choice, voter: this.#voter}, {method: 'POST'});
       this.#chosen[poll] = choice;
       stored('localStorage', 'answer', JSON.stringify(Object.fromEntries(Object.entries(this.#chosen).slice(-5))));
     } catch (error) {

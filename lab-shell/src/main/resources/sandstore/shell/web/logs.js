@@ -24,10 +24,9 @@ function drawLogs(view, actions) {
 function drawLogTable(view, actions, heading) {
   const nodes = nodesOf(view);
   const rows = Object.values(view.entries ?? {}).sort((a, b) => b.first - a.first || b.term - a.term);
-  const questions = row => nodes.some(node => node.commitIndex >= row.first) ? [] : [`why not committed ${row.first}`];
   return scrolling('Logs', h('table', {id: 'logs', class: 'grid'},
     h('tr', {}, h('th', {scope: 'col'}, 'log entry'), nodes.map(heading)),
-    rows.map(row => h('tr', {class: row.diverges ? 'diverges warn' : !row.user && 'bookkeeping dim', onclick: () => showDetails(row.details, actions, questions(row))},
+    rows.map(row => h('tr', {class: row.diverges ? 'diverges warn' : !row.user && 'bookkeeping dim', onclick: () => showDetails(row.details, actions, `entry=${row.first}`)},
       h('td', {}, h('button', {class: 'bare'}, `${row.indexes}${row.diverges ? ' ≠' : ''} ${row.label}`)),
       nodes.map(node => h('td', {}, drawEntry(row.term, row.cells[node.id])))))));
 }

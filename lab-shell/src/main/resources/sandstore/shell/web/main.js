@@ -3,10 +3,11 @@
 
 const FRAME_MILLIS = 1000 / 30;
 const STILL_FRAME_MILLIS = 500;
+const COUNTDOWN_MILLIS = 200;
 
 /** Each view, and the sections of the state that it shows besides the nodes and the cluster. */
 const VIEWS = {
-  Overview: [drawOverview, 'entries', 'chunks', 'story', 'lesson'],
+  Overview: [drawOverview, 'entries', 'chunks', 'story', 'lesson', 'clock'],
   Logs: [drawLogs, 'entries'],
   Messages: [drawMessages, 'messages', 'labels'],
   Chunks: [drawChunks, 'chunks', 'chunkRows'],
@@ -27,7 +28,9 @@ const player = new Player(source);
 const polls = source.isLive && new Polls(source);
 const calm = matchMedia('(prefers-reduced-motion)');
 const drawnFrom = {};
+let runner;
 let actions;
+let gestures;
 let shownView = 'Overview';
 
 /** Whether a part has other inputs than at its last drawing. `merge` keeps unchanged sections identical. */
@@ -43,14 +46,17 @@ function draw() {
   const [drawView, ...sections] = VIEWS[shownView];
   const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, view.cluster, view.nodes, ...sections.map(name => view[name]));
   if (changed('status', view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
-  if (fresh && view.cluster) {
+  if (changed('tabs', shownView, source.newest.view.actions)) {
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
       h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)),
-      actions && nodesOf(view).length > 0 && h('span', {id: 'tools', class: 'row'}, actions.toolbar()));
+      actions && h('span', {id: 'tools', class: 'row'}, actions.offered.general.map(action => actions.button(action))));
+  }
+  if (view.clock) showClock();
+  if (fresh && view.cluster) {
     render($('picture'), nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.'));
   }
-  const moves = changed('motion', mode, actions?.drag?.to, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
-  if ((fresh || moves) && $('dots')) drawMotion(player, actions);
+  const moves = changed('motion', mode, gestures?.drag?.to, pickedMessage(), view.waiting, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
+  if ((fresh || moves) && $('dots')) drawMotion(player, actions, gestures?.drag);
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
   if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
@@ -59,8 +65,24 @@ function draw() {
   if (polls && changed('lesson', lesson)) showLesson(lesson);
   if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
+  runner?.readJobs();
   if (changed('event', moment.e)) document.body.dataset.event = moment.e;
   if (!source.isLive && changed('link', mode === 'paused' && time, shownView)) linkSoon();
+}
+
+/** The top line and the prompt show the present clock, also while the picture shows the past. */
+function showClock() {
+  const {mode, moment: {view}, time} = player;
+  const past = Boolean(source.isLive) && mode !== 'live';
+  const present = source.isLive ? source.newest.view : view;
+  if (changed('clock', past, view.clock, present.clock, present.actions)) {
+    document.body.dataset.time = past ? 'past' : view.clock.state;
+    render($('signs'), past && h('strong', {class: 'sign past'}, '↶ the past'), drawClockSign(present.clock));
+    render($('prompt'), drawClockSign(present.clock));
+    drawClock(view.clock, actions, past);
+  }
+  const counting = view.next?.timers?.length > 0 && Math.floor(time / COUNTDOWN_MILLIS);
+  if (changed('next', past, view.clock, view.next, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
 }
 
 /** Keeps the new text in sight from its start. A viewer, who may not scroll, sees the end. */
@@ -142,11 +164,13 @@ async function start() {
   connectTheme();
   addEventListener('hashchange', followLink);
   await source.open();
-  if (source.mayAct) actions = new Actions(source, player);
-  connectTimeControls(source, player);
-  addEventListener('keydown', event => {
-    if (isShortcut(event)) shownView = Object.keys(VIEWS)[event.key - 1] ?? shownView;
-  });
+  if (source.mayAct) {
+    runner = new CommandRunner(source, () => player.goLive());
+    actions = new Actions(source, runner);
+    gestures = new Gestures(actions);
+  }
+  const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
+  new Keys({...viewKeys, ...connectTimeControls(source, player)}, actions && {actions, line: new CommandLine(source, runner), isPast: () => player.mode !== 'live'});
   await followLink();
   document.querySelector('main').hidden = false;
   animate(performance.now());

@@ -7,7 +7,6 @@ const FLIGHT_MILLIS = 300;
 const NODE_TONES = {dead: 'bad', quarantined: 'bad', paused: 'warn', unreachable: 'warn', starting: 'warn', candidate: 'warn'};
 const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C: 'good', S: 'good'};
 const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
-const HELD_LISTED = 4;
 /** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
 const LANE = 11;
 
@@ -43,8 +42,8 @@ const lineOf = (a, b, style) => h('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, c
 function drawRing(view, actions) {
   const {viewBox, at, frames} = ringLayout(view);
   const nodes = nodesOf(view);
-  const onLink = (a, b) => showDetails(`The link between ${a} and ${b}`, actions, [`cut ${a} <-> ${b}`, `slow ${a} <-> ${b} 200ms`, `heal ${a} <-> ${b}`]);
-  return h('div', {class: 'ring', onpointerdown: event => actions?.beginCut(event)},
+  const onLink = (a, b) => showDetails(`The link between ${a} and ${b}`, actions, `link=${a},${b}`);
+  return h('div', {class: 'ring'},
     h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
       h('g', {}, nodes.map((a, i) => nodes.slice(0, i).filter(b => !areApart(view, a.id, b.id)).map(b =>
         h('g', {onclick: () => onLink(b.id, a.id)}, lineOf(at(a.id), at(b.id), 'faint'), lineOf(at(a.id), at(b.id), 'handle'))))),
@@ -65,23 +64,16 @@ function areApart({cluster, nodes}, ...ends) {
 }
 
 /**
- * @param {string} message the id of a held message, a colon, and its description
- * @param {Actions | undefined} actions
- */
-const showHeld = (message, actions) => showDetails(message, actions, ['deliver', 'drop', 'dup'].map(verb => `${verb} ${message.split(':')[0]}`));
-
-/**
  * @param {{from: string, to: string, text: string, fate: string, held?: string, reason?: string}} call
  * @param {Actions | undefined} actions
  */
 function showCall({from, to, text, fate, held, reason}, actions) {
   const details = `${text} from ${from} to ${to}: ${fate}${reason ? `. ${reason}` : ''}`;
-  if (held) showHeld(`${held}: ${details}`, actions);
-  else showDetails(details, actions, []);
+  showDetails(held ? `${held}: ${details}` : details, actions, held && `held=${held}`);
 }
 
 function drawOverview(view, actions) {
-  const {links, held, siteLinks, sides} = view.cluster;
+  const {links, siteLinks, sides} = view.cluster;
   return [
     h('p', {id: 'state'}, h('strong', {class: view.health.harm && 'bad'}, view.story.state), h('span', {class: 'dim'}, view.story.client)),
     h('div', {class: `together highlight-${view.lesson?.focus}`},
@@ -89,13 +81,11 @@ function drawOverview(view, actions) {
       h('div', {class: 'stored'}, drawLogTable(view, actions, shortHeading), drawChunkTable(view, view.chunks, actions, shortHeading))),
     siteLinks && h('ul', {id: 'site-links'}, [...siteLinks, ...sides.length > 1 ? sides.map(side => `${side.processes.join(', ')}: ${side.title}`) : []].map(line => h('li', {}, line))),
     drawVotes(view.cluster),
-    held.length > 0 && h('p', {id: 'held', class: 'row warn'}, 'The lab holds', held.slice(0, HELD_LISTED).map(message => h('button', {onclick: () => showHeld(message, actions)}, message)),
-      held.length > HELD_LISTED && 'and more: the command "held" lists all'),
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
       view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; at the tick, this node starts an election'],
       links.length > 0 && ['dashed link', 'a fault; with an arrow, only in that direction'],
-      ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'Messages are drawn slower than they are.'),
-    actions && caption('Click a node, link, message, entry or chunk. Drag from node to node to cut a link, or across the picture to cut a partition.'),
+      ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'At full speed, messages are drawn slower than they are.'),
+    actions && view.clock.state === 'running' && caption('Click a node, link, message, entry or chunk. Drag from node to node to cut a link, or across the picture to cut a partition.'),
   ];
 }
 
@@ -122,11 +112,26 @@ function drawNode(node, place, actions, labels) {
   const tone = NODE_TONES[node.state];
   return h('g', {
       id: node.id, class: `node ${node.leads ? 'leads' : tone ?? 'accent'}`, transform: translate(place),
-      role: 'img', 'aria-label': [node.id, ...facts, ...labels].filter(Boolean).join(', '), ...actions?.onNode(node.id),
+      role: 'img', 'aria-label': [node.id, ...facts, ...labels].filter(Boolean).join(', '), ...actions && nodeButton(node.id, actions),
     },
     h('rect', {class: tone ? 'box dashed' : 'box', x: -BOX.width / 2, y: -BOX.height / 2, rx: 10, ...BOX}),
     h('text', {class: 'name', y: -21}, `${node.sign} ${node.id}`),
     rows.map((fact, i) => h('text', {class: faults.includes(fact) ? 'fact condition' : 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
+}
+
+/**
+ * The attributes that make a node a button.
+ * @param {string} id
+ * @param {Actions} actions
+ */
+function nodeButton(id, actions) {
+  const open = () => actions.open(`${id} now: ${source.newest.view.nodes[id]?.state ?? 'gone'}`, `node=${id}`);
+  const onkeydown = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    open();
+  };
+  return {role: 'button', tabindex: 0, 'data-object': `node=${id}`, onclick: open, onkeydown};
 }
 
 /** The same fault in both directions is one link. */
@@ -159,22 +164,41 @@ function drawVotes({election, voters}) {
 }
 
 /** Draws what moves, and the words that it must not cover. It has its own layer, so the rest is not painted again. */
-function drawMotion(player, actions) {
+function drawMotion(player, actions, drag) {
   const {view} = player.moment;
   const {at} = ringLayout(view);
-  const calls = [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})];
+  const still = isStill(player.mode);
+  const waiting = flights(view, player.time, !still && !calm.matches);
+  const picked = pickedMessage() ?? (view.clock.state !== 'slow' && view.next?.messages?.[0]);
+  // While the clock is stopped or slow, only the messages that wait for it are on their way.
+  const calls = view.clock.state !== 'running' ? [] : [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})].filter(call => !call.fate.endsWith('held'));
   render($('dots'),
-    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), player.time - view.heard?.[node.id], view.timeouts?.[node.id]))),
-    h('g', {}, calls.map(call => drawDot(call, isStill(player.mode) ? stillProgress(call, player) : progress(call, player), at, actions))),
+    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), silenceOf(node, view, player.time), view.timeouts?.[node.id]))),
+    h('g', {}, calls.map(call => drawCallDot(call, still ? stillProgress(call, player) : progress(call, player), at, actions))),
+    h('g', {}, waiting.map(flight => drawFlight(flight, Boolean(picked) && flight.id === picked, at, player.mode === 'live' ? actions : undefined))),
     h('g', {}, faultyLinks(view).map(link => drawFault(link, at))),
-    actions?.drag && lineOf(actions.drag.start ?? at(actions.drag.from), actions.drag.to, 'bad dashed'));
+    drag && lineOf(drag.start, drag.to, 'bad dashed'));
+}
+
+/** The id of the message that the user points at in the list. */
+const pickedMessage = () => ($('next').querySelector('li:has(:focus-visible)') ?? $('next').querySelector('li:hover'))?.dataset.message;
+
+/**
+ * For how many milliseconds of the cluster's clock a follower has had no heartbeat.
+ * @param {{id: string, timeout: number}} node
+ * @param {any} view
+ * @param {number} time of the page
+ */
+function silenceOf({id, timeout}, view, time) {
+  const due = view.electionsDue?.[id];
+  return clusterTime(view.clock, time) - (due === undefined ? view.heard?.[id] : due - (view.timeouts?.[id] || timeout));
 }
 
 function drawTimer(node, place, silence, ownTimeout) {
   const tick = 50 * (ownTimeout || node.timeout) / node.timeout;
   const width = Math.round(Math.min(100, Math.max(0, 50 * silence / node.timeout))) || 0;
-  return h('g', {transform: translate(place), class: width > tick ? 'bad' : 'dim'},
-    h('path', {d: `M-50 32h100M${tick - 50} 28v8`}), h('rect', {class: 'solid', x: -50, y: 30, height: 4, width}));
+  return h('g', {transform: translate(place), class: width > tick ? 'bad' : width > tick / 2 ? 'warn' : 'dim'},
+    h('path', {d: `M-50 32h100M${tick - 50} 26v12`}), h('rect', {class: 'solid', x: -50, y: 29, height: 6, width}));
 }
 
 /** How far a call was seen to get: 0 to 1 is the request's way, 1 to 2 the reply's. */
@@ -183,9 +207,7 @@ function reach(call) {
 }
 
 /** Where the dot of a call is; undefined if it has none now. */
-function progress(call, {time, speed, moment}) {
-  // A held message ends without an event when its node dies.
-  if (call.fate.endsWith('held') && call.letter !== 'H' && moment.view.cluster.held.length) return reach(call);
+function progress(call, {time, speed}) {
   const flight = FLIGHT_MILLIS * Math.min(1, speed);
   const age = time - call.t;
   const request = Math.max(flight, call.delay);
@@ -200,18 +222,45 @@ function stillProgress(call, player) {
   return progress(call, player) === undefined ? undefined : call.fate === 'open' && !call.received ? 0.5 : reach(call);
 }
 
-function drawDot(call, way, at, actions) {
+function drawCallDot(call, way, at, actions) {
   if (way === undefined) return false;
   const reply = way > 1;
   const small = call.letter === 'H';
   const lost = /lost|failed/.test(call.fate) && way >= reach(call);
-  const word = call.fate.endsWith('held') ? 'held' : reply && /yes|no/.test(call.fate) ? call.fate : small ? '' : call.letter;
-  const [a, b] = [at(call.from), at(call.to)];
-  const {x, y} = between(a, b, reply ? 2 - way : way);
-  const aside = word ? LANE / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
+  const word = reply && /yes|no/.test(call.fate) ? call.fate : small ? '' : call.letter;
+  const [from, to] = reply ? [call.to, call.from] : [call.from, call.to];
+  return drawDot({from, to, reply, lost, word, letter: call.letter, part: reply ? way - 1 : way, lane: 0}, at, !small && {onclick: () => showCall(call, actions)});
+}
+
+/**
+ * @param {Flight} flight
+ * @param {boolean} picked whether the user points at it, or else the next step delivers it
+ * @param {(id: string) => {x: number, y: number}} at
+ * @param {Actions | undefined} actions
+ */
+function drawFlight(flight, picked, at, actions) {
+  const {id, text, name} = flight;
+  const handlers = id && {'data-message': id, ...actions?.onMessage(id, text) ?? {onclick: () => showMenu(`${id}: ${text}`)}};
+  const [a, b] = [at(flight.from), at(flight.to)];
+  const left = b.y > a.y + 1; // the side of its lane
+  const label = Math.abs(b.y - a.y) > 1 ? {class: `halo ${left ? 'leftward' : 'rightward'}`, x: left ? -23 : 23, y: 4} : {class: 'halo', y: b.x > a.x ? 44 : -36};
+  return drawDot(flight, at, handlers, h('circle', {r: 19, class: picked ? 'target picked' : 'target'}), picked && h('text', label, name));
+}
+
+/**
+ * @param {Pick<Flight, 'from' | 'to' | 'reply' | 'lost' | 'word' | 'letter' | 'part' | 'lane'>} message
+ * @param {(id: string) => {x: number, y: number}} at
+ * @param {object | false | undefined} handlers without them, a click goes to what is below the dot
+ * @param {Child[]} more
+ */
+function drawDot({from, to, reply, lost, word, letter, part, lane}, at, handlers, ...more) {
+  const [a, b] = [at(from), at(to)];
+  const {x, y} = between(a, b, part);
+  const aside = word ? LANE * (1 + 2 * lane) / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
   const r = lost ? 0 : word ? 7 + 2.5 * word.length : 3.5;
-  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], 'pointer-events': small ? 'none' : 'all', onclick: () => showCall(call, actions), transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
-    h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${reply ? degrees(b, a) : degrees(a, b)})`}),
+  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[letter], 'pointer-events': handlers ? 'all' : 'none', ...handlers, transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
+    h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${degrees(a, b)})`}),
     h('circle', {r, class: reply ? 'hollow' : 'solid'}),
-    h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word));
+    h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word),
+    more);
 }

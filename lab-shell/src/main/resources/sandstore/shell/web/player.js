@@ -55,11 +55,6 @@ class Player {
     if (this.#source.isLive) Object.assign(this, {mode: 'live', walk: [], speed: 1, problem: ''});
   }
 
-  setSpeed(speed) {
-    this.speed = speed;
-    if (this.mode === 'live') this.mode = 'playing';
-  }
-
   togglePause() {
     if (this.mode !== 'paused') {
       this.mode = 'paused';

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The controls of time: the slider with its marks, the buttons, and the sentence of the shown moment.
+// The controls of the past: the slider with its marks, the buttons, and the sentence of the shown moment.
 
 const MARKS = {election: ['★', 'accent'], fault: ['▲', 'warn'], failed: ['✖', 'bad'], note: ['✎', 'good']};
 const NOTE_MILLIS = 4000;
 
+/** Connects the buttons, and returns what their keys do. */
 function connectTimeControls(source, player) {
   const clicks = {
     back: () => player.step(-1),
@@ -14,19 +15,12 @@ function connectTimeControls(source, player) {
   };
   for (const id in clicks) $(id).onclick = clicks[id];
   $('live').hidden = !source.isLive;
-  $('speed').onchange = () => player.setSpeed(+$('speed').value);
+  $('speed').onchange = () => player.speed = +$('speed').value;
   $('slider').oninput = () => player.seek(Math.min(source.end, Math.round(1000 * $('slider').value)));
   // Hundreds of marks are one stop of the Tab key.
   $('marks').onkeydown = ({key, target}) => ({ArrowLeft: target.previousSibling, ArrowRight: target.nextSibling})[key]?.focus();
-  addEventListener('keydown', event => {
-    const action = clicks[{',': 'back', ' ': 'play', '.': 'forward', l: 'live', w: 'walk'}[event.key]];
-    if (!action || !isShortcut(event) || (event.key === ' ' && event.target.closest('button, [role=button]'))) return;
-    event.preventDefault();
-    action();
-  });
+  return {',': clicks.back, ' ': clicks.play, '.': clicks.forward, l: clicks.live, w: clicks.walk};
 }
-
-const isShortcut = event => !(event.ctrlKey || event.metaKey || event.altKey || event.target.closest('#line, select, dialog'));
 
 function drawTime(source, player) {
   const {begin, end} = source;
@@ -35,10 +29,11 @@ function drawTime(source, player) {
   if (!$('slider').matches(':active')) $('slider').value = time / 1000;
   $('slider').ariaValueText = mode === 'live' ? 'now' : seconds(time);
   $('speed').value = player.speed;
+  $('speed').hidden = mode === 'live'; // it would be mistaken for the speed of the cluster's clock
   $('walk').disabled = !source.election.length;
   $('live').setAttribute('aria-pressed', mode === 'live');
-  render($('play'), mode === 'paused' ? 'Play' : 'Pause');
-  render($('clock'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
+  render($('play'), mode === 'paused' ? 'Play' : mode === 'live' ? 'Look back' : 'Pause');
+  render($('position'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
   render($('says'), captions(source, player).filter(Boolean).join('\n'));
   render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map((mark, i, all) => {
     const [sign, tone] = MARKS[mark.kind];
@@ -52,7 +47,7 @@ function drawTime(source, player) {
 function captions(source, {mode, moment, time, walk, problem}) {
   const notes = source.marks.filter(mark => mark.kind === 'note' && time >= mark.t && time < mark.t + NOTE_MILLIS);
   const step = walk.includes(moment.n) ? `Step ${walk.indexOf(moment.n) + 1} of ${walk.length}` : `Event e${moment.e}`;
-  const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'The picture is paused. The cluster keeps running.';
+  const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'You look at the past. That does not affect the cluster.';
   return [problem || (isStill(mode) && sentence), ...notes.map(note => `✎ ${note.text}`)];
 }
 

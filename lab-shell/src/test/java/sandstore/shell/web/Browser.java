@@ -13,6 +13,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.interactions.PointerInput;
 import org.openqa.selenium.interactions.PointerInput.Origin;
 import org.openqa.selenium.interactions.Sequence;
@@ -67,8 +68,16 @@ public final class Browser implements AutoCloseable {
     return driver.findElement(By.cssSelector(selector));
   }
 
+  /** Presses keys, wherever the focus is. */
+  void press(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
+
+  /** Waits until the button is enabled, and clicks it. */
   void click(String button) {
-    driver.findElement(By.xpath("//button[starts-with(., '" + button + "')]")).click();
+    driver
+        .findElement(By.xpath("//button[not(@disabled) and starts-with(., '" + button + "')]"))
+        .click();
   }
 
   /** The value of an expression in the page, as text. */

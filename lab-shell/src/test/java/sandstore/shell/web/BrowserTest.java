@@ -92,9 +92,9 @@ final class BrowserTest {
   }
 
   private static void lookBack(Browser browser, WebLab web) throws IOException {
-    browser.click("Pause");
+    browser.click("Look back");
     long paused = assertSameAsTerminal(browser, web);
-    browser.click("Back");
+    browser.click("Earlier");
     eventually(() -> assertThat(assertSameAsTerminal(browser, web)).isLessThan(paused));
     // Both clicks at once: the page goes on by itself after two seconds.
     browser.value("$('walk').click(), $('play').click()");

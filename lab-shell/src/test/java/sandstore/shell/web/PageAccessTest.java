@@ -31,6 +31,8 @@ final class PageAccessTest {
               "GET /web/past?t=0",
               "GET /web/access",
               "GET /web/complete",
+              "GET /web/actions",
+              "GET /web/jobs",
               "POST /web/run",
               "POST /web/answer")) {
         assertThat(send(at, request, "")).startsWith("HTTP/1.1 401");
@@ -58,6 +60,12 @@ final class PageAccessTest {
           .startsWith("HTTP/1.1 403");
       assertThat(send(at, "POST /web/run", key(web.looking)))
           .contains("403", "read-only; nothing ran");
+      for (String request : List.of("GET /web/actions", "GET /web/jobs?from=0&to=1")) {
+        assertThat(send(at, request, key(at))).contains("200 OK");
+        assertThat(send(at, request, key(web.looking))).startsWith("HTTP/1.1 403");
+        assertThat(send(at, request.replaceFirst("\\?.*|$", "?entry=x"), key(at)))
+            .startsWith("HTTP/1.1 400");
+      }
       assertThat(send(at, "GET /web/past?t=0&run=earlier", key(at)))
           .contains("410", "that moment is gone");
       assertThat(send(at, "GET /web/past?t=x", key(at))).startsWith("HTTP/1.1 400");

@@ -38,6 +38,9 @@ final class PageTouchTest {
       web.ok(EQUAL_LOGS);
       diverge(browser);
       repair(browser);
+      web.ok("skew node1 +5s");
+      browser.click("Heal all");
+      browser.find("#do-heal:disabled");
       deliver(browser);
       turnPages(browser, web);
       assertThat(browser.errors()).isEmpty();
@@ -82,13 +85,12 @@ final class PageTouchTest {
   }
 
   private static void deliver(Browser browser) {
-    browser.click("Hold Raft");
+    browser.find("#line").sendKeys("hold raft", Keys.ENTER);
     browser.awaitText("#output", "held from now on");
     browser.click("Write a file");
-    browser.find("#held button").sendKeys(Keys.ENTER);
-    browser.click("deliver node");
+    browser.find("#next .pick").sendKeys(Keys.ENTER);
     browser.awaitText("#output", "delivered");
-    browser.click("Release");
+    browser.click("Release messages");
     browser.awaitText("#state", "/file2", "committed → OK");
   }
 

@@ -17,7 +17,10 @@ public final class EventSection implements PageSection {
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
     Event e = event.event();
-    if (listed && (EventList.notable(e) || e.hasOperationOk() || e.hasPreVoteStarted())) {
+    // A step has its sentence below the picture, and would hide the events that it causes.
+    if (listed
+        && !e.hasClockStepped()
+        && (EventList.notable(e) || e.hasOperationOk() || e.hasPreVoteStarted())) {
       String tone = EventList.ink(e).name().toLowerCase(Locale.ROOT);
       EventGroup group = grouping.add(event);
       String text = group.size() == 1 ? sentence(e) : group.sentence();

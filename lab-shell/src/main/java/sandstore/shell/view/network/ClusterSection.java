@@ -5,6 +5,7 @@ import static sandstore.wire.NodeId.names;
 
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ import sandstore.wire.NodeId;
 public final class ClusterSection implements PageSection {
   private static final int MAX_HELD = 50;
 
+  /** When each node has last heard a leader, if that was after the last frame. */
+  private final Map<String, Long> heardNanos = new HashMap<>();
+
   private ClusterView shown = ClusterView.EMPTY;
 
   @Override
@@ -45,7 +49,7 @@ public final class ClusterSection implements PageSection {
           event.event().getElectionTimerReset().getTimeoutMillis());
     }
     if (HeartbeatAges.fromLeader(event.event(), Map.of())) {
-      state.set("heard", event.event().getNode(), state.millis(event.receivedNanos()));
+      heardNanos.put(event.event().getNode(), event.receivedNanos());
     }
   }
 
@@ -59,6 +63,9 @@ public final class ClusterSection implements PageSection {
         state.set("nodes", node.id().name(), node(node));
       }
     }
+    heardNanos.forEach(
+        (node, at) -> state.set("heard", node, state.millis(view.clock().clusterNanos(at))));
+    heardNanos.clear();
     shown = view;
     state.replace("cluster", cluster(view));
   }

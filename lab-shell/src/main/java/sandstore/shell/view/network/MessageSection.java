@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
+import sandstore.proto.HeldFate;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
@@ -37,11 +38,15 @@ public final class MessageSection implements PageSection {
   private final Map<Key, Listed> heartbeats = new LinkedHashMap<>();
   private final Map<String, Long> heartbeatCounts = new HashMap<>();
 
-  /** Whether the event belongs to a heartbeat, or to the timer that a heartbeat resets. */
+  /** Whether the event belongs to a heartbeat, or to the timers that a heartbeat resets. */
   public static boolean isHeartbeat(Event event) {
     return switch (event.getKindCase()) {
       case RPC_SENT, RPC_RECEIVED, RPC_ANSWERED, RPC_DROPPED, RPC_FAILED -> !RpcCall.notable(event);
-      case ELECTION_TIMER_RESET -> true;
+      case RPC_HELD -> event.getRpcHeld().getRoutine();
+      case RPC_RELEASED ->
+          event.getRpcReleased().getMessage().getRoutine()
+              && event.getRpcReleased().getFate() != HeldFate.DROPPED;
+      case ELECTION_TIMER_RESET, TIMERS_LISTED -> true;
       default -> false;
     };
   }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
@@ -31,6 +32,8 @@ public final class RemoteLine {
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
   private boolean closed;
   private boolean asText;
+  private boolean finished;
+  private Consumer<String> later = text -> {};
 
   RemoteLine(Lab lab, Exchange exchange) {
     this.lab = lab;
@@ -39,10 +42,14 @@ public final class RemoteLine {
 
   /**
    * Runs a line with the key that may act. Each result has the lines that a terminal would show.
+   *
+   * @param later gets the text of each reply that a job gives after the answer, on the job's thread
    */
-  public static void runAsText(Lab lab, Exchange exchange) throws IOException {
+  public static void runAsText(Lab lab, Exchange exchange, Consumer<String> later)
+      throws IOException {
     RemoteLine line = new RemoteLine(lab, exchange);
     line.asText = true;
+    line.later = later;
     line.run(false);
   }
 
@@ -111,7 +118,12 @@ public final class RemoteLine {
   }
 
   private synchronized void collect(Reply reply) {
-    if (!closed && reply instanceof Reply.Result result && !result.kind().equals("failure")) {
+    if (!(reply instanceof Reply.Result result) || result.kind().equals("failure")) {
+      return;
+    }
+    if (finished) {
+      later.accept(String.valueOf(result.fields().get("text")));
+    } else if (!closed) {
       byte[] line = RestApi.line(result);
       closed = answer.size() + line.length > MAX_ANSWER_BYTES;
       answer.writeBytes(
@@ -123,9 +135,9 @@ public final class RemoteLine {
     }
   }
 
-  /** Later replies, which come from jobs, are dropped. */
+  /** Later replies, which come from jobs, are not in the answer. */
   private synchronized byte[] finish(CommandResult result) {
-    closed = true;
+    finished = true;
     if (result.status() != 0) {
       answer.writeBytes(RestApi.line(result.result()));
     }

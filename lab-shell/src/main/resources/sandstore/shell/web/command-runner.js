@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Sends command lines to the lab, and shows each line with its replies.
+/* global $, render */
+/* exported CommandRunner */
+
+/**
+ * The part of `LabSource` that commands need.
+ * @typedef {object} LabConnection
+ * @property {(path: string, query: Record<string, string>, options?: RequestInit) => Promise<Response>} call
+ * @property {(line: string) => Promise<Record<string, string>[]>} execute
+ * @property {{view: {actions?: GeneralActions, clock?: ClockState}}} newest
+ * @property {number} jobReplies how many replies the jobs of all pages have given
+ */
+
+const OUTPUT_CHARACTERS = 20000;
+/** A browser opens six connections. The frames, the completions and the clock need one each. */
+const MAX_RUNNING = 3;
+
+class CommandRunner {
+  /** @type {string[]} */
+  history = [];
+  #source;
+  #onRun;
+  #output = '';
+  #running = 0;
+  /** @type {number | undefined} */
+  #jobRepliesRead;
+  #readsJobs = false;
+
+  /**
+   * @param {LabConnection} source
+   * @param {() => void} onRun is called before each line is sent
+   */
+  constructor(source, onRun) {
+    this.#source = source;
+    this.#onRun = onRun;
+  }
+
+  /**
+   * Runs a line at once.
+   * @param {string} line
+   */
+  async run(line) {
+    if (line !== this.history.at(-1)) this.history.push(line);
+    // The running commands may be waiting for the clock, so they must not keep it from starting.
+    if (this.#running >= MAX_RUNNING + (/^clock\b/.test(line) ? 2 : 0)) {
+      this.print(`› ${line}`, `It did not run: ${this.#running} commands are still running.`);
+      return;
+    }
+    this.#onRun();
+    this.#jobRepliesRead ??= this.#source.jobReplies;
+    this.#running++;
+    this.print(`› ${line}`);
+    /** @type {Record<string, string>[]} */
+    const replies = await this.#source.execute(line).catch(() => [{outcome: 'unknown', message: 'The lab did not answer. The command may have happened.'}]);
+    this.#running--;
+    if (line === 'clear') this.#output = '';
+    // The lesson's own text stands in its panel.
+    this.print(...replies.filter(reply => reply.kind !== 'lesson').flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]));
+  }
+
+  /** Prints the replies that jobs have given since the last call. */
+  async readJobs() {
+    const [from, to] = [this.#jobRepliesRead, this.#source.jobReplies];
+    if (from === undefined || from === to || this.#readsJobs) return;
+    this.#readsJobs = true;
+    this.#jobRepliesRead = to;
+    this.print(...await this.#source.call('jobs', {from: String(from), to: String(to)}).then(response => response.json())
+      .catch(() => ['The reply of a job did not arrive. The command "jobs" shows its result.']));
+    this.#readsJobs = false;
+  }
+
+  /** @param {string[]} texts */
+  print(...texts) {
+    this.#output = [this.#output, ...texts].filter(Boolean).join('\n').slice(-OUTPUT_CHARACTERS);
+    render($('output'), this.#output, this.#running > 0 && '\nrunning …');
+    $('output').scrollTop = $('output').scrollHeight;
+  }
+}

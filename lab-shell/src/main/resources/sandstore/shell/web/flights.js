@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// Computes where the messages are that wait, or that travel in slow motion.
+/* global clusterTime */
+/* exported flights */
+
+/**
+ * WaitingSection.java describes the fields.
+ * @typedef {object} WaitingMessage
+ * @property {string} from
+ * @property {string} to
+ * @property {string} text
+ * @property {string} name
+ * @property {string} letter
+ * @property {string} word
+ * @property {boolean} reply
+ * @property {number} [sent]
+ * @property {number} [due]
+ */
+/** @typedef {WaitingMessage & {t: number, lost: boolean}} ReleasedMessage */
+/**
+ * A message on its link. `part` goes from 0 at the sender to 1 at the receiver. Messages that would cover each other get different lanes.
+ * @typedef {WaitingMessage & {id?: string, part: number, lane: number, lost?: boolean}} Flight
+ */
+
+/** A message waits a little outside its sender's box. */
+const FIRST_PART = 0.18;
+const ARRIVAL_MILLIS = 350;
+const LOSS_MILLIS = 1200;
+const LAST_LANE = 3;
+
+/**
+ * @param {{clock: ClockState, waiting?: Record<string, WaitingMessage>, released?: Record<string, ReleasedMessage>}} view
+ * @param {number} time of the page, in milliseconds
+ * @param {boolean} moving whether a delivered message glides to its receiver
+ */
+function flights({clock, waiting = {}, released = {}}, time, moving) {
+  const now = clusterTime(clock, time);
+  /** @type {Flight[]} */
+  const all = [];
+  for (const [id, message] of Object.entries(waiting)) {
+    const part = partAt(message, now);
+    const near = all.filter(other => other.from === message.from && other.to === message.to && Math.abs(other.part - part) < FIRST_PART);
+    all.push({...message, id, part, lane: Math.min(LAST_LANE, near.length)});
+  }
+  for (const message of Object.values(released)) {
+    const age = Math.max(0, time - message.t);
+    const part = partAt(message, clusterTime(clock, message.t));
+    if (message.lost && age < LOSS_MILLIS) all.push({...message, part, lane: 0});
+    else if (moving && age < ARRIVAL_MILLIS && part < 1) all.push({...message, part: part + (1 - part) * age / ARRIVAL_MILLIS, lane: 0});
+  }
+  return all;
+}
+
+/**
+ * @param {WaitingMessage} message
+ * @param {number} now cluster time
+ */
+function partAt({sent = 0, due = 0}, now) {
+  const travelled = due > sent ? Math.max(0, Math.min(1, (now - sent) / (due - sent))) : 0;
+  return FIRST_PART + (1 - FIRST_PART) * travelled;
+}
