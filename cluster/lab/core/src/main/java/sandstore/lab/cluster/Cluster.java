@@ -220,8 +220,13 @@ public final class Cluster implements AutoCloseable {
               home, config.endpoints(), spawner, config.start(), config.elections(), parts);
         };
     ClusterClock clock = LocalClock.create(home);
-    return new Cluster(config, token, clock, stateFile, local, listeners, unknownOutcomes)
-        .open(progress);
+    try {
+      return new Cluster(config, token, clock, stateFile, local, listeners, unknownOutcomes)
+          .open(progress);
+    } catch (IOException | RuntimeException e) {
+      LocalClock.remove(clock, home);
+      throw e;
+    }
   }
 
   /**

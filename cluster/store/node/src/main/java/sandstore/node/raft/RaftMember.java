@@ -11,7 +11,9 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.google.common.math.LongMath;
 import java.io.IOException;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -287,10 +289,12 @@ final class RaftMember {
     return new NamedTimer(kind, "", TimeUnit.MILLISECONDS.toNanos(dueMillis));
   }
 
-  /** Converts one of JRaft's time stamps. */
+  /**
+   * Converts one of JRaft's time stamps. It rounds up, or JRaft could ignore a timeout as early.
+   */
   private long inClusterTime(long realMillis) {
-    return TimeUnit.NANOSECONDS.toMillis(
-        clock.clusterNanosAt(TimeUnit.MILLISECONDS.toNanos(realMillis)));
+    long nanos = clock.clusterNanosAt(TimeUnit.MILLISECONDS.toNanos(realMillis));
+    return LongMath.divide(nanos, TimeUnit.MILLISECONDS.toNanos(1), RoundingMode.CEILING);
   }
 
   /** Delays this node's own election, so that the other candidate can win. */

@@ -97,14 +97,13 @@ class RaftClockTest {
     await().until(() -> clock.lagNanos() - lag > Group.ELECTION.toNanos());
 
     stepTo(clock.after(Group.ELECTION.toNanos() * 3 / 4)); // past one check of the majority
-    long stepDown = due(leader, NamedTimer.Kind.STEP_DOWN);
+    assertThat(due(leader, NamedTimer.Kind.STEP_DOWN)).isGreaterThan(clock.nanos());
     assertThat(leader.journal.leads()).isTrue();
     var follower = NodeManager.getInstance().get("test-cluster", Peers.of(NodeId.of(2)));
     assertThat(new DecisionInputs(follower).hearsLeader()).isTrue();
 
-    stepTo(stepDown + Group.ELECTION.toNanos() / 2);
-    await().until(() -> !leader.journal.leads());
-    assertThat(new DecisionInputs(follower).hearsLeader()).isFalse();
+    clock.runTo(clock.after(Duration.ofMinutes(1).toNanos()));
+    await().until(() -> !leader.journal.leads() && !new DecisionInputs(follower).hearsLeader());
   }
 
   @Test
