@@ -63,6 +63,13 @@ final class CombinedViewTest {
   }
 
   @Test
+  void onlyAFaultyLinkCanBeHealed() {
+    assertThat(press(Scene.five(), "lh").mode()).isEqualTo(Mode.LOOKING);
+    assertThat(press(Scene.five().slow("node2", "node1", 50), "lh").interaction().command())
+        .isEqualTo("heal node1 <-> node2");
+  }
+
+  @Test
   void theSelectionStaysOnItsEntry() {
     Scene scene = Stories.calm();
     ViewOptions options = press(scene, "2hh");
@@ -138,6 +145,7 @@ final class CombinedViewTest {
             Stories.shared(),
             Stories.struck(),
             Stories.held(),
+            Stories.stopped(15),
             Stories.crowd(7),
             Stories.crowd(15),
             Stories.partition().inSites())) {

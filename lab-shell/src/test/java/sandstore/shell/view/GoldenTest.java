@@ -76,6 +76,9 @@ class GoldenTest {
       all.add(Arguments.of(story, "all", "80x24", "unicode"));
     }
     all.add(Arguments.of("partition", "all", "140x45", "ascii"));
+    all.add(Arguments.of("stopped", "all", "80x24", "unicode"));
+    all.add(Arguments.of("stopped", "overview", "80x24", "unicode"));
+    all.add(Arguments.of("slow", "all", "80x24", "ascii"));
     return all.stream();
   }
 
@@ -123,6 +126,8 @@ class GoldenTest {
       case "election" -> Stories.election();
       case "partition" -> Stories.partition();
       case "shared" -> Stories.shared();
+      case "stopped" -> Stories.stopped(3);
+      case "slow" -> Stories.stopped(5).clock(0.01).after(1_000);
       case "held" -> Stories.held();
       case "unsafe" -> Stories.calm().unsafe(SafetySetting.FSYNC, SafetySetting.READS);
       case "struck" -> Stories.struck();

@@ -17,6 +17,7 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkStarted;
 import sandstore.proto.ChunkState;
 import sandstore.proto.ChunkStored;
+import sandstore.proto.ClockChanged;
 import sandstore.proto.CommitAdvanced;
 import sandstore.proto.ContentsSurveyed;
 import sandstore.proto.ElectionStarted;
@@ -37,6 +38,7 @@ import sandstore.proto.NodeState;
 import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
 import sandstore.proto.PeerSuspected;
+import sandstore.proto.PendingTimer;
 import sandstore.proto.ReplicaRepaired;
 import sandstore.proto.ReplicationCounted;
 import sandstore.proto.ReplicatorMoved;
@@ -53,6 +55,7 @@ import sandstore.proto.Sites;
 import sandstore.proto.SurveyStamp;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
+import sandstore.proto.TimersListed;
 import sandstore.proto.VoteCast;
 import sandstore.wire.NodeId;
 
@@ -71,7 +74,7 @@ public final class Scene {
     return of(5);
   }
 
-  /** The same with further nodes, which are learners. */
+  /** The same with another number of nodes. Those after the fifth are learners. */
   static Scene of(int size) {
     List<String> names = IntStream.rangeClosed(1, size).mapToObj(n -> "node" + n).toList();
     Scene scene = new Scene();
@@ -95,8 +98,8 @@ public final class Scene {
               .addTerms(TermRun.newBuilder().setFirst(1).setTerm(1))
               .setCommitIndex(4)
               .setAppliedIndex(4)
-              .addAllVoters(names.subList(0, 5))
-              .addAllLearners(names.subList(5, size))
+              .addAllVoters(names.subList(0, Math.min(5, size)))
+              .addAllLearners(names.subList(Math.min(5, size), size))
               .setElectionTimeoutMillis(1000)
               .setUptoSequence(1);
       scene.node(node, Event.newBuilder().setNodeState(state));
@@ -454,5 +457,46 @@ public final class Scene {
     } catch (TextFormat.ParseException e) {
       throw new IllegalArgumentException(text, e);
     }
+  }
+
+  /** The clock runs at this rate from now on; 0 stops it. */
+  Scene clock(double rate) {
+    return lab(
+        Event.newBuilder()
+            .setClockChanged(
+                ClockChanged.newBuilder()
+                    .setRate(rate)
+                    .setNanos(nanos)
+                    .setClusterNanos(clusterNanos(0))));
+  }
+
+  /** Entry 5 leaves node1, and needs 20 ms of the cluster's time. */
+  Scene travels(long number, String to) {
+    return node(
+        "node1",
+        Event.newBuilder()
+            .setRpcHeld(
+                message(number, number, "node1", to, false).toBuilder()
+                    .setForClock(true)
+                    .setSentNanos(clusterNanos(0))
+                    .setDueNanos(clusterNanos(20))));
+  }
+
+  /** A node has one more timer. */
+  Scene timer(String node, String kind, long millis) {
+    return lab(
+        Event.newBuilder()
+            .setTimersListed(
+                TimersListed.newBuilder()
+                    .addAllTimers(view.clock().timers())
+                    .addTimers(
+                        PendingTimer.newBuilder()
+                            .setNode(node)
+                            .setKind(kind)
+                            .setDueNanos(clusterNanos(millis)))));
+  }
+
+  private long clusterNanos(long inMillis) {
+    return view.clock().clusterNanos(nanos) + inMillis * MILLI;
   }
 }

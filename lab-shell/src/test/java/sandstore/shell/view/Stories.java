@@ -154,4 +154,17 @@ public final class Stories {
         .sent(2, "node2", "node5", "RequestVote", 2)
         .dropped(2, "node2", "node5", "RequestVote");
   }
+
+  /** The clock is stopped, and entry 5 is on its way to each follower. */
+  static Scene stopped(int nodes) {
+    Scene scene =
+        Scene.of(nodes).clock(0).appended("node1", 5, 5, 1).timer("node1", "HEARTBEAT", 80);
+    for (int n = 2; n <= nodes; n++) {
+      scene
+          .reports("node" + n, "election_timer_reset { timeout_millis: 1300 }")
+          .timer("node" + n, "ELECTION", 500 + 100L * n)
+          .travels(n, "node" + n);
+    }
+    return scene.reports("lab", "clock_stepped { sentence: 'node1 appends entry 5' }");
+  }
 }

@@ -2,6 +2,7 @@
 package sandstore.shell.view.combined;
 
 import com.google.common.collect.Iterables;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -55,7 +56,10 @@ final class ClientStory {
   private final Map<Integer, Set<String>> sending = new HashMap<>();
 
   private ChunkSent lastChunk = ChunkSent.getDefaultInstance();
-  private int stored;
+
+  /** The positions of the stored chunks. A retry can store a chunk twice. */
+  private final BitSet stored = new BitSet();
+
   private long index;
   private long term;
 
@@ -72,7 +76,7 @@ final class ClientStory {
         && event.getChunkStored().getId().getUpload().equals(lastChunk.getId().getUpload())) {
       Set<String> nodes = sending.get(event.getChunkStored().getId().getIndex());
       if (nodes != null && nodes.remove(event.getNode()) && nodes.isEmpty()) {
-        stored++;
+        stored.set(event.getChunkStored().getId().getIndex());
       }
     } else if (event.hasEntriesAppended() && !hasEnded()) {
       EntriesAppended added = event.getEntriesAppended();
@@ -97,7 +101,7 @@ final class ClientStory {
       end = Event.getDefaultInstance();
       lastChunk = ChunkSent.getDefaultInstance();
       sending.clear();
-      stored = 0;
+      stored.clear();
       index = 0;
     } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
       lastChunk = event.getChunkSent();
@@ -147,7 +151,7 @@ final class ClientStory {
     int chunks = Math.max(sending.size(), lastChunk.getChunks());
     if (chunks > 0) {
       steps.add(
-          (end.hasOperationOk() || index > 0 ? "" : stored + " of ")
+          (end.hasOperationOk() || index > 0 ? "" : stored.cardinality() + " of ")
               + EventSentence.count(chunks, "chunk")
               + " stored");
     }
@@ -178,7 +182,7 @@ final class ClientStory {
         name,
         "… waiting",
         Ink.WARN,
-        index == 0 && lastChunk.getChunks() > 0 ? (double) stored / chunks : -1,
+        index == 0 && lastChunk.getChunks() > 0 ? (double) stored.cardinality() / chunks : -1,
         steps.add("…").toString());
   }
 }

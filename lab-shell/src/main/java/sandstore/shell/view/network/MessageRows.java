@@ -92,6 +92,9 @@ public final class MessageRows {
 
   private static String replyLabel(RpcHeld reply) {
     RpcDetail detail = reply.getDetail();
+    if (!detail.getFailure().isEmpty()) {
+      return reply.getKind() + " error";
+    }
     String vote = detail.getGranted() ? "yes" : "no";
     return switch (detail.getTerm() == 0 ? "" : reply.getKind()) {
       case "RequestVote" -> "vote: " + vote;

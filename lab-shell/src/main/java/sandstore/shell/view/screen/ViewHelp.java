@@ -24,9 +24,9 @@ public final class ViewHelp {
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("H N", "the cluster's clock: stop it or let it run; the next step"),
           new LegendEntry(
-              "- + U", "the clock: slower; faster; run until an election, a commit, .."),
+              "- + U", "the clock: slower; faster; run until an event, such as a commit"),
           new LegendEntry(
-              "space End", "the past: stay at this moment, as the cluster runs; back to now"),
+              "space", "the past: keeps this moment in view; space or End returns to now"),
           new LegendEntry(", .", "the past: back, forward; < > to a fault or a new leader"),
           new LegendEntry("S", "replays the past; , and . set the direction"),
           new LegendEntry("w", "replays the last election or fault, with explanations"),
