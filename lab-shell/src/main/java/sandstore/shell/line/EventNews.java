@@ -6,6 +6,7 @@ import sandstore.lab.SidePanel;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
@@ -65,8 +66,10 @@ final class EventNews implements AutoCloseable {
   }
 
   private static boolean holdsClient(ClusterView view) {
-    return view.heldMessages().held().stream()
-        .anyMatch(h -> !h.from().isNode() || !h.to().isNode());
+    // With a stopped clock, such a command becomes a job.
+    return !view.clock().isStopped()
+        && ClockAdvice.heldByRules(view).stream()
+            .anyMatch(h -> !h.from().isNode() || !h.to().isNode());
   }
 
   /** Prints a delayed line now, because a command starts or ends. */

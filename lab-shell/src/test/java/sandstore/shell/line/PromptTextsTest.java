@@ -6,7 +6,9 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.Reply.Progress;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.EventFold;
 import sandstore.lab.view.SafetySetting;
+import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.shell.Views;
 
@@ -137,5 +139,19 @@ class PromptTextsTest {
   @Test
   void aSmallTransferHasNoRate() {
     assertThat(bar(new Progress("put /x", 3, 5, "bytes", ""), 80)).doesNotContain("/s");
+  }
+
+  @Test
+  void thePromptShowsAStoppedOrSlowClock() {
+    assertThat(prompt(atRate(0))).isEqualTo("raft node2 t3 [clock stopped] (1 bad link) > ");
+    assertThat(prompt(atRate(0.1))).contains("[clock 1/10]");
+    assertThat(Style.strip(PromptText.of("elections 2/4", atRate(0))))
+        .isEqualTo("elections 2/4 [stopped] > ");
+  }
+
+  private static ClusterView atRate(double rate) {
+    Event.Builder event = Event.newBuilder().setNode("lab");
+    event.getClockChangedBuilder().setRate(rate);
+    return EventFold.fold(Views.five(), event.build());
   }
 }

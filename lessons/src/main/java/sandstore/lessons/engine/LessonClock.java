@@ -11,7 +11,7 @@ import sandstore.lessons.script.Lesson;
 
 /**
  * A learner may stop or slow the clock in any lesson. The lesson's own lines and time limits expect
- * full speed, so the lesson lets the clock run before it acts. A lesson with a {@code clock} line
+ * normal speed, so the lesson lets the clock run before it acts. A lesson with a {@code clock} line
  * controls the clock itself, and its lines behave like those of a script.
  */
 record LessonClock(Lab lab, Lesson lesson) {
@@ -41,10 +41,10 @@ record LessonClock(Lab lab, Lesson lesson) {
     }
   }
 
-  /** Returns to full speed without a breakpoint, and reports that if it is a change. */
+  /** Returns to normal speed without a breakpoint, and reports that if it is a change. */
   void resume() {
     if (isAltered() && lab.runToEnd("clock until off; clock run", reply -> {}).status() == 0) {
-      lab.broadcast(new Reply.Note("the " + lesson.kind() + " lets the clock run at full speed"));
+      lab.broadcast(new Reply.Note("the " + lesson.kind() + " lets the clock run at normal speed"));
     }
   }
 

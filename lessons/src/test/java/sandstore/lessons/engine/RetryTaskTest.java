@@ -111,8 +111,10 @@ final class RetryTaskTest {
     learner.types("isolate node3; hint");
     assertThat(learner.types("mkdir /left")).contains("this step needs --at node3");
     assertThat(learner.types("mkdir /left; hint")).contains("made /left", "Type retry");
+    assertThat(learner.types("clock stop; cat /flag")).contains("waits for the stopped clock");
     assertThat(learner.types("retry"))
-        .endsWith("you are back at the start of this task; task shows it again");
+        .contains("the lesson lets the clock run")
+        .contains("you are back at the start of this task; task shows it again");
     assertThat(lab.cluster()).containsSame(first);
     solve();
     assertThat(learner.types("next; lesson submit work.zip; lesson grade work.zip --lessons ."))

@@ -66,7 +66,12 @@ public final class Job {
       String how =
           end.status() == 0
               ? " done: " + source
-              : " " + end.outcome() + ": " + source + ": " + end.message();
+              : " "
+                  + end.outcome()
+                  + ": "
+                  + source
+                  + ": "
+                  + end.message().replace("stopped by Ctrl-C", "cancelled before its end");
       replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
     }
   }

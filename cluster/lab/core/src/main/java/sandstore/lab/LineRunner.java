@@ -159,7 +159,7 @@ final class LineRunner {
     ClockView clock = lab.view().clock();
     if (use == ClockUse.FULL_SPEED && !clock.isNormal()) {
       throw new UsageException(
-          statement.name() + " needs the clock at full speed; type \"clock run\" first");
+          statement.name() + " needs the clock at normal speed; type \"clock run\" first");
     }
     if (use == ClockUse.JOB
         && clock.isStopped()

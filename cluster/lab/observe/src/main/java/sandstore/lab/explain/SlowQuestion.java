@@ -80,6 +80,10 @@ public final class SlowQuestion implements Question {
     then.cite(last.end());
     story.all(RetainedEvents::isCause).stream()
         .filter(e -> last.start().order() < e.order() && e.order() < last.end().order())
+        .filter(
+            e ->
+                !e.event().getRpcHeld().getForClock()
+                    && !e.event().getRpcReleased().getMessage().getForClock())
         .limit(MAX_CITED)
         .forEach(then::cite);
     OperationOk ok = last.end().event().getOperationOk();

@@ -18,7 +18,7 @@ import sandstore.wire.Link;
 public final class ClockAdvice {
   /** The two ways out of a stop. */
   public static final String HOW_TO_CONTINUE =
-      "\"clock next\" takes one step, and \"clock run\" continues";
+      "\"clock next\" makes one step, and \"clock run\" continues";
 
   /** Unless a fault prevents it, the cluster ends these by itself. */
   private static final Set<ProblemKind> NEED_TIME =
@@ -38,10 +38,10 @@ public final class ClockAdvice {
         ? "the clock is stopped: " + HOW_TO_CONTINUE
         : "the clock runs at "
             + ClockView.rateText(clock.rate())
-            + ": \"clock run\" returns to full speed";
+            + ": \"clock run\" returns to normal speed";
   }
 
-  /** The messages that would still be held if the clock ran at full speed, oldest first. */
+  /** The messages that would still be held if the clock ran at normal speed, oldest first. */
   public static List<Held> heldByRules(ClusterView view) {
     HoldRules rules = HoldRules.of(view.heldMessages().rules());
     return view.heldMessages().held().stream()
@@ -71,7 +71,7 @@ public final class ClockAdvice {
     return problem.advise(
         clock.isStopped()
             ? "this lasts while the clock is stopped; to continue"
-            : "this lasts longer in slow motion; for full speed",
+            : "this lasts longer in slow motion; for normal speed",
         List.of("clock run"));
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClientWrites;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.LogTerms;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
@@ -51,6 +52,7 @@ public final class LostWrites {
   private final NavigableMap<Long, String> lost = new TreeMap<>();
 
   private long lossNanos;
+  private ClockView clock = ClockView.NORMAL;
 
   /** The {@link #headline} after the last event of a timeline. */
   static Optional<String> after(EventTimeline timeline) {
@@ -63,10 +65,11 @@ public final class LostWrites {
   }
 
   /**
-   * Names the lost writes for one minute after the loss. The time is on the lab's monotonic clock.
+   * Names the lost writes for one minute of cluster time after the loss. The argument is on the
+   * lab's monotonic clock.
    */
   public Optional<String> headline(long nowNanos) {
-    if (lost.isEmpty() || nowNanos - lossNanos > NEWS_NANOS) {
+    if (lost.isEmpty() || clock.elapsedNanos(lossNanos, nowNanos) > NEWS_NANOS) {
       return Optional.empty();
     }
     String last = lost.lastEntry().getValue();
@@ -86,6 +89,7 @@ public final class LostWrites {
   public void add(LabEvent at) {
     Event event = at.event();
     switch (event.getKindCase()) {
+      case CLOCK_CHANGED -> clock = clock.after(event.getClockChanged());
       case ENTRIES_APPENDED -> append(at);
       case COMMIT_ADVANCED -> commit(at);
       case NODE_STATE -> compareState(at);
@@ -194,7 +198,7 @@ public final class LostWrites {
   }
 
   private void recordLoss(LabEvent ok, long nanos) {
-    if (nanos - lossNanos > NEWS_NANOS) {
+    if (clock.elapsedNanos(lossNanos, nanos) > NEWS_NANOS) {
       lost.clear();
     }
     lossNanos = nanos;

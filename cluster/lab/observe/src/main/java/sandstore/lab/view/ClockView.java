@@ -119,7 +119,8 @@ public record ClockView(
     return change.getRate() == 0 || change.hasLimitNanos();
   }
 
-  ClockView after(ClockChanged change) {
+  /** The clock after this change. */
+  public ClockView after(ClockChanged change) {
     var next =
         new ArrayList<>(
             changes.subList(Math.max(0, changes.size() - MAX_CHANGES + 1), changes.size()));

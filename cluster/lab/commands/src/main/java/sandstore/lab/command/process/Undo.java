@@ -12,6 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.FaultHistory;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -55,13 +56,11 @@ public final class Undo implements LabCommand {
 
   @Override
   public ClockUse clockUse(CommandContext context) {
-    return context
-            .lab()
-            .cluster()
-            .filter(cluster -> cluster.nodes().stream().anyMatch(cluster::isJoining))
-            .isPresent()
-        ? ClockUse.JOB
-        : ClockUse.IMMEDIATE;
+    Cluster cluster = context.cluster();
+    boolean mayCompleteJoin =
+        cluster.nodes().stream()
+            .anyMatch(node -> cluster.isJoining(node) && !cluster.processes().hasProcess(node));
+    return mayCompleteJoin ? ClockUse.JOB : ClockUse.IMMEDIATE;
   }
 
   @Override

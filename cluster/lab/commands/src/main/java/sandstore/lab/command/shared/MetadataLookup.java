@@ -15,12 +15,13 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * How a command reads metadata without waiting for the clock. At full speed, it uses the lab's
+ * How a command reads metadata without waiting for the clock. At normal speed, it uses the lab's
  * client. Otherwise the lab asks one node for what it has applied, and no message or entry results.
  */
 public record MetadataLookup(StoreClient client, Call call) {
   /**
-   * For a command whose only requests are such lookups. At full speed, a stop can still catch one.
+   * For a command whose only requests are such lookups. At normal speed, a stop can still catch
+   * one.
    */
   public static ClockUse clockUse(CommandContext context) {
     return context.clock().state().isNormal() ? ClockUse.JOB : ClockUse.IMMEDIATE;
