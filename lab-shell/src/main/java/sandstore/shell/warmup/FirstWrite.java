@@ -1,8 +1,12 @@
 package sandstore.shell.warmup;
 
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClockView;
+import sandstore.wire.clock.ClockRegistration;
 
 /**
  * Prepares the first write while the prompt waits after {@code up}. It leaves lessons and the
@@ -36,7 +40,25 @@ public final class FirstWrite {
       startLine = 0;
       lab.cluster()
           .filter(cluster -> lab.position().isEmpty() && !cluster.spec().manual())
-          .ifPresent(cluster -> cluster.prepareFirstWrite(() -> lab.lineCount() == line));
+          .ifPresent(cluster -> prepare(cluster, line));
+    }
+  }
+
+  /**
+   * The user must not have to step through these requests, so any use of the clock cancels them.
+   */
+  private void prepare(Cluster cluster, long line) {
+    FutureTask<Boolean> dryRun =
+        new FutureTask<>(() -> cluster.prepareFirstWrite(() -> lab.lineCount() == line), true);
+    ClockRegistration watch = cluster.clock().onChange(changed -> dryRun.cancel(true));
+    try (watch) {
+      ClockView clock = cluster.view().clock();
+      if (cluster.clock().state().isNormal() && clock.until().isEmpty()) {
+        dryRun.run();
+      }
+    }
+    if (dryRun.isCancelled()) {
+      var unused = Thread.interrupted(); // this thread must go on listening
     }
   }
 }

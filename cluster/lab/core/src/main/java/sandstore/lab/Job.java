@@ -71,7 +71,7 @@ public final class Job {
                   + ": "
                   + source
                   + ": "
-                  + end.message().replace("stopped by Ctrl-C", "cancelled before its end");
+                  + end.message().replace("stopped by Ctrl-C", "cancelled");
       replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
     }
   }
