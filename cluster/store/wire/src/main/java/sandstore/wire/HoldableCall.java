@@ -128,9 +128,16 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     }
     begun = true;
     messages.add(message);
-    if (messages.size() > 1) {
-      return;
+    if (messages.size() == 1 && !method.getType().clientSendsOneMessage()) {
+      holdOrDeliver(message);
     }
+  }
+
+  /**
+   * A single request gets here at its half-close. Before that, its sender still needs this call's
+   * lock, and may hold another lock that the listener of a failed delivery needs.
+   */
+  private void holdOrDeliver(A message) {
     RpcTap.Rpc rpc = rpc(id, message);
     RpcDetail detail = tap.detail(message);
     MessageHolds holds = gate.holds();
@@ -169,7 +176,9 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       return;
     }
     halfClosed = true;
-    if (!held) {
+    if (method.getType().clientSendsOneMessage() && !messages.isEmpty()) {
+      holdOrDeliver(messages.get(0));
+    } else if (!held) {
       deliver();
     }
   }
