@@ -14,6 +14,7 @@ import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.FaultCommands;
 import sandstore.shell.line.FullScreen;
@@ -59,33 +60,30 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
   @Override
   public boolean wants(Reply.Result result) {
     return ExerciseViews.shows(result)
-        || (result.kind().equals("watch") && !Boolean.TRUE.equals(result.fields().get("once")));
+        || (ScreenResult.of(result) instanceof ScreenResult.OpenView asked && !asked.once());
   }
 
   @Override
   public List<String> lines(Reply.Result result, int columns) {
-    return result.kind().equals("watch")
-        ? WatchCommand.fitted(result, lab, columns)
-        : result.text();
+    return WatchCommand.fitted(result, lab, columns);
   }
 
   @Override
-  public void show(Reply.Result asked, Host host) {
-    if (ExerciseViews.shows(asked)) {
-      ExerciseViews.show(asked, host.terminal()).forEach(host.scrollback());
+  public void show(Reply.Result result, Host host) {
+    if (!(ScreenResult.of(result) instanceof ScreenResult.OpenView asked)) {
+      ExerciseViews.show(ScreenResult.of(result), host.terminal()).forEach(host.scrollback());
       return;
     }
-    var fields = asked.fields();
     boolean returnsToLesson =
-        Boolean.FALSE.equals(fields.get("named"))
+        !asked.named()
             && lab.host().isEmpty()
             && !lab.position().isEmpty()
             && fitsLesson(host.terminal().getSize());
     open(
         host,
-        CommandBar.requestedView(asked, lab.sidePanel()),
-        String.valueOf(fields.get("theme")),
-        Boolean.TRUE.equals(fields.get("ascii")),
+        LessonFollower.viewFor(asked, lab.sidePanel()),
+        asked.theme(),
+        asked.ascii(),
         returnsToLesson ? "task" : "");
   }
 
@@ -107,7 +105,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
       remember(false, host);
       bar.playLesson(lessonLine, terminal.getSize().getColumns());
     }
-    AutoCloseable announcements = lab.addReplyListener(bar::announce);
+    AutoCloseable announcements = lab.addReplyListener(bar.announcer());
     try (announcements) {
       Watch watch = new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, ascii);
       watch.run();

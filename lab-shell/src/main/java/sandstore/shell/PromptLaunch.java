@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jline.terminal.Terminal;
@@ -14,6 +13,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.LearnerProgress;
@@ -63,11 +63,11 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
 
   /** Shows one view until the user leaves it, without a prompt. */
   void watch(String view) throws IOException {
-    Map<String, Object> options =
-        Map.of("view", view, "theme", arguments.theme, "ascii", arguments.ascii);
+    var asked =
+        new ScreenResult.OpenView(view, true, false, arguments.ascii, arguments.theme, false);
     try (Terminal terminal = terminal()) {
       new Prompt(lab, terminal, abilities(terminal), home, workingFolder, new LabViews(lab, home))
-          .only(new Reply.Result("watch", options, List.of()));
+          .only(new Reply.Result(ScreenResult.OpenView.KIND, asked.toFields(), List.of()));
     }
   }
 

@@ -176,6 +176,17 @@ class WatchTest {
   }
 
   @Test
+  void aCommandAfterEscapeReachesThePromptWithoutTheTerminalsReplies() throws IOException {
+    types("watch\r");
+    sees("No cluster is up.");
+    types("\033he\033]11;rgb:fafa/fafa/fafa\033\\lp \033[?62;22c\033[?2026;2$ydoc");
+    sees("lab > help doc");
+    types("\025\033doctor \033zz");
+    sees("lab > doctor zz");
+    types("\025");
+  }
+
+  @Test
   void aViewFollowsTheSizeOfTheTerminal() throws IOException {
     types("watch overview\r");
     sees("No cluster is up.");

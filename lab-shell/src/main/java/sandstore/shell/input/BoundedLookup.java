@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Looks up names on another thread, with a time limit. The cluster may be cut off, and a folder may
@@ -15,6 +16,9 @@ import java.util.concurrent.TimeoutException;
  */
 final class BoundedLookup {
   static final long MILLIS = 1000;
+
+  /** A usual look-up ends within this time, so a fast typist still gets its completion. */
+  private static final long PATIENT_MILLIS = 200;
 
   private static final ExecutorService EXECUTOR =
       Executors.newCachedThreadPool(
@@ -24,16 +28,29 @@ final class BoundedLookup {
 
   /** No names if there is no answer in time. */
   static FolderListing.Names ask(Callable<FolderListing.Names> question) {
-    Future<FolderListing.Names> answer = EXECUTOR.submit(question);
+    return ask(question, FolderListing.Names.NONE, () -> false);
+  }
+
+  /** Returns {@code otherwise} if there is no answer in time, or if a slow one is cancelled. */
+  static <T> T ask(Callable<T> question, T otherwise, BooleanSupplier cancelled) {
+    Future<T> answer = EXECUTOR.submit(question);
     try {
-      return answer.get(MILLIS, TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException failed) {
-      answer.cancel(true);
-      return FolderListing.Names.NONE;
+      for (long waited = PATIENT_MILLIS; ; waited += PATIENT_MILLIS) {
+        try {
+          return answer.get(PATIENT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException slow) {
+          if (waited >= MILLIS || cancelled.getAsBoolean()) {
+            return otherwise;
+          }
+        }
+      }
+    } catch (ExecutionException failed) {
+      return otherwise;
     } catch (InterruptedException e) {
-      answer.cancel(true);
       Thread.currentThread().interrupt();
-      return FolderListing.Names.NONE;
+      return otherwise;
+    } finally {
+      answer.cancel(true);
     }
   }
 }

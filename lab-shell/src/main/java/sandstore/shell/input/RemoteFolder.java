@@ -1,12 +1,11 @@
 package sandstore.shell.input;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.CommandLineParser;
 
 /** Lists folders of the store with the command {@code ls}. */
@@ -29,7 +28,10 @@ public record RemoteFolder(LabSession lab) implements FolderListing {
     List<Reply> replies = new CopyOnWriteArrayList<>();
     var unused = lab.run("pwd", replies::add);
     return replies.stream()
-            .anyMatch(r -> r instanceof Reply.Result pwd && !"/".equals(pwd.fields().get("path")))
+            .anyMatch(
+                r ->
+                    ScreenResult.of(r) instanceof ScreenResult.CurrentPath pwd
+                        && !pwd.path().equals("/"))
         ? ""
         : "/";
   }
@@ -41,23 +43,12 @@ public record RemoteFolder(LabSession lab) implements FolderListing {
     var unused = lab.run(ls + " " + from + " " + CommandLineParser.quoted(folder), replies::add);
     List<String> names = new ArrayList<>();
     boolean more = false;
-    for (Reply.Result result : Iterables.filter(replies, Reply.Result.class)) {
-      names.addAll(names(result));
-      more = Boolean.TRUE.equals(result.fields().get("more"));
-    }
-    return new Names(names, more);
-  }
-
-  private static List<String> names(Reply.Result result) {
-    List<String> names = new ArrayList<>();
-    if (result.fields().get("entries") instanceof List<?> entries) {
-      for (Object entry : entries) {
-        if (entry instanceof Map<?, ?> file && file.get("path") instanceof String path) {
-          boolean folder = Boolean.TRUE.equals(file.get("folder"));
-          names.add(path.substring(path.lastIndexOf('/') + 1) + (folder ? "/" : ""));
-        }
+    for (Reply reply : replies) {
+      if (ScreenResult.of(reply) instanceof ScreenResult.ListedNames listed) {
+        names.addAll(listed.names());
+        more = listed.more();
       }
     }
-    return names;
+    return new Names(names, more);
   }
 }

@@ -3,8 +3,10 @@ package sandstore.shell.line;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
 import org.jline.reader.EndOfFileException;
+import org.jline.reader.Macro;
 import org.jline.reader.Reference;
 import org.jline.reader.Widget;
 import org.jline.reader.impl.LineReaderImpl;
@@ -14,9 +16,11 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 import org.jline.utils.Display;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.shell.input.PastedLines;
+import sandstore.shell.keyboard.InputToken;
 
 /**
  * JLine's line reader with a status line below the input. Other threads that write to the terminal
@@ -39,6 +43,9 @@ final class LabReader extends LineReaderImpl {
 
   private final boolean rewraps;
   private Supplier<String> suggestion = () -> "";
+
+  /** The last answer of {@link #suggestion}. Drawing a key never asks the lesson. */
+  private String suggested = "";
 
   /** The status line; empty for none. */
   private AttributedString status = AttributedString.EMPTY;
@@ -67,11 +74,59 @@ final class LabReader extends LineReaderImpl {
   /**
    * Shows a suggested line in grey after the typed text. Tab accepts it.
    *
-   * @param line called at each key; empty for none
+   * @param line called for each new line, at Tab and by {@link #refreshSuggestion}; empty for none
    */
   void suggests(Supplier<String> line) {
     suggestion = line;
     bind((Widget) this::takeOrComplete, "\t");
+  }
+
+  /** Asks for the suggestion that the next drawing shows. Any thread may call it. */
+  void refreshSuggestion() {
+    String line = suggestion.get();
+    locked(() -> suggested = line);
+  }
+
+  @Override
+  public String readLine(String prompt) {
+    refreshSuggestion();
+    return super.readLine(prompt);
+  }
+
+  /** A view sends Ctrl-L when the suggestion has changed. */
+  @Override
+  public boolean clearScreen() {
+    refreshSuggestion();
+    return super.clearScreen();
+  }
+
+  /** Whether the next key has arrived, and is text. */
+  boolean hasTypedText() {
+    return peekCharacter(1) >= ' ';
+  }
+
+  /**
+   * Esc only ends a menu or a search. A key that arrives together with it is typed, unless it edits
+   * the line with Alt.
+   */
+  void bindEscape() {
+    bind((Widget) () -> true, InputToken.EDITOR_ESCAPE);
+    KeyMap<Binding> keys = Objects.requireNonNull(getKeyMaps().get(MAIN));
+    for (char c = ' '; c <= '~'; c++) {
+      if (c != '[' && c != 'O') {
+        keys.bindIfNotBound(new Macro(String.valueOf(c)), KeyMap.alt(c));
+      }
+    }
+  }
+
+  /** An empty line has no word to edit, so Alt and a letter are Esc and the start of a command. */
+  @Override
+  public Binding readBinding(KeyMap<Binding> keys, @Nullable KeyMap<Binding> local) {
+    Binding binding = super.readBinding(keys, local);
+    String last = getLastBinding();
+    return binding != null && getBuffer().length() == 0 && last != null && last.matches("\033[a-z]")
+        ? new Macro(last.substring(1))
+        : binding;
   }
 
   /**
@@ -93,12 +148,13 @@ final class LabReader extends LineReaderImpl {
   }
 
   private boolean takeOrComplete() {
+    refreshSuggestion();
     String rest = rest();
     if (rest.isEmpty()) {
       return expandOrComplete();
     }
     getBuffer().clear();
-    getBuffer().write(suggestion.get());
+    getBuffer().write(suggested);
     return true;
   }
 
@@ -107,8 +163,7 @@ final class LabReader extends LineReaderImpl {
   protected boolean acceptLine() {
     if (getBuffer().length() == 0 && suggestion.get().equals(NEXT)) {
       getBuffer().write(NEXT);
-    } else if (!suggestion.get().isEmpty()
-        && getBuffer().toString().equals(suggestion.get() + ".")) {
+    } else if (!suggested.isEmpty() && getBuffer().toString().equals(suggested + ".")) {
       getBuffer().cursor(getBuffer().length());
       getBuffer().backspace(); // the full stop was copied from the sentence of a task
     }
@@ -119,9 +174,8 @@ final class LabReader extends LineReaderImpl {
   private String rest() {
     // In a view, users often type the colon again when its command line is already open.
     String typed = getBuffer().toString().replaceFirst("^:", "");
-    String line = suggestion.get();
-    boolean begun = line.startsWith(typed) && getBuffer().cursor() == getBuffer().length();
-    return begun ? line.substring(typed.length()) : "";
+    boolean begun = suggested.startsWith(typed) && getBuffer().cursor() == getBuffer().length();
+    return begun ? suggested.substring(typed.length()) : "";
   }
 
   /** Pasted lines stay in the input until the user presses Enter. */

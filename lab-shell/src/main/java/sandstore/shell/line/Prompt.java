@@ -24,12 +24,14 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.shell.input.CancellableListing;
 import sandstore.shell.input.Completion;
 import sandstore.shell.input.EnteredText;
 import sandstore.shell.input.LineParser;
 import sandstore.shell.input.LocalFolder;
 import sandstore.shell.input.RemoteFolder;
 import sandstore.shell.input.SyntaxColours;
+import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.reply.ReplyPrinter;
 
 /** Reads lines at a terminal and runs them, until the user leaves. */
@@ -68,10 +70,10 @@ public final class Prompt {
     this.views = views;
     this.workingFolder = workingFolder;
     this.lab = lab;
-    this.terminal = terminal;
+    this.terminal = Keyboard.attachTo(terminal);
     this.abilities = abilities;
     this.history = home.resolve("history");
-    this.reader = readerOn(terminal);
+    this.reader = readerOn(this.terminal);
     this.output = new TerminalOutput(terminal, reader, abilities.redraws(), abilities.colours());
     this.promptPrinter = new PromptPrinter(output, views, System::nanoTime);
   }
@@ -86,8 +88,8 @@ public final class Prompt {
             commands,
             lab::spec,
             lab::view,
-            new RemoteFolder(lab),
-            new LocalFolder(workingFolder),
+            new CancellableListing(new RemoteFolder(lab), reader::hasTypedText),
+            new CancellableListing(new LocalFolder(workingFolder), reader::hasTypedText),
             lab::timeline);
     reader.setParser(GuardedEditor.parser(new LineParser(), failures));
     reader.setCompleter(GuardedEditor.completer(completion, failures));
@@ -98,6 +100,7 @@ public final class Prompt {
       reader.suggests(GuardedEditor.suggestion(() -> suggestion(own), failures));
     }
     reader.bindArrowKeys();
+    reader.bindEscape();
     reader.setHistory(new LineHistory(failures));
     reader.setVariable(LineReader.HISTORY_FILE, history);
     reader.setVariable(LineReader.BELL_STYLE, "none");

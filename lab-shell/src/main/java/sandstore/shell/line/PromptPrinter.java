@@ -3,12 +3,12 @@ package sandstore.shell.line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.reply.TransferRate;
@@ -20,9 +20,6 @@ final class PromptPrinter implements ReplyPrinter {
 
   private static final long CAUSE_NANOS = 1_000_000_000L;
   private static final long FRAME_NANOS = 66_000_000L;
-
-  /** Results that the user reads from their first line. */
-  private static final Set<String> TEXTS = Set.of("lesson", "lessons", "preview", "help", "why");
 
   private final TerminalOutput output;
   private final LongSupplier nanos;
@@ -103,10 +100,14 @@ final class PromptPrinter implements ReplyPrinter {
   @Override
   public synchronized void accept(Reply reply) {
     endSilence();
-    if (reply instanceof Reply.Result result && !result.json() && TEXTS.contains(result.kind())) {
+    ScreenResult asked = ScreenResult.of(reply);
+    boolean ofLesson = asked instanceof ScreenResult.LessonProse;
+    if (reply instanceof Reply.Result result
+        && !result.json()
+        && (ofLesson || asked instanceof ScreenResult.LongText)) {
       output.textBegins();
     }
-    if (reply instanceof Reply.Result result && result.kind().equals("lesson")) {
+    if (ofLesson) {
       printDeferred(); // they belong to the text above
     } else if (reply instanceof Reply.Note note) {
       output.viewNotes().add(note.text());
@@ -120,7 +121,7 @@ final class PromptPrinter implements ReplyPrinter {
         fullScreenResult = result;
       } else if (result.json()) {
         output.printUnwrapped(JsonLines.line(result));
-      } else if (result.kind().equals("clear")) {
+      } else if (ScreenResult.of(result) instanceof ScreenResult.ClearScreen) {
         output.clearScreen();
       } else {
         output.printAbove(views.lines(result, output.columns()));

@@ -261,6 +261,7 @@ final class TerminalOutput {
 
   /** Updates the prompt and the status line. An empty status line is removed. */
   void state(String prompt, AttributedString line) {
+    reader.refreshSuggestion();
     reader.locked(
         () -> {
           if (viewOpen) {

@@ -1,7 +1,6 @@
 package sandstore.shell.view.command;
 
 import com.google.auto.service.AutoService;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,7 @@ import sandstore.lab.LabSession;
 import sandstore.lab.Rights;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.reply.PlainSentences;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
@@ -88,17 +88,12 @@ public final class WatchCommand implements LabCommand {
     String look = theme == null ? "" : theme;
     ViewOptions options = ViewSettings.options(view, look);
     Moment moment = Moment.live(context.lab());
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("view", view);
-    fields.put("named", named);
-    fields.put("once", once);
-    fields.put("ascii", ascii);
-    fields.put("theme", look);
-    fields.put("sized", size != null);
+    Map<String, Object> fields =
+        new ScreenResult.OpenView(view, named, once, ascii, look, size != null).toFields();
     List<String> lines = Frame.draw(frameSize, moment, options, 0, panel).lines(ascii);
     fields.put("lines", lines);
     fields.put(PlainSentences.FIELD, sentences(moment, view));
-    context.result("watch", fields, lines);
+    context.result(ScreenResult.OpenView.KIND, fields, lines);
   }
 
   static List<String> sentences(Moment moment, String view) {
@@ -109,20 +104,19 @@ public final class WatchCommand implements LabCommand {
 
   /**
    * The printed frame for a terminal of this width, unless the user chose a size. A narrow terminal
-   * gets sentences.
+   * gets sentences. The result of another command keeps its text.
    */
   public static List<String> fitted(Reply.Result result, LabSession lab, int columns) {
-    Map<String, ?> fields = result.fields();
-    if (!Boolean.FALSE.equals(fields.get("sized"))) {
+    if (!(ScreenResult.of(result) instanceof ScreenResult.OpenView asked) || asked.sized()) {
       return result.text();
     }
-    String view = String.valueOf(fields.get("view"));
+    String view = asked.view();
     Moment moment = Moment.live(lab);
     if (columns <= Frame.LEAST_WIDTH) {
       return sentences(moment, view);
     }
-    ViewOptions options = ViewSettings.options(view, String.valueOf(fields.get("theme")));
+    ViewOptions options = ViewSettings.options(view, asked.theme());
     return Frame.draw(new FrameSize(columns - 1, USUAL_ROWS), moment, options, 0, lab.sidePanel())
-        .lines(Boolean.TRUE.equals(fields.get("ascii")));
+        .lines(asked.ascii());
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jline.terminal.Terminal;
 import sandstore.lab.record.Recording;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.shell.view.ViewCatalog;
@@ -23,22 +24,22 @@ public final class ExerciseViews {
 
   /** Whether the result is a walk, or the start of a puzzle. */
   public static boolean shows(Reply.Result result) {
+    ScreenResult asked = ScreenResult.of(result);
     return !result.json()
-        && (result.kind().equals("raft-walk")
-            || (result.kind().equals("raft-puzzle")
-                && List.of().equals(result.fields().get("moves"))));
+        && (asked instanceof ScreenResult.OpenWalk || asked instanceof ScreenResult.OpenPuzzle);
   }
 
   /** Shows such a result until the user leaves. Returns lines for the prompt. */
-  public static List<String> show(Reply.Result result, Terminal terminal) {
+  public static List<String> show(ScreenResult asked, Terminal terminal) {
     Optional<PuzzleBoard> board =
-        MissingRule.named(String.valueOf(result.fields().get("name"))).map(PuzzleBoard::new);
+        asked instanceof ScreenResult.OpenPuzzle puzzle
+            ? MissingRule.named(puzzle.name()).map(PuzzleBoard::new)
+            : Optional.empty();
     try {
       SteppedSource source =
-          board.isPresent()
-              ? board.get()
-              : new FailureWalk(
-                  Recording.read(Path.of(String.valueOf(result.fields().get("file")))));
+          asked instanceof ScreenResult.OpenWalk walk
+              ? new FailureWalk(Recording.read(Path.of(walk.file())))
+              : board.orElseThrow();
       new Watch(
               terminal,
               source,

@@ -15,7 +15,7 @@ import sandstore.shell.view.draw.StyledText;
 
 /**
  * The text of a lesson and the replies of its commands, as the plain prompt prints them. A long
- * text waits at its first unread line. Thread-safe.
+ * text waits at its first unread line.
  */
 public final class LessonTranscript {
   private static final int MAX_LINES = 2_000;
@@ -38,7 +38,7 @@ public final class LessonTranscript {
   }
 
   /** Adds lines, which may have styles. */
-  public synchronized void add(List<String> text) {
+  public void add(List<String> text) {
     List<String> shown =
         text.stream().filter(line -> !Style.strip(line).startsWith(SidePanel.PROMPT_ONLY)).toList();
     lines.addAll(WrappedLines.lines(shown, columns));
@@ -48,28 +48,28 @@ public final class LessonTranscript {
   }
 
   /** Adds a command of the learner, who has read all that came before. */
-  public synchronized void begin(String command) {
+  public void begin(String command) {
     anchor = lines.size();
     add(List.of(Style.STRONG.of("› " + Style.sanitize(command))));
   }
 
   /** Scrolls down by so many lines; a negative number scrolls up. */
-  public synchronized void scroll(int down) {
+  public void scroll(int down) {
     anchor = Ints.constrainToRange(top + down, 0, lines.size());
   }
 
   /** Whether the last drawing asked for Enter. */
-  public synchronized boolean waitsForReader() {
+  public boolean waitsForReader() {
     return waitsForReader;
   }
 
   /** Scrolls one page down (1) or up (-1). One line stays in sight. */
-  public synchronized void turnPage(int direction) {
+  public void turnPage(int direction) {
     scroll(direction * Math.max(1, end - top - 1));
   }
 
   /** Draws a heading with the checks, and the text below it. */
-  public synchronized void draw(Canvas canvas, SidePanel panel, boolean typing) {
+  public void draw(Canvas canvas, SidePanel panel, boolean typing) {
     if (canvas.width() < columns && canvas.width() >= Frame.LEAST_WIDTH) {
       narrow(canvas.width());
     }

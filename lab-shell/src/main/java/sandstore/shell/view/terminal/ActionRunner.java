@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.terminal;
 
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.Queue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -15,46 +15,98 @@ import sandstore.shell.reply.ReplyPrinter;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Runs the commands of keys and clicks, in their order. They do not wait for a typed command, which
- * may itself wait for them.
+ * Runs the commands of keys and clicks, in their order. Only the view's thread uses it.
+ *
+ * <ul>
+ *   <li>No action waits for a typed command, which may itself wait for the action.
+ *   <li>A control, which stops or releases the clock or the messages, overtakes the other actions,
+ *       because they may wait for it. Later actions wait for the control.
+ *   <li>A control of the clock drops the steps that still wait.
+ * </ul>
  */
 final class ActionRunner implements AutoCloseable {
-  private static final int MAX_WAITING = 20;
+  private static final int MAX_WAITING = 200;
+  private static final Pattern CONTROL = Pattern.compile("clock (stop|run)\\b.*|heal holds");
 
   private final LabSession lab;
+  private final ScreenInbox inbox;
   private final Consumer<String> echo;
-  private final Consumer<List<String>> output;
-  private final ExecutorService thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          new DaemonThreads("view-action"));
-  private volatile String notice = "";
+  private final Lane controls = new Lane();
+  private final Lane others = new Lane();
+  private String notice = "";
 
   /** A late reply of an earlier action must not replace the notice of this one. */
-  private volatile String latest = "";
+  private String latest = "";
 
-  /** The first consumer gets each command, and the second the lines of its replies. */
-  ActionRunner(LabSession lab, Consumer<String> echo, Consumer<List<String>> output) {
+  private String clockSentence = "";
+
+  /** Commands that run one after the other. */
+  private final class Lane {
+    final ExecutorService thread =
+        Executors.newSingleThreadExecutor(new DaemonThreads("view-action"));
+    final Queue<String> waiting = new ArrayDeque<>();
+    boolean running;
+
+    void startNext() {
+      String line = waiting.remove();
+      running = true;
+      latest = line;
+      echo.accept(line);
+      thread.execute(() -> execute(lab, line, inbox));
+    }
+  }
+
+  /** The consumer gets each command when it starts. */
+  ActionRunner(LabSession lab, ScreenInbox inbox, Consumer<String> echo) {
     this.lab = lab;
+    this.inbox = inbox;
     this.echo = echo;
-    this.output = output;
+  }
+
+  /** Shows a command that is about to run. */
+  void announce(String line) {
+    latest = line;
+    notice = "› " + line + " …";
   }
 
   void run(String line) {
-    latest = line;
-    notice = "› " + line + " …";
-    try {
-      thread.execute(
-          () -> {
-            echo.accept(line);
-            show(line, ReplyPrinter.failure(lab.run(line, reply -> show(line, text(reply)))));
-          });
-    } catch (RejectedExecutionException full) {
+    Lane lane = laneOf(line);
+    if (lane.waiting.size() >= MAX_WAITING) {
+      latest = "";
       notice = "› " + line + " did not run: too many actions are waiting";
+      return;
+    }
+    if (lane.equals(controls) && line.startsWith("clock")) {
+      others.waiting.removeIf("clock next"::equals);
+    }
+    announce(line);
+    lane.waiting.add(line);
+    dispatch();
+  }
+
+  private Lane laneOf(String line) {
+    return CONTROL.matcher(line).matches() ? controls : others;
+  }
+
+  private void dispatch() {
+    for (Lane lane : List.of(controls, others)) {
+      if (!controls.running && !lane.running && !lane.waiting.isEmpty()) {
+        lane.startNext();
+      }
+    }
+  }
+
+  private static void execute(LabSession lab, String line, ScreenInbox inbox) {
+    Consumer<List<String>> send =
+        text -> {
+          if (!text.isEmpty()) {
+            inbox.send(new ScreenMessage.ActionReplied(line, text));
+          }
+        };
+    try {
+      send.accept(ReplyPrinter.failure(lab.run(line, reply -> send.accept(text(reply)))));
+    } finally {
+      inbox.send(new ScreenMessage.ActionEnded(line));
     }
   }
 
@@ -65,30 +117,45 @@ final class ActionRunner implements AutoCloseable {
         : reply instanceof Reply.Note note ? List.of(Style.DIM.of(note.text())) : List.of();
   }
 
-  private void show(String line, List<String> reply) {
-    output.accept(reply);
-    if (!reply.isEmpty() && line.equals(latest)) {
+  void replied(String line, List<String> reply) {
+    if (line.equals(latest)) {
       // The notice has little room, and the decision on a delivered message names that message.
       boolean reasonFollows =
           line.matches("(step|deliver)\\b.*") && reply.size() > 1 && reply.get(1).startsWith(" ");
-      notice =
-          "› "
-              + line
-              + " → "
-              + Style.strip(
-                  String.join(
-                      "; ",
-                      reply.stream()
-                          .skip(reasonFollows ? 1 : 0)
-                          .limit(2)
-                          .map(String::strip)
-                          .toList()));
+      List<String> shown =
+          reply.stream().skip(reasonFollows ? 1 : 0).limit(2).map(String::strip).toList();
+      notice = "› " + line + " → " + Style.strip(String.join("; ", shown));
     }
+  }
+
+  void ended(String line) {
+    laneOf(line).running = false;
+    dispatch();
+  }
+
+  boolean isBusy() {
+    return controls.running || others.running;
+  }
+
+  /** Whether a control runs, so that the picture may not show its effect yet. */
+  boolean isControlling() {
+    return controls.running;
   }
 
   /** The last command with the beginning of its reply. */
   String notice() {
     return notice;
+  }
+
+  /**
+   * The picture shows the sentence of a step or a breakpoint by itself, so a new one replaces the
+   * notice.
+   */
+  void followClock(String sentence) {
+    if (!sentence.isEmpty() && !sentence.equals(clockSentence)) {
+      clearNotice();
+    }
+    clockSentence = sentence;
   }
 
   void clearNotice() {
@@ -99,6 +166,11 @@ final class ActionRunner implements AutoCloseable {
   /** Actions that have been accepted still run. */
   @Override
   public void close() {
-    thread.shutdown();
+    for (Lane lane : List.of(controls, others)) {
+      while (!lane.waiting.isEmpty()) {
+        lane.startNext();
+      }
+      lane.thread.shutdown();
+    }
   }
 }

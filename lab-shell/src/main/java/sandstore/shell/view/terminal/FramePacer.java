@@ -5,12 +5,13 @@ import com.google.common.primitives.Longs;
 
 /**
  * Sets the pauses between frames, so that drawing uses at most a twentieth of a processor over
- * time. Pure.
+ * time. Slow motion may use a third, because the cluster then needs little. Pure.
  */
 final class FramePacer {
   private static final long FRAME_MILLIS = 50;
   private static final long SLOWEST_MILLIS = 3_000;
   private static final int SHARE_DIVISOR = 20;
+  private static final int SLOW_MOTION_PAUSE_FACTOR = 2;
 
   /** After so many equal frames, the picture is drawn less often. */
   private static final int STILL_FRAMES = 4;
@@ -38,6 +39,13 @@ final class FramePacer {
   void onInput() {
     quick = QUICK_FRAMES;
     owedMillis = 0;
+  }
+
+  /** The pause after a frame of slow motion, in which messages move without any event. */
+  long slowMotionPauseMillis(long processorNanos) {
+    return Math.min(
+        pauseMillis(processorNanos, true),
+        Math.max(FRAME_MILLIS, SLOW_MOTION_PAUSE_FACTOR * processorNanos / 1_000_000));
   }
 
   /** The pause after a frame that has used so much processor time. */

@@ -171,10 +171,8 @@ final class JLineTerminal extends ANSITerminal {
    * Asks for the background colour. The answer arrives among the keys; some terminals send none.
    */
   void askForBackground() {
-    if (isReal(terminal)) {
-      terminal.writer().write("\033]11;?\033\\");
-      terminal.flush();
-    }
+    terminal.writer().write("\033]11;?\033\\");
+    terminal.flush();
   }
 
   /**

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import sandstore.lab.reply.Reply;
 
-/**
- * Holds the replies of jobs while a command runs, because that command may be their cause.
- * Thread-safe.
- */
+/** Holds the replies of jobs while a command runs, because that command may be their cause. */
 final class JobReplies implements Consumer<Reply> {
   private final Consumer<Reply> to;
   private final List<Reply> waiting = new ArrayList<>();
@@ -19,18 +16,18 @@ final class JobReplies implements Consumer<Reply> {
     this.to = to;
   }
 
-  synchronized void hold() {
+  void hold() {
     holding = true;
   }
 
-  synchronized void release() {
+  void release() {
     holding = false;
     waiting.forEach(to);
     waiting.clear();
   }
 
   @Override
-  public synchronized void accept(Reply reply) {
+  public void accept(Reply reply) {
     if (!holding) {
       to.accept(reply);
     } else if (!(reply instanceof Reply.Progress)) {

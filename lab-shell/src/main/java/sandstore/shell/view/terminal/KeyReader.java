@@ -1,62 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.terminal;
 
-import java.io.IOException;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jline.utils.NonBlockingReader;
+import sandstore.shell.keyboard.InputToken;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
 
-/**
- * Reads keys and the mouse. It reads each escape sequence to its end (ECMA-48), so that no part of
- * an unknown one is taken for a key.
- */
+/** Reads the key, the gesture of the mouse, or the reply in a token. Pure. */
 final class KeyReader {
-  static final String PASTE_BEGIN = "\033[200~";
-  static final String PASTE_END = "\033[201~";
-  private static final long ESCAPE_MILLIS = 40;
-
-  /** The rest of a sequence can be late on a slow connection. */
-  private static final long REST_MILLIS = 500;
-
-  private static final char ESCAPE = '\033';
   private static final Pattern MOUSE =
       Pattern.compile("\\[<(\\d{1,3});(\\d{1,4});(\\d{1,4})([Mm])");
   private static final Pattern COLOUR =
-      Pattern.compile("11;rgba?:(\\p{XDigit})\\w*/(\\p{XDigit})\\w*/(\\p{XDigit})");
-
-  /** The line editor would insert the end of a sequence that it does not know. */
-  private static final Pattern EDITING = Pattern.compile("[\\[O][A-DFHZ]|\\[[134]~|\\[1;[35][CD]");
+      Pattern.compile("\\]11;rgba?:(\\p{XDigit})\\w*/(\\p{XDigit})\\w*/(\\p{XDigit})");
 
   private static final TerminalInput NOTHING = keystroke(Key.NOTHING, "");
 
-  private final NonBlockingReader reader;
+  private KeyReader() {}
 
-  /** Uses the same input as the prompt, so that no key is lost between both. */
-  KeyReader(NonBlockingReader reader) {
-    this.reader = reader;
+  static TerminalInput read(InputToken token) {
+    return switch (token.kind()) {
+      case CHARACTER -> character(token.text());
+      case ESCAPE -> keystroke(Key.ESCAPE, "");
+      case ALT -> new TerminalInput.Alt(character(token.text()));
+      case PASTE -> keystroke(Key.PASTE, token.text());
+      case SEQUENCE -> sequence(token);
+    };
   }
 
-  /**
-   * Waits at most this many milliseconds. Returns 1 for input, 0 for none, -1 if the input has
-   * ended.
-   */
-  int await(long millis) throws IOException {
-    int c = reader.peek(Math.max(1, millis));
-    return c == NonBlockingReader.READ_EXPIRED ? 0 : c < 0 ? -1 : 1;
-  }
-
-  /** Reads the input that {@link #await} has announced. */
-  TerminalInput next() throws IOException {
-    char c = (char) reader.read();
-    if (c == ESCAPE) {
-      return afterEscape();
-    }
-    String text =
-        Character.isHighSurrogate(c) ? "" + c + (char) reader.read(REST_MILLIS) : String.valueOf(c);
+  private static TerminalInput.Keystroke character(String text) {
+    char c = text.charAt(0);
     if (!Character.isISOControl(c)) {
       return new TerminalInput.Keystroke(KeyPress.of(c), text);
     }
@@ -73,59 +47,12 @@ final class KeyReader {
         text);
   }
 
-  private static TerminalInput keystroke(Key key, String text) {
+  private static TerminalInput.Keystroke keystroke(Key key, String text) {
     return new TerminalInput.Keystroke(KeyPress.of(key), text);
   }
 
-  private TerminalInput afterEscape() throws IOException {
-    int next = reader.peek(ESCAPE_MILLIS);
-    if (next < 0 || next == ESCAPE) {
-      return keystroke(Key.ESCAPE, "");
-    }
-    char kind = (char) reader.read();
-    return switch (kind) {
-      // The Linux console sends F1 as [[A, and rxvt ends shifted keys with $.
-      case '[', 'O' ->
-          sequence(
-              kind
-                  + readUntil(
-                      text -> {
-                        char last = text.charAt(text.length() - 1);
-                        return (last >= '@' && last != '[') || last == '$';
-                      }));
-      case ']' -> background(readUntil(text -> endsWith(text, "\007") || endsWith(text, "\033\\")));
-      default ->
-          keystroke(
-              Key.NOTHING,
-              "bfd\177".indexOf(kind) < 0 ? "" : "" + ESCAPE + kind); // with Alt, these edit words
-    };
-  }
-
-  private String readUntil(Predicate<StringBuilder> complete) throws IOException {
-    StringBuilder text = new StringBuilder();
-    int c;
-    do {
-      c = reader.read(REST_MILLIS);
-    } while (c >= 0 && !complete.test(text.append((char) c)));
-    return text.toString();
-  }
-
-  private static boolean endsWith(StringBuilder text, String end) {
-    return text.indexOf(end, text.length() - end.length()) >= 0;
-  }
-
-  /** Without its end, the rest of a slow paste would be taken for keys, and keys can kill nodes. */
-  private TerminalInput paste() throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (int c = reader.read(); c >= 0; c = reader.read()) {
-      if (endsWith(text.append((char) c), PASTE_END)) {
-        return keystroke(Key.PASTE, text.substring(0, text.length() - PASTE_END.length()));
-      }
-    }
-    return NOTHING;
-  }
-
-  private TerminalInput sequence(String code) throws IOException {
+  private static TerminalInput sequence(InputToken token) {
+    String code = token.text();
     Matcher mouse = MOUSE.matcher(code);
     if (mouse.matches()) {
       int button = Integer.parseInt(mouse.group(1));
@@ -134,15 +61,10 @@ final class KeyReader {
           Integer.parseInt(mouse.group(2)),
           Integer.parseInt(mouse.group(3)));
     }
-    if (code.equals("[M")) { // the older report of the mouse
-      return mouse(
-          reader.read(REST_MILLIS) - ' ',
-          reader.read(REST_MILLIS) - ' ',
-          reader.read(REST_MILLIS) - ' ');
+    if (code.startsWith("[M")) { // the older report of the mouse
+      return mouse(code.charAt(2) - ' ', code.charAt(3) - ' ', code.charAt(4) - ' ');
     }
-    return PASTE_BEGIN.equals(ESCAPE + code)
-        ? paste()
-        : keystroke(key(code), EDITING.matcher(code).matches() ? ESCAPE + code : "");
+    return code.startsWith("]") ? background(code) : keystroke(key(code), token.forEditor());
   }
 
   private static Key key(String code) {
@@ -155,6 +77,7 @@ final class KeyReader {
       case "[F", "OF", "[4~", "[8~" -> Key.END;
       case "[5~" -> Key.PAGE_UP;
       case "[6~" -> Key.PAGE_DOWN;
+      case "OM" -> Key.ENTER;
       case "[Z" -> Key.BACK_TAB;
       case "OQ", "[12~", "[[B" -> Key.PLAIN_PROMPT;
       default -> Key.NOTHING;

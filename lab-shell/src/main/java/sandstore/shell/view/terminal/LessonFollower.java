@@ -3,6 +3,7 @@ package sandstore.shell.view.terminal;
 
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -46,6 +47,11 @@ public final class LessonFollower {
     }
     panel = now;
     return options;
+  }
+
+  /** The live view that {@code watch} opens: the user's choice, the lesson's, or the first one. */
+  public static String viewFor(ScreenResult.OpenView asked, SidePanel lesson) {
+    return asked.named() || !lesson.view().isEmpty() ? asked.view() : ViewCatalog.FIRST;
   }
 
   /** Whether the lesson names a view, and suggests a command for an open check. */

@@ -68,7 +68,7 @@ final class MemoryTerminal implements AutoCloseable {
     return inner;
   }
 
-  /** Keys that are typed while a command runs are not shown, and stay for the next line. */
+  /** Keys that come between two lines stay for the next one, and only the editor shows them. */
   private static void turnOffEcho(Terminal inner) {
     Attributes attributes = inner.getAttributes();
     attributes.setLocalFlag(Attributes.LocalFlag.ECHO, false);
@@ -94,16 +94,9 @@ final class MemoryTerminal implements AutoCloseable {
     type(REDRAW);
   }
 
-  /** Makes the reader discard its line. */
-  void interrupt() {
-    if (virtual != null) {
-      virtual.terminal().raise(Terminal.Signal.INT);
-    }
-  }
-
   /**
    * Types a character. Another thread passes it on, because the terminal has a small buffer that
-   * fills while a command runs.
+   * fills while the editor is busy.
    */
   void type(int c) {
     if (virtual != null) {

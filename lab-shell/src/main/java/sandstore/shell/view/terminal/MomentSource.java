@@ -1,7 +1,6 @@
 package sandstore.shell.view.terminal;
 
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 
@@ -9,11 +8,6 @@ import sandstore.shell.view.Moment;
 public interface MomentSource {
   /** The newest moment. */
   Moment newest();
-
-  /** The lesson's text beside the view. */
-  default SidePanel sidePanel() {
-    return SidePanel.NONE;
-  }
 
   /** The view is frozen at this event; 0 = live. A recording stops there. */
   default void frozenAt(long order) {}
@@ -35,11 +29,6 @@ public interface MomentSource {
       @Override
       public Moment newest() {
         return Moment.live(lab);
-      }
-
-      @Override
-      public SidePanel sidePanel() {
-        return lab.sidePanel();
       }
 
       @Override

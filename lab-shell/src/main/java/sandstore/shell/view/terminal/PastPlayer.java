@@ -12,15 +12,14 @@ import sandstore.shell.view.Walkthrough;
 import sandstore.shell.view.draw.Canvas;
 
 /**
- * Plays the past step by step: the last election with key w, or all steps in slow motion with key
- * S.
+ * Plays the past step by step: the last election with key w, or a replay of all steps with key S.
  */
 final class PastPlayer {
   private static final long SLOW_STEP_NANOS = 700_000_000L;
 
   private @Nullable WalkthroughPlayer walkthrough;
 
-  /** Of the slow motion: 1 forward, -1 back, 0 if it is off. */
+  /** Of the replay: 1 forward, -1 back, 0 if it is off. */
   private int direction;
 
   private long steppedNanos;
@@ -69,6 +68,11 @@ final class PastPlayer {
       return Optional.empty();
     }
     return Optional.of(options);
+  }
+
+  void stop() {
+    walkthrough = null;
+    direction = 0;
   }
 
   boolean isGuiding() {

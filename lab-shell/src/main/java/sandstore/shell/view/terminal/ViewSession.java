@@ -3,14 +3,21 @@ package sandstore.shell.view.terminal;
 
 import com.googlecode.lanterna.TerminalPosition;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.SidePanel;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.shell.input.PastedLines;
+import sandstore.shell.keyboard.InputToken;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
@@ -45,8 +52,16 @@ final class ViewSession {
   /** Views that failed. */
   private final Set<String> failed = new HashSet<>();
 
-  /** Whether the command line has got a key since its last Enter. */
-  private boolean lineBegun;
+  /** Null without a command line, because no key can change a cluster then. */
+  private final @Nullable PictureKeys keys;
+
+  private final LongSupplier millis;
+
+  /** Keys that came together with the Esc that left the view. */
+  private String forPrompt = "";
+
+  /** The number of commands that keys and clicks have asked for. */
+  private int actionCount;
 
   private ViewOptions options;
   private Canvas frame = new Canvas(1, 1);
@@ -60,9 +75,24 @@ final class ViewSession {
 
   /** Without a command line, the source is a recording. */
   ViewSession(MomentSource source, @Nullable CommandBar bar, ViewOptions first) {
+    this(source, bar, first, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  }
+
+  /** The same, with the clock that times the keys. */
+  ViewSession(
+      MomentSource source, @Nullable CommandBar bar, ViewOptions first, LongSupplier millis) {
+    this.millis = millis;
+    keys =
+        bar == null
+            ? null
+            : new PictureKeys(
+                bar.actions(),
+                new WordDetector(bar.commandNames()),
+                this::tryKey,
+                this::checkpoint);
     this.source = source;
     this.bar = bar;
-    transcript = bar == null ? null : bar.transcript();
+    transcript = bar == null ? null : bar.output().transcript();
     options =
         first.with(Flag.REPLAY, bar == null).with(Flag.IN_MEMORY, source instanceof SteppedSource);
     if (transcript != null) {
@@ -82,21 +112,61 @@ final class ViewSession {
     return wantsPlainPrompt;
   }
 
+  /**
+   * No input waits now. Handles the messages of other threads and the actions that are due. Returns
+   * whether the user waits for a new frame.
+   */
+  boolean idle() {
+    if (bar == null || keys == null) {
+      return false;
+    }
+    boolean ended = bar.receive();
+    keys.silentAt(millis.getAsLong());
+    return ended;
+  }
+
+  /** Whether {@link #idle} will soon have work. */
+  boolean isBusy() {
+    return bar != null && keys != null && (bar.isBusy() || keys.isWaiting());
+  }
+
+  /** The view closes. Returns the keys of a begun line, which continues at the prompt. */
+  String leave() {
+    if (keys != null) {
+      keys.flush();
+    }
+    return (bar == null ? "" : bar.editor().begun()) + forPrompt;
+  }
+
   /** Follows the clock, the replies and the lesson. Returns the moment to draw. */
   Moment advance() {
     if (bar != null) {
-      bar.requestedView().ifPresent(view -> options = options.withView(view));
-      bar.requestedNode().ifPresent(node -> options = options.withView("overview").as(node));
-      if (bar.shownInLesson() && showsOnePane()) {
-        options = options.with(Flag.SWAPPED, true);
+      bar.receive();
+      for (ScreenResult asked : bar.output().takeRequests()) {
+        follow(asked, bar.panel());
       }
-      if (bar.closed() || bar.lessonEnded()) {
-        options = options.with(transcript == null ? Mode.LOOKING : Mode.LEAVING);
+      if (bar.takeLeft() || bar.lessonEnded()) {
+        options =
+            options.with(
+                transcript != null
+                    ? Mode.LEAVING
+                    : bar.editor().begun().isEmpty() ? Mode.LOOKING : options.mode());
       }
+      bar.actions().followClock(source.newest().view().clock().sentence());
+      options = lesson.follow(options, bar.panel(), showsOnePane());
     }
-    options = lesson.follow(options, source.sidePanel(), showsOnePane());
     change(past.advance(options, moment(), System.nanoTime()));
     return moment();
+  }
+
+  private void follow(ScreenResult asked, SidePanel panel) {
+    if (asked instanceof ScreenResult.OpenView open) {
+      options = options.withView(LessonFollower.viewFor(open, panel));
+    } else if (asked instanceof ScreenResult.ShowBeliefs beliefs) {
+      options = options.withView("overview").as(beliefs.node());
+    } else if (asked instanceof ScreenResult.LessonProse && showsOnePane()) {
+      options = options.with(Flag.SWAPPED, true);
+    }
   }
 
   private boolean showsOnePane() {
@@ -161,12 +231,11 @@ final class ViewSession {
     if (bar == null || step.isPresent()) {
       return step.orElse(none);
     }
-    bar.resize(size.columns());
+    bar.editor().resize(size.columns());
     if (transcript != null) {
       return bar.drawLesson(
           size.columns(),
           SplitScreen.lessonRows(size.rows(), !moment.view().topology().isEmpty(), isTyping()),
-          lesson.panel(),
           isTyping());
     }
     return isTyping() ? bar.draw(size.columns(), size.rows() / 2) : none;
@@ -174,7 +243,7 @@ final class ViewSession {
 
   /** The cursor in the last frame; null if it is hidden. */
   @Nullable TerminalPosition cursor() {
-    return bar != null && isTyping() ? bar.cursor().withRelativeRow(below) : null;
+    return bar != null && isTyping() ? bar.editor().cursor().withRelativeRow(below) : null;
   }
 
   private boolean isTyping() {
@@ -192,6 +261,8 @@ final class ViewSession {
     try {
       if (input instanceof TerminalInput.Keystroke stroke) {
         type(stroke.key(), stroke.text());
+      } else if (input instanceof TerminalInput.Alt alt) {
+        typeWithAlt(alt.stroke());
       } else if (input instanceof TerminalInput.Mouse report) {
         point(report);
       } else if (input instanceof TerminalInput.Background background
@@ -203,31 +274,89 @@ final class ViewSession {
     }
   }
 
+  /**
+   * Alt edits the words of a begun line. Anywhere else, the user has pressed Esc and then the key.
+   */
+  private void typeWithAlt(TerminalInput.Keystroke stroke) {
+    boolean editsWord = stroke.key().is(KeyPress.Key.BACKSPACE) || "bfd".contains(stroke.text());
+    if (bar != null && isTyping() && editsWord && !bar.editor().begun().isEmpty()) {
+      bar.editor().type("\033" + stroke.text());
+      return;
+    }
+    type(KeyPress.of(KeyPress.Key.ESCAPE), "");
+    if (options.mode() == Mode.LEAVING) {
+      forPrompt = stroke.text();
+    } else {
+      type(stroke.key(), stroke.text());
+    }
+  }
+
   private void type(KeyPress key, String text) {
+    if (key.is(KeyPress.Key.NOTHING) && !isTyping()) {
+      return; // it may be a reply of the terminal in the middle of a word
+    }
     if (options.mode() == Mode.FILTERING
         && (key.is(KeyPress.Key.PASTE) || key.is(KeyPress.Key.CHARACTER))) {
       options =
           options.filtering(
               options.filter() + Style.sanitize(key.is(KeyPress.Key.PASTE) ? text.strip() : text));
-    } else if (bar == null || !isTyping() || key.is(KeyPress.Key.PLAIN_PROMPT)) {
+    } else if (bar == null || keys == null || key.is(KeyPress.Key.PLAIN_PROMPT)) {
       press(key);
+    } else if (options.mode() == Mode.FILTERING || options.mode() == Mode.CONFIRMING) {
+      keys.flush();
+      press(key);
+    } else if (options.mode() == Mode.LOOKING
+        && transcript == null
+        && lesson.isAnswer(key, options, showsOnePane())
+        && !keys.continuesLetters(key)) {
+      keys.flush();
+      change(options.with(Mode.COMMANDING));
+      edit(bar, key, text);
+    } else if (isTyping() || !keys.accept(key, millis.getAsLong())) {
+      keys.flush();
+      edit(bar, key, text);
+    }
+  }
+
+  /** Presses a key of the picture. Returns whether it has changed something. */
+  private boolean tryKey(KeyPress key) {
+    List<Object> before = List.of(options, actionCount, mouse, past.isGuiding());
+    press(key);
+    return !before.equals(List.of(options, actionCount, mouse, past.isGuiding()));
+  }
+
+  /** Returns what restores the present picture, and types a word on the command line. */
+  private Consumer<String> checkpoint() {
+    ViewOptions before = past.isGuiding() ? options.frozenAt(0) : options;
+    boolean hadMouse = mouse;
+    return word -> {
+      past.stop();
+      mouse = hadMouse;
+      change(before.with(Mode.COMMANDING));
+      Objects.requireNonNull(bar).editor().type(word);
+    };
+  }
+
+  private void edit(CommandBar bar, KeyPress key, String text) {
+    if (key.is(KeyPress.Key.INTERRUPT) && text.equals("\003")) {
+      bar.interrupt();
     } else if (key.is(KeyPress.Key.ESCAPE)) {
-      bar.abandon();
-      lineBegun = false;
+      bar.editor().discard();
       options = options.with(Mode.LOOKING);
     } else if (transcript != null
         && (key.is(KeyPress.Key.PAGE_UP) || key.is(KeyPress.Key.PAGE_DOWN))) {
       transcript.turnPage(key.is(KeyPress.Key.PAGE_UP) ? -1 : 1);
     } else if (key.is(KeyPress.Key.ENTER)
-        && !lineBegun
+        && bar.editor().begun().isEmpty()
         && transcript != null
         && transcript.waitsForReader()) {
       transcript.turnPage(1); // the command line would run its suggestion, and skip the text
     } else {
-      lineBegun = !key.is(KeyPress.Key.ENTER);
-      (key.is(KeyPress.Key.PASTE) ? KeyReader.PASTE_BEGIN + text + KeyReader.PASTE_END : text)
-          .codePoints()
-          .forEach(bar::type);
+      bar.editor()
+          .type(
+              key.is(KeyPress.Key.PASTE)
+                  ? new InputToken(InputToken.Kind.PASTE, PastedLines.clean(text)).forEditor()
+                  : text);
     }
   }
 
@@ -246,12 +375,6 @@ final class ViewSession {
               .handle(key, options)
               .orElseGet(() -> KeyActions.press(options, key, moment()))
               .frozenAt(0));
-    } else if (looking
-        && bar != null
-        && transcript == null
-        && lesson.isAnswer(key, options, showsOnePane())) {
-      change(options.with(Mode.COMMANDING));
-      bar.type(key.character());
     } else {
       Optional<ViewOptions> played =
           looking ? past.press(options, key, source.newest(), System.nanoTime()) : Optional.empty();
@@ -269,7 +392,12 @@ final class ViewSession {
 
   private void point(TerminalInput.Mouse report) {
     switch (report.gesture()) {
-      case PRESS -> drag = new MouseDrag(frame, report, report);
+      case PRESS -> {
+        if (keys != null) {
+          keys.flush();
+        }
+        drag = new MouseDrag(frame, report, report);
+      }
       case WHEEL_UP, WHEEL_DOWN ->
           wheel(report, report.gesture() == TerminalInput.Gesture.WHEEL_UP);
       case DRAG, RELEASE -> {
@@ -318,9 +446,8 @@ final class ViewSession {
       boolean closeUp =
           selection instanceof Selection.OfNode; // only the first view has actions on nodes
       change(
-          (closeUp ? options.withView(ViewCatalog.FIRST) : options)
-              .select(selection)
-              .with(Mode.LOOKING));
+          KeyActions.select(
+              closeUp ? options.withView(ViewCatalog.FIRST) : options, selection, moment()));
     } else if (target instanceof TimeSteps.Point point) {
       change(
           options
@@ -339,7 +466,7 @@ final class ViewSession {
     ViewOptions before = options;
     options = next;
     source.frozenAt(next.frozenAt());
-    if (bar == null) {
+    if (bar == null || keys == null) {
       options = isTyping() ? next.with(Mode.LOOKING) : next;
       return;
     }
@@ -348,7 +475,8 @@ final class ViewSession {
       bar.actions().clearNotice();
     }
     if (next.mode() == Mode.ACTING) {
-      bar.actions().run(next.interaction().command());
+      actionCount++;
+      keys.run(next.interaction().command());
       options = next.with(before.mode() == Mode.COMMANDING ? Mode.COMMANDING : Mode.LOOKING);
     } else if (isTyping() && before.mode() != Mode.COMMANDING) {
       bar.open();

@@ -12,6 +12,8 @@ import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.jline.terminal.Terminal;
+import sandstore.shell.keyboard.InputToken;
+import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.Moment;
@@ -27,11 +29,15 @@ import sandstore.shell.view.draw.Theme;
  * the input to a {@link ViewSession}, and paints the next frame.
  */
 public final class Watch {
+  /** A message cannot end a wait for the keyboard, so the wait is cut into parts of this length. */
+  private static final long BUSY_POLL_MILLIS = 15;
+
+  private static final long IDLE_POLL_MILLIS = 150;
 
   private final Terminal terminal;
   private final MomentSource source;
   private final boolean ascii;
-  private final KeyReader keys;
+  private final Keyboard keys;
   private final MouseMode mouse;
   private final Optional<CommandBar> commands;
   private final ViewSession session;
@@ -54,7 +60,7 @@ public final class Watch {
     this.commands = commands;
     this.session = new ViewSession(source, commands.orElse(null), options);
     this.ascii = ascii || (terminal.encoding() != null && !terminal.encoding().equals(UTF_8));
-    this.keys = new KeyReader(terminal.reader());
+    this.keys = Keyboard.of(terminal);
     this.mouse = new MouseMode(terminal);
   }
 
@@ -76,6 +82,7 @@ public final class Watch {
       throw new UncheckedIOException(e);
     } finally {
       unhook(hook);
+      keys.unread(session.leave());
       commands.ifPresent(CommandBar::close);
     }
   }
@@ -99,8 +106,9 @@ public final class Watch {
     TerminalScreen screen = new TerminalScreen(backed);
     screen.startScreen();
     try {
-      if (session.options().theme() == Theme.NEUTRAL) {
+      if (session.options().theme() == Theme.NEUTRAL && JLineTerminal.isReal(terminal)) {
         backed.askForBackground();
+        keys.expectReply();
       }
       return loop(backed, screen, drawn);
     } finally {
@@ -118,19 +126,21 @@ public final class Watch {
     while (isOpen()) {
       long begun = threads.getCurrentThreadCpuTime();
       repaint |= screen.doResizeIfNecessary() != null || backed.resumed();
-      boolean changed = draw(screen.getTerminalSize(), painter, drawn);
-      int input = keys.await(pacer.pauseMillis(threads.getCurrentThreadCpuTime() - begun, changed));
-      for (; input > 0 && isOpen(); input = keys.await(1)) {
-        TerminalInput next = keys.next();
+      Moment moment = session.advance();
+      boolean changed = draw(screen.getTerminalSize(), moment, painter, drawn);
+      long used = threads.getCurrentThreadCpuTime() - begun;
+      long pause =
+          moment.view().clock().isSlow() && !session.options().frozen()
+              ? pacer.slowMotionPauseMillis(used)
+              : pacer.pauseMillis(used, changed);
+      for (var token = await(pause, pacer); token.isPresent(); token = await(1, pacer)) {
+        TerminalInput next = KeyReader.read(token.get());
         if (is(next, Key.SUSPEND)) {
           return true;
         }
         repaint |= is(next, Key.REDRAW);
         pacer.onInput();
         session.accept(next);
-      }
-      if (input < 0) {
-        break; // the terminal is closed
       }
       if (backed.interrupted()) { // JLine makes a signal of Ctrl-C even if the terminal does not
         session.accept(new TerminalInput.Keystroke(KeyPress.of(Key.INTERRUPT), "\003"));
@@ -139,8 +149,28 @@ public final class Watch {
     return false;
   }
 
+  /**
+   * Waits for input. Empty after so many milliseconds, when a command has ended, or when the view
+   * is left.
+   */
+  private Optional<InputToken> await(long millis, FramePacer pacer) throws IOException {
+    for (long left = millis; left > 0 && isOpen(); ) {
+      long part = Math.min(left, session.isBusy() ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS);
+      Optional<InputToken> token = keys.next(part);
+      if (token.isPresent()) {
+        return token;
+      }
+      if (session.idle()) {
+        pacer.onInput();
+        break;
+      }
+      left -= part;
+    }
+    return Optional.empty();
+  }
+
   private boolean isOpen() {
-    return session.options().mode() != Mode.LEAVING && source.ended().isEmpty();
+    return !keys.hasEnded() && session.options().mode() != Mode.LEAVING && source.ended().isEmpty();
   }
 
   private static boolean is(TerminalInput input, Key key) {
@@ -148,9 +178,9 @@ public final class Watch {
   }
 
   /** Returns whether the picture has changed. */
-  private boolean draw(TerminalSize size, ScreenPainter painter, ObjLongConsumer<ViewOptions> drawn)
+  private boolean draw(
+      TerminalSize size, Moment moment, ScreenPainter painter, ObjLongConsumer<ViewOptions> drawn)
       throws IOException {
-    Moment moment = session.advance();
     Canvas frame = session.draw(new FrameSize(size.getColumns(), size.getRows()), moment);
     boolean changed =
         painter.paint(

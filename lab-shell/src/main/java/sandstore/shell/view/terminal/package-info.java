@@ -3,11 +3,16 @@
  *
  * <p>{@code Watch} runs one loop: wait for a key or the next frame, update the options, draw. A
  * {@code MomentSource} supplies the moments, from a lab or from a recording. JLine owns the
- * terminal and reads its keys. Lanterna writes the cells that changed. The command line inside a
- * view ({@code CommandBar}) is a second JLine reader on a terminal in memory.
+ * terminal, and {@code Keyboard} decodes its input. Lanterna writes the cells that changed. The
+ * command line inside a view ({@code CommandBar}) is a second JLine reader on a terminal in memory.
  *
- * <p>{@code ViewSession} holds the state, and gives keys and clicks their meaning. {@code
- * ActionRunner} runs the commands of actions.
+ * <p>The thread of that loop owns all state of the screen, so that state needs no locks. {@code
+ * ViewSession} gives keys and clicks their meaning. Work that can take long has other threads: the
+ * line editor ({@code EditorLoop}), typed commands ({@code LineWorker}), actions ({@code
+ * ActionRunner}) and the lesson ({@code PanelPoller}). They send a {@code ScreenMessage} to the
+ * {@code ScreenInbox}, and change nothing themselves.
+ *
+ * <p>A key can kill a node, so {@code PictureKeys} keeps the letters of a typed word from acting.
  *
  * <p>Left out: the widgets of Lanterna, which are four times as slow.
  */

@@ -19,6 +19,13 @@ final class FramePacerTest {
   }
 
   @Test
+  void slowMotionKeepsItsFrames() {
+    FramePacer pacer = new FramePacer();
+    assertThat(Stream.generate(() -> pacer.slowMotionPauseMillis(20_000_000)).limit(100))
+        .endsWith(50L);
+  }
+
+  @Test
   void aStillPictureIsDrawnLessOften() {
     FramePacer pacer = new FramePacer();
     assertThat(Stream.generate(() -> pacer.pauseMillis(0, false)).limit(10)).endsWith(150L);

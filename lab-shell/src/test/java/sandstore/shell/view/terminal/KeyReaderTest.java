@@ -11,6 +11,7 @@ import org.jline.utils.NonBlockingPumpReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Stories;
 import sandstore.shell.view.ViewOptions;
@@ -19,13 +20,13 @@ import sandstore.shell.view.draw.Theme;
 final class KeyReaderTest {
   private static List<TerminalInput> read(String text) throws IOException {
     try (NonBlockingPumpReader input = NonBlocking.nonBlockingPumpReader()) {
-      KeyReader reader = new KeyReader(input);
+      Keyboard keyboard = new Keyboard(input);
       var writer = input.getWriter();
       writer.write(text);
       writer.flush();
       List<TerminalInput> all = new ArrayList<>();
-      while (reader.await(1) > 0) {
-        all.add(reader.next());
+      for (var token = keyboard.next(1); token.isPresent(); token = keyboard.next(1)) {
+        all.add(KeyReader.read(token.get()));
       }
       return all;
     }
@@ -38,7 +39,6 @@ final class KeyReaderTest {
         "[15~",
         "[1;5D",
         "[1;2A",
-        "x",
         "OP",
         "[[A",
         "[3$",

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jline.reader.LineReader;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
-import sandstore.lab.reply.Reply;
 import sandstore.shell.LoggedErrors;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Theme;
@@ -72,10 +70,10 @@ class ViewFailuresTest {
     try (CommandBar bar =
         new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken, line -> {})) {
       bar.open();
-      bar.type('x');
+      bar.editor().type("x");
       says(bar, "the command line failed; the line was not run");
       errors.expect("the command line of a view");
-      "help doctor\r".chars().forEach(bar::type);
+      bar.editor().type("help doctor\r");
       says(bar, "Says what is wrong with this machine");
     }
   }
@@ -84,7 +82,10 @@ class ViewFailuresTest {
     await()
         .atMost(BOUND)
         .untilAsserted(
-            () -> assertThat(String.join("\n", bar.draw(80, 24).lines())).contains(text));
+            () -> {
+              bar.receive();
+              assertThat(String.join("\n", bar.draw(80, 24).lines())).contains(text);
+            });
   }
 
   @Test
@@ -127,17 +128,8 @@ class ViewFailuresTest {
   @Test
   void aLongReplyIsWrappedSoThatItsOutcomeIsSeen() {
     try (CommandBar bar = new CommandBar(lab, "xterm", ViewFailuresTest::broken, line -> {})) {
-      bar.accept(new Reply.Note("word ".repeat(15) + "(it may have happened)"));
+      bar.output().add("word ".repeat(15) + "(it may have happened)");
       says(bar, "may have happened)");
     }
-  }
-
-  @Test
-  void aJobThatEndsAfterTheViewIsReportedAtThePrompt() {
-    List<String> scrollback = new ArrayList<>();
-    CommandBar bar = new CommandBar(lab, "xterm", ViewFailuresTest::broken, scrollback::add);
-    bar.close();
-    bar.accept(new Reply.Note("job 1 done"));
-    assertThat(scrollback).containsExactly("job 1 done");
   }
 }

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.terminal;
+
+import com.google.common.collect.EvictingQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
+import sandstore.lab.reply.Style;
+import sandstore.shell.reply.ReplyPrinter;
+import sandstore.shell.reply.WrappedLines;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.screen.LessonTranscript;
+
+/**
+ * What the commands of a view have replied: the last reply, the lesson's text, and the lines that
+ * the prompt shows afterwards.
+ */
+final class CommandOutput {
+  private static final int KEPT = 400;
+
+  private final Consumer<String> scrollback;
+  private final Queue<String> answer = EvictingQueue.create(KEPT);
+  private final List<ScreenResult> requests = new ArrayList<>();
+  private final JobReplies jobReplies = new JobReplies(this::show);
+  private final JobReplies announcements =
+      new JobReplies(reply -> transcribe(ActionRunner.text(reply)));
+  private Runnable beforeLessonText = () -> {};
+
+  /** Present while a lesson is played below the picture. */
+  private @Nullable LessonTranscript transcript;
+
+  private boolean inLesson;
+  private boolean closing;
+  private String command = "";
+  private String progress = "";
+  private List<String> failure = List.of();
+
+  /** The reply is shown in the lesson's panel. */
+  private boolean shownInLesson;
+
+  CommandOutput(Consumer<String> scrollback) {
+    this.scrollback = scrollback;
+  }
+
+  /** Prints a message that comes after the view. It uses no state, so any thread may call it. */
+  static void printLate(ScreenMessage message, Consumer<String> scrollback) {
+    if (message instanceof ScreenMessage.CommandReplied replied
+        && !(ScreenResult.of(replied.reply()) instanceof ScreenResult.OpenView)) {
+      ActionRunner.text(replied.reply()).forEach(scrollback);
+    } else if (message instanceof ScreenMessage.CommandEnded ended) {
+      ReplyPrinter.failure(ended.outcome()).forEach(scrollback);
+    } else if (message instanceof ScreenMessage.ActionReplied replied) {
+      replied.text().forEach(scrollback);
+    }
+  }
+
+  void playLesson(int columns) {
+    transcript = new LessonTranscript(columns);
+  }
+
+  @Nullable LessonTranscript transcript() {
+    return transcript;
+  }
+
+  void beforeLessonText(Runnable action) {
+    beforeLessonText = action;
+  }
+
+  void inLesson(boolean active) {
+    inLesson = active;
+  }
+
+  /** Forgets the last reply. */
+  void clear() {
+    answer.clear();
+    shownInLesson = false;
+  }
+
+  /** A command begins. It is echoed if the user has typed it in the view. */
+  void begin(String line, boolean typed) {
+    if (typed) {
+      echo(line, this::keep);
+    }
+    command = line;
+    jobReplies.hold();
+    announcements.hold();
+  }
+
+  void accept(ScreenMessage.CommandReplied replied) {
+    if (!(replied.reply() instanceof Reply.Progress)) {
+      inLesson = replied.inLesson();
+    }
+    if (replied.ofJob()) {
+      jobReplies.accept(replied.reply());
+    } else {
+      show(replied.reply());
+    }
+  }
+
+  void end(CommandResult outcome) {
+    jobReplies.release();
+    announcements.release();
+    failure = ReplyPrinter.failure(outcome).stream().map(Style::strip).toList();
+    ReplyPrinter.failure(outcome).forEach(this::add);
+    if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
+      answer.add("done: " + command);
+    }
+    command = "";
+    progress = "";
+  }
+
+  void announce(Reply reply) {
+    announcements.accept(reply);
+  }
+
+  /** Shows a line that the prompt prints by itself. */
+  void note(String text) {
+    answer.add(Style.strip(text));
+    transcribe(List.of(text));
+  }
+
+  void beginAction(String line) {
+    echo(line, scrollback);
+  }
+
+  void addActionReply(List<String> lines) {
+    lines.forEach(scrollback);
+    transcribe(lines);
+  }
+
+  private void show(Reply reply) {
+    if (reply instanceof Reply.Result result) {
+      progress = ""; // its task has ended
+      ScreenResult asked = ScreenResult.of(result);
+      if (asked instanceof ScreenResult.OpenView || asked instanceof ScreenResult.ShowBeliefs) {
+        requests.add(asked);
+      } else if (asked instanceof ScreenResult.LessonProse && inLesson) {
+        requests.add(asked);
+        shownInLesson = true;
+        beforeLessonText.run();
+        announcements.release(); // they belong to the text above
+        result.text().forEach(this::keep);
+        transcribe(result.text());
+      } else {
+        result.text().forEach(this::add);
+      }
+    } else if (reply instanceof Reply.Note note) {
+      add(note.text());
+    } else if (reply instanceof Reply.Progress p && !command.isEmpty()) {
+      progress = p.task() + " " + p.amount() + " " + p.detail();
+    }
+  }
+
+  /** Adds a line to the reply. */
+  void add(String text) {
+    note(text);
+    keep(text);
+  }
+
+  private void echo(String line, Consumer<String> prompt) {
+    prompt.accept(": " + Style.sanitize(line));
+    if (transcript != null) {
+      transcript.begin(line);
+    }
+  }
+
+  private void transcribe(List<String> lines) {
+    if (transcript != null) {
+      transcript.add(lines);
+    }
+  }
+
+  private void keep(String text) {
+    if (closing || transcript != null || inLesson) {
+      scrollback.accept(text);
+    }
+  }
+
+  /** Returns what the replies have asked of the view since the last call. */
+  List<ScreenResult> takeRequests() {
+    List<ScreenResult> all = List.copyOf(requests);
+    requests.clear();
+    return all;
+  }
+
+  /** The running command, or its progress. */
+  String activity() {
+    return progress.isEmpty() ? command : progress;
+  }
+
+  /** Draws the last reply and a line of status, which may be empty, above so many empty rows. */
+  Canvas draw(String status, int width, int mostRows, int emptyRows) {
+    int room = Math.max(8, width - 2);
+    List<String> lines = new ArrayList<>(WrappedLines.lines(List.copyOf(answer), room));
+    if (!status.isEmpty()) {
+      lines.add(status);
+    }
+    String failed = WrappedLines.lines(failure, room).stream().findFirst().orElse("");
+    return ReplyPane.draw(lines, failed, width, mostRows, emptyRows);
+  }
+
+  /** The view closes, so the held replies and all later ones go to the prompt. */
+  void redirectToPrompt() {
+    closing = true;
+    jobReplies.release();
+  }
+}
