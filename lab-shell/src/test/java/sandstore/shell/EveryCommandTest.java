@@ -171,6 +171,7 @@ class EveryCommandTest {
     ok("skew node1 1s; hold CommitFile client -> node1; held; heal; unsafe; repair; scrub now");
     ok(
         "workload list; nemesis list; incident list; scene; lesson list; puzzle list; exercise list");
+    ok("clock stop; clock next; clock run 1/3; clock; clock run");
     ok("help; help put; help quorum; jobs; history; repeat 1 expect term >= 0; note text");
   }
 

@@ -15,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Role;
 import sandstore.shell.Views;
@@ -142,6 +143,19 @@ class CompletionTest {
             remote,
             new LocalFolder(folder));
     return completion.offers(typed).stream().map(CompletionOffer::value).toList();
+  }
+
+  @Test
+  void theArgumentOfClockDependsOnItsAction() {
+    var completion =
+        new Completion(List::of, CommandCatalog.load()::spec, Views::five, remote, remote);
+    Map.of("clock s", "stop", "clock until tr", "truncation", "clock run 1/100", "1/100")
+        .forEach(
+            (typed, word) ->
+                assertThat(completion.offers(typed))
+                    .map(CompletionOffer::value)
+                    .containsExactly(word));
+    assertThat(completion.offers("clock stop ")).isEmpty();
   }
 
   @Test

@@ -24,6 +24,7 @@ class OwnRaftClusterTest {
     try (ExerciseLab lab = new ExerciseLab(folder, TestNodes.settings(folder))) {
       assertThat(lab.run(0, "up raft" + RULES)).contains("your own Raft");
       lab.run(0, "put --text first /a --timeout 60s");
+      stepThroughAWrite(lab);
       lab.run(
           0,
           "wait leader != '' within 60s; isolate leader; put --text second /b --timeout 60s; heal");
@@ -52,6 +53,16 @@ class OwnRaftClusterTest {
       assertThat(folder.resolve("home/node1/node.properties")).content().doesNotContain("python");
       assertThat(lab.run(2, "reset; up raft --sites 1+1+1" + RULES)).contains("without --sites");
     }
+  }
+
+  private static void stepThroughAWrite(ExerciseLab lab) {
+    lab.run(0, "clock stop; mkdir /stepped --timeout 60s &");
+    StringBuilder steps = new StringBuilder();
+    for (int i = 0; i < 200 && steps.indexOf("mkdir /stepped has succeeded") < 0; i++) {
+      steps.append(lab.run(0, "clock next")).append('\n');
+    }
+    assertThat(steps).contains("commits entr", "mkdir /stepped has succeeded");
+    lab.run(0, "clock run; wait job 1");
   }
 
   @Test

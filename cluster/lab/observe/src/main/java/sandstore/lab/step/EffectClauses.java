@@ -29,17 +29,18 @@ final class EffectClauses {
   static List<String> of(StepEffects effects, NodeId process, Optional<Held> omitted) {
     Role role = effects.view().node(process).map(NodeView::role).orElse(Role.ROLE_UNKNOWN);
     // Of several events of one kind, the last one has the resulting state.
-    Map<Event.KindCase, String> changes = new LinkedHashMap<>();
+    Map<String, String> changes = new LinkedHashMap<>();
     effects
         .by(process)
-        .filter(EffectClauses::isReported)
-        // Commands look up a path first. That outcome is not the outcome of the command.
-        .filter(event -> !(endsLookup(event) && !effects.sent(process).isEmpty()))
-        .forEach(event -> changes.put(event.getKindCase(), change(event, role)));
-
-    if (changes.containsKey(Event.KindCase.REPLICA_REPAIRED)) {
-      changes.remove(Event.KindCase.CHUNK_STORED);
-    }
+        .filter(event -> isReported(event) && !isImplied(event, effects))
+        .forEach(
+            event ->
+                changes.put(
+                    event.getKindCase()
+                        + event.getPeerSuspected().getPeer()
+                        + event.getPeerDead().getPeer()
+                        + event.getPeerAlive().getPeer(),
+                    change(event, role)));
 
     Map<String, Set<String>> receivers = new LinkedHashMap<>();
     for (Held held : effects.sent(process)) {
@@ -64,11 +65,27 @@ final class EffectClauses {
     return !change(event, Role.ROLE_UNKNOWN).isEmpty();
   }
 
+  static boolean isBookkeeping(Event event) {
+    return event.getEntriesAppended().getOperationsList().equals(List.of("RegisterNode"));
+  }
+
   static boolean endsOperation(Event event) {
     return event.hasOperationOk()
         || event.hasOperationFailed()
         || event.hasOperationUnknown()
         || event.hasRequestServed();
+  }
+
+  /** Whether another clause of the same process makes this one needless. */
+  private static boolean isImplied(Event event, StepEffects effects) {
+    NodeId process = new NodeId(event.getNode());
+    return switch (event.getKindCase()) {
+      case CHUNK_STARTED -> effects.has(process, Event::hasChunkStored);
+      case CHUNK_STORED -> effects.has(process, Event::hasReplicaRepaired);
+      case COMMIT_ADVANCED -> effects.has(process, Event::hasSnapshotInstalled);
+      // Commands look up a path first. That outcome is not the outcome of the command.
+      default -> endsLookup(event) && !effects.sent(process).isEmpty();
+    };
   }
 
   private static boolean endsLookup(Event event) {
@@ -85,7 +102,10 @@ final class EffectClauses {
               : "votes for " + e.getVoteCast().getCandidate();
       case ROLE_CHANGED -> role(e.getRoleChanged());
       case LEADER_STEPPED -> "steps down";
-      case ENTRIES_APPENDED -> appended(e.getEntriesAppended());
+      case ENTRIES_APPENDED ->
+          isBookkeeping(e)
+              ? "appends the bookkeeping entry " + e.getEntriesAppended().getLast()
+              : appended(e.getEntriesAppended());
       case ENTRIES_TRUNCATED ->
           "removes its "
               + entries(e.getEntriesTruncated().getFirst(), e.getEntriesTruncated().getLast());
@@ -93,6 +113,7 @@ final class EffectClauses {
       case SNAPSHOT_SAVED -> "saves a snapshot up to entry " + e.getSnapshotSaved().getIndex();
       case SNAPSHOT_INSTALLED ->
           "installs the snapshot up to entry " + e.getSnapshotInstalled().getIndex();
+      case CHUNK_STARTED -> "begins to write " + chunk(e, e.getChunkStarted().getId());
       case CHUNK_STORED -> "stores " + chunk(e, e.getChunkStored().getId());
       case REPLICA_REPAIRED -> "replaces its damaged " + chunk(e, e.getReplicaRepaired().getId());
       case REPLICA_CORRUPT ->

@@ -2,8 +2,10 @@
 package sandstore.lab.step;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.reply.Style;
@@ -12,6 +14,7 @@ import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.PendingTimer;
 import sandstore.wire.NodeId;
+import sandstore.wire.rpc.RpcKinds;
 
 /**
  * What can happen next while the clock is stopped or slow. {@code clock next} delivers the first
@@ -21,6 +24,8 @@ import sandstore.wire.NodeId;
  * @param timers first those that will change something, then the routine ones; each earliest first
  */
 public record NextSteps(List<Held> messages, List<Timer> timers) {
+  private static final Set<String> DETECTOR_KINDS = Set.of("suspicion", "death");
+
   /**
    * A pending timer.
    *
@@ -41,6 +46,7 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
   /** Lists the steps at a moment of the lab's monotonic clock. */
   public static NextSteps of(ClusterView view, long labNanos) {
     long now = view.clock().clusterNanos(labNanos);
+    Set<String> listed = new HashSet<>();
     return new NextSteps(
         view.heldMessages().held().stream()
             .filter(held -> !held.message().getRoutine() && runs(view, held.holder()))
@@ -54,6 +60,8 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
                         || timer.kind().equals("election")
                         || timer.kind().equals("heartbeat"))
             .sorted(Comparator.comparing(Timer::routine).thenComparingLong(Timer::dueNanos))
+            // Each pair of nodes has such a timer, so they would crowd out all others.
+            .filter(timer -> !DETECTOR_KINDS.contains(timer.kind()) || listed.add(timer.kind()))
             .toList());
   }
 
@@ -82,7 +90,7 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
   }
 
   private static String text(PendingTimer timer) {
-    String node = timer.getNode();
+    String node = EffectClauses.name(new NodeId(timer.getNode()));
     String peer = timer.getPeer();
     String to = peer.isEmpty() ? "" : " to " + peer;
     String rpc = timer.getDetail().isEmpty() ? "request" : timer.getDetail();
@@ -91,7 +99,7 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
       case "HEARTBEAT" -> "heartbeat of " + node + to;
       case "STEP_DOWN" -> node + " checks its majority";
       case "REQUEST_TIMEOUT" -> "timeout of " + node + "'s " + rpc + to;
-      case "RETRY" -> "retry of " + node + to;
+      case "RETRY" -> node + " tries again";
       case "SUSPICION" -> node + " suspects " + peer;
       case "DEATH" -> node + " considers " + peer + " dead";
       case "REPAIR_GRACE" -> node + " starts to repair";
@@ -127,8 +135,12 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
                                   && node.commitIndex() <= other.commitIndex()));
       case "STEP_DOWN" -> view.voters().stream().filter(reached).count() >= view.majority();
       case "SUSPICION", "DEATH" -> peerReached;
-      case "RETRY" -> id.isNode() && !peerReached;
-      case "REQUEST_TIMEOUT", "LINK_DELAY" -> timer.getDetail().endsWith("Heartbeat");
+
+      // A leader probes an unreachable node forever.
+      case "REQUEST_TIMEOUT" ->
+          timer.getDetail().endsWith("Heartbeat")
+              || (!peerReached && RpcKinds.carriesEntries(timer.getDetail()));
+      case "LINK_DELAY" -> timer.getDetail().endsWith("Heartbeat");
       default -> false;
     };
   }

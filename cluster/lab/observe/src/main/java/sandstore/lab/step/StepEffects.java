@@ -24,6 +24,9 @@ import sandstore.wire.rpc.RpcKinds;
  * @param view after these events
  */
 public record StepEffects(List<Event> events, ClusterView view) {
+  /** A node may not finish a longer chunk before the next node of the chain receives it. */
+  private static final long BUFFERED_BYTES = 1 << 20;
+
   /** Whether the event shows a change. Heartbeats and the lab's own bookkeeping do not. */
   public static boolean isChange(Event event) {
     return event.hasRpcHeld() ? !event.getRpcHeld().getRoutine() : EffectClauses.isReported(event);
@@ -57,10 +60,28 @@ public record StepEffects(List<Event> events, ClusterView view) {
       return true;
     }
     return switch (request.message().getKind()) {
-      case "WriteChunk" -> has(node, Event::hasChunkStored) && !sent(node).isEmpty();
+      case "WriteChunk" ->
+          has(
+                  node,
+                  event ->
+                      event.hasChunkStored()
+                          || event.getChunkStarted().getLength() > BUFFERED_BYTES)
+              && !sent(node).isEmpty();
       case "AppendEntries", "Replicate" -> false;
-      default -> !sent(node).isEmpty() || has(node, Event::hasEntriesAppended);
+      case "Heartbeat" -> hasSlowLinks() && has(node, Event::hasRpcReceived);
+      default -> !sent(node).isEmpty() || has(node, Event::hasEntriesAppended) || awaitsPeers(node);
     };
+  }
+
+  /** Whether the node has made a call that passes by itself, but needs time on its link. */
+  boolean awaitsPeers(NodeId node) {
+    return hasSlowLinks()
+        && by(node).filter(Event::hasRpcSent).count()
+            > by(node).filter(Event::hasRpcAnswered).count();
+  }
+
+  private boolean hasSlowLinks() {
+    return !view.sites().isEmpty() || !view.faults().isEmpty();
   }
 
   private boolean handledReply(Held reply) {
@@ -69,7 +90,7 @@ public record StepEffects(List<Event> events, ClusterView view) {
     if (!node.isNode()) {
       return continues
           || has(node, EffectClauses::endsOperation)
-          || waiting().anyMatch(held -> held.message().getFrom().equals(node.name()))
+          || awaitsMore(reply)
           || view.clock().timers().stream()
               .anyMatch(
                   timer ->
@@ -77,9 +98,7 @@ public record StepEffects(List<Event> events, ClusterView view) {
     }
     return switch (reply.message().getKind()) {
       case "WriteChunk", "ReadChunk", "Fetch", "GetFile", "ReadIndex" ->
-          continues
-              || has(node, Event::hasEntriesAppended)
-              || waiting().anyMatch(held -> held.message().getFrom().equals(node.name()));
+          continues || has(node, Event::hasEntriesAppended) || awaitsMore(reply);
       default -> continues || callEnded(reply);
     };
   }
@@ -179,7 +198,13 @@ public record StepEffects(List<Event> events, ClusterView view) {
     return by(process).anyMatch(test);
   }
 
-  private Stream<Held> waiting() {
-    return view.heldMessages().held().stream();
+  /** Whether the caller may have another open call, also further down a chain. */
+  private boolean awaitsMore(Held reply) {
+    return view.heldMessages().held().stream()
+        .map(Held::message)
+        .anyMatch(
+            other ->
+                other.getFrom().equals(reply.to().name())
+                    || (!reply.to().isNode() && other.getKind().equals(reply.message().getKind())));
   }
 }

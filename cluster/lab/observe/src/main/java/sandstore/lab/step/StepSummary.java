@@ -52,6 +52,7 @@ public final class StepSummary {
     return MessagePhrases.received(held.message(), EffectClauses.name(held.from()));
   }
 
+  /** Only the reason of a learner's Raft names the reply that caused it. */
   private static Optional<String> decision(Held held, StepEffects effects) {
     return effects.events().stream()
         .filter(
@@ -65,7 +66,7 @@ public final class StepSummary {
         .map(EventSentence::of)
         .map(
             reason ->
-                held.message().getReply()
+                held.message().getReply() && !effects.view().admin().getOwnRaft()
                     ? "on the reply of " + held.from() + ", " + reason
                     : reason);
   }
@@ -85,6 +86,9 @@ public final class StepSummary {
     String error = isReply ? failure : "";
     if (!clauses.isEmpty()) {
       return error + ", so it " + EffectClauses.and(clauses);
+    }
+    if (effects.awaitsPeers(held.to())) {
+      return error + ", and must hear from other nodes first";
     }
     if (!effects.completes(held)) {
       return error + ", and has not reacted so far";
@@ -153,6 +157,9 @@ public final class StepSummary {
     if (effects.has(process, Event::hasRepairQueued)) {
       return ", because a copy is missing or damaged";
     }
+    if (effects.has(process, EffectClauses::isBookkeeping)) {
+      return ", to record how much of the log each node has";
+    }
     Optional<RpcHeld> heartbeat =
         effects.sent(process).stream()
             .map(Held::message)
@@ -164,6 +171,10 @@ public final class StepSummary {
           + detail.getTerm()
           + " and its commit index "
           + detail.getCommitted();
+    }
+    if (effects.has(process, Event::hasEntriesAppended)
+        || (process.isNode() && effects.sent(process).isEmpty())) {
+      return ""; // a timeout in the same step need not be the cause
     }
     return expired.test("request-timeout")
         ? ", because a request got no answer in time"
@@ -181,7 +192,7 @@ public final class StepSummary {
     }
     return "nothing is left to happen"
         + (view.leader().isPresent()
-            ? " until you write a file or cause a fault"
-            : ", and no node leads; why explains it");
+            ? " but heartbeats and bookkeeping; write a file, or cause a fault"
+            : ", and no node leads; \"why\" names the cause");
   }
 }

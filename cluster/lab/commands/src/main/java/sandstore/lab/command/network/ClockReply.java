@@ -36,7 +36,11 @@ final class ClockReply {
     ClockView clock = view.clock();
     NextSteps next = NextSteps.of(view, System.nanoTime());
     List<String> text = new ArrayList<>();
-    text.add(ClockSentences.state(clock) + (clock.reached().isEmpty() ? "" : ": " + clock.cause()));
+    text.add(
+        ClockSentences.state(clock)
+            + (clock.cause().isEmpty() || !clock.cause().equals(clock.sentence())
+                ? ""
+                : ": " + clock.cause()));
     if (!clock.until().matches("[a-z]*")) {
       text.add(
           Style.DIM.of("the lab evaluates the condition on events, so the clock may stop late"));
@@ -51,7 +55,7 @@ final class ClockReply {
           MAX_TIMERS);
     }
     if (clock.isStopped()) {
-      text.add(Style.DIM.of("\"clock next\" makes one step, and \"clock run\" continues"));
+      text.add(Style.DIM.of("\"clock next\" takes one step, and \"clock run\" continues"));
     }
     send(clock, next, Map.of(), text);
   }

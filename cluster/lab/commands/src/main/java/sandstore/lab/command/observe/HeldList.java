@@ -12,6 +12,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.HeldMessagesView;
@@ -42,7 +43,10 @@ public final class HeldList implements LabCommand {
     }
     text.add(
         rules.isEmpty()
-            ? Style.DIM.of("there is no rule; hold adds one")
+            ? Style.DIM.of(
+                context.view().clock().isNormal()
+                    ? "there is no rule; hold adds one"
+                    : "messages wait because " + ClockSentences.state(context.view().clock()))
             : Style.WARN.of("held from now on: ") + String.join("; ", rules));
     List<Map<String, Object>> held = view.held().stream().map(HeldMessageNames::fields).toList();
     context.result("held", Map.of("held", held, "rules", rules), text);

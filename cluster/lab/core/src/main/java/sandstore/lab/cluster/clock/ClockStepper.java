@@ -88,6 +88,9 @@ public final class ClockStepper {
       readOrder = feed.view().order();
       control.stop();
       catchUp.run();
+      if (next().messages().isEmpty()) {
+        settle(effects -> true); // the stop, or the user's last command, may still cause a message
+      }
       Optional<Held> message = picked.or(() -> next().messages().stream().findFirst());
       Outcome outcome =
           message.isPresent() ? deliver(message.get(), picked.isPresent()) : passTime();
@@ -103,6 +106,7 @@ public final class ClockStepper {
   }
 
   private Outcome deliver(Held held, boolean picked) throws InterruptedException {
+    events.clear();
     readOrder = feed.view().order();
     if (messages.deliver(List.of(held)).isEmpty()) {
       return new Outcome(
