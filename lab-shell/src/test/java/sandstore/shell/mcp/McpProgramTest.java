@@ -109,6 +109,10 @@ final class McpProgramTest {
   }
 
   private static void setFaults(Assistant assistant) throws IOException {
+    assertThat(
+            assistant.ok("clock", "action", "until \"topology == 'raft'\"").path("state").asText())
+        .isEqualTo("stopped");
+    assistant.ok("clock", "action", "run");
     assistant.ok("slow", "link", "node1 <-> node2 5ms");
     assistant.ok("cut", "link", "node1 -> node2");
     assistant.ok("partition", "group", "node1,node2 | node3");
