@@ -159,7 +159,7 @@ class MistakesTest {
               did you mean leader? known names: topology, leader, leaders, term, nodes, faults,\
              files, chunks, underReplicated, lagChunks, lagBytes, lagSeconds, crossedBytes,\
              storedBytes, clientSite, corrupt, orphans, draining, drained,\
-             awaited, quorum, voters, learners, elections, operations, held, health, unsafe,\
+             awaited, quorum, voters, learners, elections, operations, held, clock, health, unsafe,\
              node(..), job(..)
             refused: equality is written == (at character 8)
               as in leader == 'node1'
