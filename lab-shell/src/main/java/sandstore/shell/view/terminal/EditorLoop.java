@@ -54,7 +54,7 @@ record EditorLoop(
       try {
         LineReader reader = lazyReader.get(); // it fails if the view has closed already
         MemoryTerminal.clear(terminal);
-        awaitEndOrText(last);
+        reader.runMacro(awaitEndOrText(last));
         Iterables.consumingIterable(pasted).forEach(reader.getHistory()::add);
         var entered =
             new ScreenMessage.LineEntered(reader.readLine(": "), new CompletableFuture<>());
@@ -94,19 +94,29 @@ record EditorLoop(
 
   /**
    * On an empty line, Tab and Enter take the lesson's suggestion, which the running command will
-   * change. So Tab waits for that command, and Enter does nothing.
+   * change. So Enter alone does nothing, and Tab is postponed. Text cancels that Tab, unless Enter
+   * has confirmed it.
+   *
+   * @return the postponed keys
    */
-  private void awaitEndOrText(Future<?> command)
+  private String awaitEndOrText(Future<?> command)
       throws IOException, InterruptedException, ExecutionException {
+    String postponed = "";
     while (!command.isDone()) {
       int key = terminal.reader().peek(POLL_MILLIS);
-      if (key == '\t') {
+      if (key == NonBlockingReader.READ_EXPIRED || command.isDone()) {
+        continue;
+      }
+      boolean enter = key == '\r' || key == '\n';
+      if (enter && !postponed.isEmpty()) {
         command.get();
-      } else if (("\r\n\f" + DISCARD).indexOf(key) >= 0 && !command.isDone()) {
+      } else if (enter || ("\t\f" + DISCARD).indexOf(key) >= 0) {
         var unused = terminal.reader().read();
-      } else if (key != NonBlockingReader.READ_EXPIRED) {
-        return;
+        postponed = key == '\t' ? "\t" : key == '\f' ? postponed : "";
+      } else {
+        return "";
       }
     }
+    return postponed;
   }
 }

@@ -153,6 +153,13 @@ final class ViewInputTest {
   }
 
   @Test
+  void aWriteFollowsTheStopOfTheClock() {
+    type("Hf", 0);
+    until(() -> !session.isBusy());
+    assertThat(ran).map(line -> line.substring(0, 10)).containsExactly("clock stop", "put --text");
+  }
+
+  @Test
   void aKeyThatArrivesWithEscapeBeginsThePromptsLine() {
     type("\033s", 0);
     assertThat(session.options().mode()).isEqualTo(ViewOptions.Mode.LEAVING);
@@ -168,7 +175,7 @@ final class ViewInputTest {
 
   @Test
   void typingIsShownWhileACommandRuns() {
-    type(":wait\rlog\rstat", 0);
+    type(":wait\r\rlog\r\tstat", 0);
     until(() -> shows(": stat") && shows("then: log"));
     assertThat(ran).doesNotContain("log");
     release.countDown();
