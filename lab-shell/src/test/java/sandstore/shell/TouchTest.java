@@ -72,12 +72,11 @@ final class TouchTest {
       replaceLeader(hand, lab);
       diverge(hand, lab);
       repair(hand, lab);
-      hand.act("H hold", "hold raft");
+      hand.act("H hold", "clock stop → ");
       hand.act("f write a file", "put --text hello /file2");
-      screen.sees("N next");
-      hand.select("‖ ", "m", "u duplicate");
-      hand.act("N next", "step → ");
-      hand.act("H release", "heal holds");
+      screen.sees("… waiting");
+      hand.select("■", "m", "u duplicate");
+      hand.act("H release", "clock run");
       screen.sees("✔ OK");
       screen.types("q");
     }

@@ -141,4 +141,19 @@ final class ClockPictureTest {
       options = KeyActions.press(options, KeyPress.of(KeyPress.Key.DOWN), scene.now());
     }
   }
+
+  @Test
+  void aVoteCountsWhenItArrives() {
+    Scene scene =
+        Stories.stopped(3)
+            .killed("node1")
+            .campaigns("node2", 2)
+            .follows("node3", "", 2)
+            .votes("node3", "node2", 2)
+            .reports(
+                "node3",
+                "rpc_held { held: 1 from: 'node2' to: 'node3' kind: 'RequestVote' reply: true"
+                    + " for_clock: true detail { term: 2 granted: true } }");
+    assertThat(draw(scene, "")).contains("▸vote: yes", "has 1 of the 2 needed");
+  }
 }

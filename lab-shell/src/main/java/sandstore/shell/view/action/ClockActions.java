@@ -29,8 +29,12 @@ public record ClockActions(ClusterView view) {
             until("election", "an election begins")
                 .onlyIf(!view.runs(TopologyKind.BASIC), "a single node has no elections"),
             until("commit", "an entry is committed"),
-            until("truncation", "a log is truncated"),
-            until("snapshot", "a snapshot is taken"),
+            until("truncation", "a log is truncated")
+                .onlyIf(!view.runs(TopologyKind.BASIC), "a single node never truncates its log"),
+            until("snapshot", "a snapshot is taken")
+                .onlyIf(
+                    !view.runs(TopologyKind.REPLICATED) && !view.admin().getOwnRaft(),
+                    "this cluster takes no snapshots"),
             until("repair", "a chunk is repaired"),
             LabAction.of("off", 'o', "remove the breakpoint", "clock until off")
                 .onlyIf(!view.clock().until().isEmpty(), "no breakpoint is set"))

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -63,6 +64,9 @@ final class ClientStory {
   private long index;
   private long term;
 
+  /** The term of the operation's first entry; 0 before it. */
+  private long firstTerm;
+
   void add(LabEvent at) {
     Event event = at.event();
     lostWrites.add(at);
@@ -86,6 +90,7 @@ final class ClientStory {
       if (position >= 0 && writes()) {
         index = added.getFirst() + position;
         term = LogTerms.termAt(added.getTermsList(), index);
+        firstTerm = firstTerm == 0 ? term : firstTerm;
       }
     }
   }
@@ -103,6 +108,7 @@ final class ClientStory {
       sending.clear();
       stored.clear();
       index = 0;
+      firstTerm = 0;
     } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
       lastChunk = event.getChunkSent();
       sending.put(lastChunk.getId().getIndex(), new HashSet<>(lastChunk.getNodesList()));
@@ -142,6 +148,11 @@ final class ClientStory {
     return end.hasOperationOk() || end.hasOperationFailed() || end.hasOperationUnknown();
   }
 
+  /** Only a change of the leader tells a retry from another write of the same path. */
+  private String entry(long at) {
+    return "entry " + at + (firstTerm != 0 && term > firstTerm ? " (a retry)" : "");
+  }
+
   private Scene newest(ClusterView view) {
     if (operation.getId() == 0) {
       return new Scene("", "idle", Ink.DIM, -1, "");
@@ -157,16 +168,21 @@ final class ClientStory {
     }
     if (end.hasOperationOk()) {
       if (writes()) {
-        steps.add("entry " + end.getOperationOk().getIndex() + " committed");
+        steps.add(entry(end.getOperationOk().getIndex()) + " committed");
       }
       return new Scene(name, "✔ OK", Ink.GOOD, -1, steps.add("OK").toString());
     }
     if (index > 0) {
-      int logs =
+      List<NodeId> logs =
           view.nodeIds(
-                  node -> index <= node.lastIndex() && LogTerms.termAt(node.terms(), index) == term)
-              .size();
-      steps.add("entry %s in %s of %s logs".formatted(index, logs, view.nodes().size()));
+              node -> index <= node.lastIndex() && LogTerms.termAt(node.terms(), index) == term);
+      boolean committed =
+          logs.stream().anyMatch(id -> view.hasNode(id, node -> node.commitIndex() >= index));
+      steps.add(
+          entry(index)
+              + (committed
+                  ? " committed"
+                  : " in %s of %s logs".formatted(logs.size(), view.nodes().size())));
     }
     if (end.hasOperationFailed() || end.hasOperationUnknown()) {
       return new Scene(

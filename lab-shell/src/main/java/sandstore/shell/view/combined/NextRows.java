@@ -3,17 +3,19 @@ package sandstore.shell.view.combined;
 
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.step.NextSteps;
 import sandstore.lab.step.NextSteps.Timer;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.MessageFlight;
@@ -43,12 +45,14 @@ record NextRows(PictureContent content, NodeColumns columns) {
       return more;
     }
     String hint;
-    if (content.view().clock().isSlow()) {
+    if (content.options().mode() == ViewOptions.Mode.COMMANDING) {
+      hint = "press Esc to use the keys";
+    } else if (content.view().clock().isSlow()) {
       hint = "m or a click catches one";
     } else if (content.selection() instanceof Selection.OfHeld) {
-      hint = "↑ ↓ pick another";
+      hint = content.messages().size() > 1 ? "↑ ↓ pick another" : "";
     } else if (steps().isIdle()) {
-      hint = "only heartbeats; try f, or a fault";
+      hint = "nothing, until a write or a fault";
     } else {
       hint =
           steps().messages().isEmpty()
@@ -64,30 +68,48 @@ record NextRows(PictureContent content, NodeColumns columns) {
 
   void draw(Canvas canvas) {
     NextSteps steps = steps();
-    List<MessageRow> messages = content.messages();
     boolean stopped = content.view().clock().isStopped();
-    int chosen = Iterables.indexOf(messages, row -> row.id().equals(content.selection()));
-    int first = Math.max(0, chosen - canvas.height() + 1);
+    List<List<Timer>> timers =
+        new ArrayList<>(
+            steps.timers().stream()
+                .collect(
+                    Collectors.groupingBy(NextRows::kind, LinkedHashMap::new, Collectors.toList()))
+                .values());
     int y = 0;
-    for (MessageRow row : Iterables.limit(Iterables.skip(messages, first), canvas.height())) {
+    if (steps.messages().isEmpty() && !steps.isIdle() && (stopped || !hasColumns(timers.get(0)))) {
+      timers(canvas.rows(y++, 1), timers.remove(0)); // the cluster waits for this timer
+    }
+    List<MessageRow> messages = content.messages();
+    int room = Math.max(0, canvas.height() - y);
+    int chosen = Iterables.indexOf(messages, row -> row.id().equals(content.selection()));
+    int first = Math.max(0, chosen - room + 1);
+    if (stopped && !steps.isIdle() && (y > 0 || first == 0)) {
+      canvas.put(0, 0, '▸', Ink.TITLE);
+    }
+    for (MessageRow row : Iterables.limit(Iterables.skip(messages, first), room)) {
       Canvas line = canvas.rows(y++, 1);
       if (row.id() instanceof Selection.OfHeld id) {
         content.view().heldMessages().held(id.id()).ifPresent(held -> message(line, row, held));
       }
     }
-    // In slow motion, messages come and go all the time. The timers keep their place below them.
-    Map<String, List<Timer>> kinds = stopped ? new LinkedHashMap<>() : new TreeMap<>();
-    steps.timers().stream()
-        .filter(timer -> stopped || IN_COLUMNS.containsKey(timer.kind()))
-        .forEach(
-            timer -> kinds.computeIfAbsent(timer.kind(), kind -> new ArrayList<>()).add(timer));
-    y = stopped ? y : Math.max(y, canvas.height() - kinds.size());
-    if (stopped && !steps.isIdle()) {
-      canvas.put(0, steps.messages().isEmpty() ? y : -first, '▸', Ink.TITLE);
+    if (!stopped) {
+      // Messages come and go all the time. The timers keep their places below them.
+      timers.removeIf(alike -> !hasColumns(alike));
+      timers.sort(Comparator.comparing(alike -> kind(alike.get(0)), Comparator.reverseOrder()));
+      y = Math.max(y, canvas.height() - timers.size());
     }
-    for (List<Timer> timers : kinds.values()) {
-      timers(canvas.rows(y++, 1), timers);
+    for (List<Timer> alike : timers) {
+      timers(canvas.rows(y++, 1), alike);
     }
+  }
+
+  /** A candidate has another timer than a follower, but both are election timeouts. */
+  private static String kind(Timer timer) {
+    return timer.kind().equals("vote") ? "election" : timer.kind();
+  }
+
+  private static boolean hasColumns(List<Timer> alike) {
+    return IN_COLUMNS.containsKey(kind(alike.get(0)));
   }
 
   private void message(Canvas line, MessageRow row, Held held) {
@@ -109,13 +131,13 @@ record NextRows(PictureContent content, NodeColumns columns) {
         from + toward * place,
         0,
         MessageFlight.travels(content.view(), held) ? '■' : '‖',
-        chosen ? Ink.CURSOR : row.ink());
+        chosen ? Ink.STRONG : row.ink());
   }
 
   /** Draws the timers of one kind. The first of them is the one that matters most. */
   private void timers(Canvas line, List<Timer> timers) {
     Timer first = timers.get(0);
-    String label = IN_COLUMNS.get(first.kind());
+    String label = IN_COLUMNS.get(kind(first));
     Ink ink = first.routine() ? Ink.DIM : Ink.PLAIN;
     if (label == null || columns.width < "in 999 ms ".length()) {
       String more = timers.size() > 1 ? " (and " + (timers.size() - 1) + " similar)" : "";

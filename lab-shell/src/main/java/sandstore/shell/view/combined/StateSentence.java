@@ -10,7 +10,9 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.RpcHeld;
 import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.NodeNames;
 import sandstore.shell.view.NodeSymbol;
@@ -87,6 +89,18 @@ final class StateSentence {
                 node ->
                     node.term() == term && node.votedFor().equals(Optional.of(candidates.get(0))))
             .size();
-    return asking + ", and has %s of the %s needed".formatted(votes, view.majority());
+    long waiting =
+        view.heldMessages().held().stream()
+            .filter(held -> held.to().equals(candidates.get(0)) && grantsVote(held.message(), term))
+            .map(HeldMessagesView.Held::from)
+            .distinct()
+            .count();
+    return asking + ", and has %s of the %s needed".formatted(votes - waiting, view.majority());
+  }
+
+  private static boolean grantsVote(RpcHeld message, long term) {
+    return message.getKind().equals("RequestVote")
+        && message.getDetail().getGranted()
+        && message.getDetail().getTerm() == term;
   }
 }

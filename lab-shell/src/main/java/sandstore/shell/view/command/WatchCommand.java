@@ -33,8 +33,8 @@ import sandstore.shell.view.screen.Frame;
     headerHeading = "Looking",
     description = "Shows the live cluster: nodes, logs, messages, chunks, events, metrics.",
     footer = {
-      "Keys: 0 to 6 and Tab switch the view, : opens a command line, space freezes the view, ?",
-      "explains it, and q quits.",
+      "Keys: 0 to 6 and Tab switch the view, : opens a command line, H stops the clock, ?",
+      "explains the view, and q quits.",
       "In the first view, click a node, link, message, entry or chunk to see its actions.",
       "A running lesson is shown with the view. With --once, or without a terminal, the command",
       "prints one frame as text; the default is then the overview.",

@@ -3,6 +3,8 @@ package sandstore.shell.view.events;
 import java.util.Locale;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
+import sandstore.lab.view.ClockView;
+import sandstore.proto.ClockChanged;
 import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 import sandstore.proto.InvariantJudged;
@@ -36,9 +38,21 @@ public final class EventList {
           RPC_RELEASED ->
           true;
       case RPC_HELD -> e.getRpcHeld().getForClock();
-      case CLOCK_CHANGED -> e.getClockChanged().hasLimitNanos();
+
       default -> false;
     };
+  }
+
+  /** Whether the event only begins or ends the time of a step, which has an event of its own. */
+  static boolean isPartOfStep(Event e, ClockView clock) {
+    if (!e.hasClockChanged()) {
+      return false;
+    }
+    ClockChanged change = e.getClockChanged();
+    int position = clock.changes().lastIndexOf(change);
+    boolean followsStep = position > 0 && clock.changes().get(position - 1).hasLimitNanos();
+    return change.hasLimitNanos()
+        || (followsStep && change.getRate() == 0 && change.getReached().isEmpty());
   }
 
   /** Important events, the user's actions, and their direct results. */

@@ -50,15 +50,19 @@ public final class EventsView implements View {
     return options;
   }
 
-  private static boolean isListed(LabEvent e, ViewOptions options) {
+  private static boolean isRoutine(LabEvent e, Moment moment) {
+    return EventList.routine(e.event()) || EventList.isPartOfStep(e.event(), moment.view().clock());
+  }
+
+  private static boolean isListed(LabEvent e, Moment moment, ViewOptions options) {
     String word = options.filter().toLowerCase(Locale.ROOT);
-    return (options.has(Flag.ROUTINE) || !EventList.routine(e.event()))
+    return (options.has(Flag.ROUTINE) || !isRoutine(e, moment))
         && (word.isEmpty() || EventSentence.of(e.event()).toLowerCase(Locale.ROOT).contains(word));
   }
 
   /** A user who searches, opens an event, or asks for all events gets each on its own line. */
   private static List<EventGroup> newest(Moment moment, ViewOptions options, int limit) {
-    Predicate<LabEvent> wanted = e -> isListed(e, options) || isOpen(e, moment, options);
+    Predicate<LabEvent> wanted = e -> isListed(e, moment, options) || isOpen(e, moment, options);
     return options.has(Flag.ROUTINE) || options.has(Flag.DETAIL) || !options.filter().isEmpty()
         ? moment.newest(limit, REACH, wanted).stream().map(EventGroup::new).toList()
         : EventGrouping.newest(moment, limit, REACH, wanted);
@@ -156,6 +160,6 @@ public final class EventsView implements View {
 
   @Override
   public List<String> describe(Moment moment) {
-    return moment.sentences(20, REACH, e -> !EventList.routine(e.event()));
+    return moment.sentences(20, REACH, e -> !isRoutine(e, moment));
   }
 }

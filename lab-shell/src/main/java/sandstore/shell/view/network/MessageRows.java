@@ -83,11 +83,18 @@ public final class MessageRows {
     RpcHeld message = held.message();
     return new MessageRow(
         new Selection.OfHeld(held.id()),
-        message.getReply() ? replyLabel(message) : label(message.getKind(), message.getDetail()),
+        message.getReply() ? replyLabel(message) : requestLabel(message),
         message.getRoutine() ? Ink.DIM : Ink.WARN,
         held.from(),
         Map.of(held.to(), ""),
         held.id() + " is on its way: " + HeldMessageSentences.message(message) + compared(message));
+  }
+
+  private static String requestLabel(RpcHeld request) {
+    RpcDetail detail = request.getDetail();
+    return request.getKind().equals("AppendEntries") && detail.getEntries() == 0
+        ? "have entry " + detail.getPreviousIndex() + "?"
+        : label(request.getKind(), detail);
   }
 
   private static String replyLabel(RpcHeld reply) {

@@ -138,6 +138,10 @@ final class NetworkDiagram {
         c ->
             c.fate == RpcCall.Fate.ANSWERED
                 && view.hasNode(new NodeId(c.from), n -> n.process() == NodeView.Process.EXITED));
+    if (!view.clock().isNormal()) {
+      // A trail would stay for long, and look like a message that is still on its way.
+      calls.removeIf(c -> c.fate == RpcCall.Fate.ANSWERED && !c.asksForVote());
+    }
     dropOlderVotes(calls);
     calls.sort(Comparator.comparingInt(c -> c.letter() == 'H' ? 0 : 1));
     calls.forEach(this::call);

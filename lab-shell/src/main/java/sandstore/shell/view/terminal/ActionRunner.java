@@ -122,8 +122,9 @@ final class ActionRunner implements AutoCloseable {
       // The notice has little room, and the decision on a delivered message names that message.
       boolean reasonFollows =
           line.matches("(step|deliver)\\b.*") && reply.size() > 1 && reply.get(1).startsWith(" ");
+      int lines = line.startsWith("clock") ? 1 : 2; // the picture lists the next steps itself
       List<String> shown =
-          reply.stream().skip(reasonFollows ? 1 : 0).limit(2).map(String::strip).toList();
+          reply.stream().skip(reasonFollows ? 1 : 0).limit(lines).map(String::strip).toList();
       notice = "› " + line + " → " + Style.strip(String.join("; ", shown));
     }
   }
