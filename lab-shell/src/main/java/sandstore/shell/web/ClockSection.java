@@ -22,9 +22,9 @@ import sandstore.wire.NodeId;
  *
  * <ul>
  *   <li>{@code clock}: its {@code state}, its speed and breakpoint as a short {@code label} and in
- *       {@code words}, and the {@code sentence} of the last step. {@code since} is its last change:
- *       at the page's time {@code t} it showed {@code cluster}, and it runs at {@code rate} up to
- *       {@code limit}.
+ *       {@code words}, and the {@code sentence} of the last step, or of the breakpoint that it has
+ *       {@code reached}. {@code since} is its last change: at the page's time {@code t} it showed
+ *       {@code cluster}, and it runs at {@code rate} up to {@code limit}.
  *   <li>{@code next}: the ids of the first {@code messages}, how many {@code more} wait, and the
  *       {@code timers}
  *   <li>{@code electionsDue}: the cluster time at which each node's election timer fires
@@ -41,10 +41,10 @@ final class ClockSection implements PageSection {
         "clock", "label", ClockLabel.of(clock).replaceFirst("^\\W+", "")); // the page has icons
     state.set("clock", "words", ClockSentences.state(clock));
     state.set("clock", "sentence", clock.sentence());
+    ClockChanged last = Iterables.getLast(clock.changes(), ClockChanged.getDefaultInstance());
     state.set(
-        "clock",
-        "since",
-        clock.changes().isEmpty() ? null : since(state, Iterables.getLast(clock.changes())));
+        "clock", "reached", !last.getCause().isEmpty() && last.getCause().equals(clock.sentence()));
+    state.set("clock", "since", clock.changes().isEmpty() ? null : since(state, last));
 
     Map<String, Double> elections = new TreeMap<>();
     for (NodeId node : view.nodes().keySet()) {

@@ -19,7 +19,13 @@ public final class PageDocument {
       "dom frames player timeline keys clock flights site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
       script(COMMON + "stream lab-source lesson command-runner command-line actions gestures main");
-  private static final String STYLE = resource("page.css");
+
+  /** Without comments and needless spaces, because each replay contains it. */
+  private static final String STYLE =
+      resource("page.css")
+          .replaceAll("/\\*.*?\\*/", "")
+          .replaceAll("\\s*([{};]|: )\\s*", "$1")
+          .replace(": ", ":");
 
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY = policy(LIVE_SCRIPT) + "; connect-src 'self'; worker-src 'self'";

@@ -152,7 +152,7 @@ class Actions {
     const open = () => {
       const travels = this.#source.newest.view.clock?.state === 'slow';
       const actions = Promise.resolve(travels && this.run('clock stop')).then(() => this.on(`held=${id}`));
-      this.#open(`${id}: ${text}`, actions, undefined, 'This message no longer waits.');
+      this.#open(`${id}: ${text}`, actions, action => `${action.label} ${id}`, 'This message no longer waits.');
     };
     return {
       // At the end of a click, the message is no longer under the pointer.

@@ -10,6 +10,7 @@
  * @property {string} label
  * @property {string} words
  * @property {string} sentence
+ * @property {boolean} reached
  * @property {{t: number, cluster: number, rate: number, limit?: number}} [since]
  */
 /** @typedef {{text: string, due: number, routine: boolean}} PendingTimer */
@@ -47,7 +48,7 @@ function drawClock(clock, actions, past) {
   const stopped = clock.state === 'stopped';
   const normal = !clock.label;
   /** @type {Record<string, Child>} */
-  const icons = {toggle: icon(stopped ? 'run' : 'stop'), next: icon('next')};
+  const icons = {toggle: icon(controls[0]?.label.startsWith('release') ? 'run' : 'stop'), next: icon('next')};
   $('clock').hidden = normal && !controls.length;
   render($('controls'), actions && controls.length > 0 && [
     controls.map(action => actions.button(past ? {...action, whyNot: 'you look at the past'} : action, icons[action.id])),
@@ -55,7 +56,7 @@ function drawClock(clock, actions, past) {
       'Until …', keyHint('U')),
   ]);
   const advice = stopped ? ' No timer fires, and messages wait.' : clock.state === 'slow' && actions && !past ? ' Click a message to catch it.' : '';
-  render($('sentence'), !normal && (clock.sentence ? `${capital(clock.sentence)}.` : `${capital(clock.words)}.${advice}`));
+  render($('sentence'), !normal && (clock.sentence ? [h('span', {class: 'dim'}, clock.reached ? 'Breakpoint: ' : 'Last step: '), `${clock.sentence}.`] : `${capital(clock.words)}.${advice}`));
 }
 
 /**

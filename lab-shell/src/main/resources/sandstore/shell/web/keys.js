@@ -25,7 +25,7 @@ class Keys {
 
   /**
    * @param {Record<string, (() => void) | undefined>} looking the keys that change only what the page shows
-   * @param {{actions: Actions, line: CommandLine, isPast: () => boolean}} [acting] only with the acting key
+   * @param {{actions: Actions, line: CommandLine, isPast: () => boolean, isAsked: () => boolean}} [acting] only with the acting key
    */
   constructor(looking, acting) {
     this.#looking = looking;
@@ -70,7 +70,8 @@ class Keys {
     if (this.#letter && this.#letter.key !== key) return this.#type(this.#takeLetter()?.key + key);
     this.#actOnLetter();
     const selected = this.#acting?.actions.selected();
-    if (selected || this.#meaning(key)) this.#letter = {key, selected, timer: window.setTimeout(() => this.#actOnLetter(), WORD_MILLIS)};
+    const answers = !menu.open && key <= 'e' && this.#acting?.isAsked();
+    if (!answers && (selected || this.#meaning(key))) this.#letter = {key, selected, timer: window.setTimeout(() => this.#actOnLetter(), WORD_MILLIS)};
     else this.#type(key);
   }
 

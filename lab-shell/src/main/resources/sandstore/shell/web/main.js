@@ -170,7 +170,12 @@ async function start() {
     gestures = new Gestures(actions);
   }
   const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
-  new Keys({...viewKeys, ...connectTimeControls(source, player)}, actions && {actions, line: new CommandLine(source, runner), isPast: () => player.mode !== 'live'});
+  new Keys({...viewKeys, ...connectTimeControls(source, player)}, actions && {
+    actions,
+    line: new CommandLine(source, runner),
+    isPast: () => player.mode !== 'live',
+    isAsked: () => Boolean(source.newest.view.lesson?.asks),
+  });
   await followLink();
   document.querySelector('main').hidden = false;
   animate(performance.now());

@@ -9,6 +9,8 @@ const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C
 const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
 /** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
 const LANE = 11;
+/** This part of a client's link stays free for the word in the middle. */
+const CLIENTS_PART = 0.17;
 
 /** Places the nodes on an ellipse. Clients are in its middle. Sites, and the sides of a partition, get frames instead. */
 function ringLayout(view) {
@@ -30,7 +32,7 @@ function ringLayout(view) {
 function between(a, b, part) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const edge = Math.min(0.45, (BOX.width / 2 + 8) / Math.abs(dx), (BOX.height / 2 + 8) / Math.abs(dy));
-  const [start, end] = [a.x || a.y ? edge : 0, b.x || b.y ? 1 - edge : 1];
+  const [start, end] = [a.x || a.y ? edge : CLIENTS_PART, 1 - (b.x || b.y ? edge : CLIENTS_PART)];
   const way = start + part * (end - start);
   return {x: a.x + dx * way, y: a.y + dy * way};
 }
@@ -169,12 +171,13 @@ function drawMotion(player, actions, drag) {
   const {at} = ringLayout(view);
   const still = isStill(player.mode);
   const waiting = flights(view, player.time, !still && !calm.matches);
-  const picked = pickedMessage() ?? (view.clock.state !== 'slow' && view.next?.messages?.[0]);
+  const picked = pickedMessage() ?? view.next?.messages?.[0];
   // While the clock is stopped or slow, only the messages that wait for it are on their way.
   const calls = view.clock.state !== 'running' ? [] : [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})].filter(call => !call.fate.endsWith('held'));
   render($('dots'),
     h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), silenceOf(node, view, player.time), view.timeouts?.[node.id]))),
     h('g', {}, calls.map(call => drawCallDot(call, still ? stillProgress(call, player) : progress(call, player), at, actions))),
+    h('g', {class: 'warn'}, waiting.map(flight => picked && flight.id === picked && arrow(placeOf(flight, at), placeOf({...flight, part: 1}, at), 'dashed'))),
     h('g', {}, waiting.map(flight => drawFlight(flight, Boolean(picked) && flight.id === picked, at, player.mode === 'live' ? actions : undefined))),
     h('g', {}, faultyLinks(view).map(link => drawFault(link, at))),
     drag && lineOf(drag.start, drag.to, 'bad dashed'));
@@ -241,10 +244,22 @@ function drawCallDot(call, way, at, actions) {
 function drawFlight(flight, picked, at, actions) {
   const {id, text, name} = flight;
   const handlers = id && {'data-message': id, ...actions?.onMessage(id, text) ?? {onclick: () => showMenu(`${id}: ${text}`)}};
-  const [a, b] = [at(flight.from), at(flight.to)];
-  const left = b.y > a.y + 1; // the side of its lane
-  const label = Math.abs(b.y - a.y) > 1 ? {class: `halo ${left ? 'leftward' : 'rightward'}`, x: left ? -23 : 23, y: 4} : {class: 'halo', y: b.x > a.x ? 44 : -36};
-  return drawDot(flight, at, handlers, h('circle', {r: 19, class: picked ? 'target picked' : 'target'}), picked && h('text', label, name));
+  const left = placeOf(flight, at).x < 0;
+  // The name stands outside the ring, or above the dot where a box is beside it.
+  const steep = Math.abs(at(flight.to).y - at(flight.from).y) > BOX.height;
+  const label = steep ? {class: `halo ${left ? 'leftward' : 'rightward'}`, x: left ? -24 : 24, y: 4} : {class: 'halo', y: -26};
+  return drawDot(flight, at, handlers, h('circle', {r: 19, class: 'target'}), picked && [h('circle', {r: 19, class: 'picked'}), h('text', label, name)]);
+}
+
+/**
+ * @param {Pick<Flight, 'from' | 'to' | 'word' | 'part' | 'lane'>} message
+ * @param {(id: string) => {x: number, y: number}} at
+ */
+function placeOf({from, to, word, part, lane}, at) {
+  const [a, b] = [at(from), at(to)];
+  const {x, y} = between(a, b, part);
+  const aside = word ? LANE * (1 + 2 * lane) / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
+  return {x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)};
 }
 
 /**
@@ -253,13 +268,11 @@ function drawFlight(flight, picked, at, actions) {
  * @param {object | false | undefined} handlers without them, a click goes to what is below the dot
  * @param {Child[]} more
  */
-function drawDot({from, to, reply, lost, word, letter, part, lane}, at, handlers, ...more) {
-  const [a, b] = [at(from), at(to)];
-  const {x, y} = between(a, b, part);
-  const aside = word ? LANE * (1 + 2 * lane) / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
+function drawDot(message, at, handlers, ...more) {
+  const {from, to, reply, lost, word, letter} = message;
   const r = lost ? 0 : word ? 7 + 2.5 * word.length : 3.5;
-  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[letter], 'pointer-events': handlers ? 'all' : 'none', ...handlers, transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
-    h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${degrees(a, b)})`}),
+  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[letter], 'pointer-events': handlers ? 'all' : 'none', ...handlers, transform: translate(placeOf(message, at))},
+    h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${degrees(at(from), at(to))})`}),
     h('circle', {r, class: reply ? 'hollow' : 'solid'}),
     h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word),
     more);

@@ -85,7 +85,6 @@ public final class WaitingSection implements PageSection {
   private static Map<String, Object> fields(PageState state, Held held, boolean travels) {
     RpcHeld message = held.message();
     RpcCall call = new RpcCall(message.getFrom(), message.getTo(), message.getKind());
-    call.asked = message.getDetail();
     call.answered = message.getDetail();
     String letter = String.valueOf(call.letter());
     Map<String, Object> fields = new LinkedHashMap<>();
@@ -94,7 +93,7 @@ public final class WaitingSection implements PageSection {
     fields.put("reply", message.getReply());
     fields.put("letter", letter);
     fields.put("text", HeldMessageSentences.message(message).replace("->", "→"));
-    fields.put("name", message.getReply() ? "reply" : call.question());
+    fields.put("name", message.getReply() ? "reply" : message.getKind());
     fields.put(
         "word",
         message.getRoutine()
