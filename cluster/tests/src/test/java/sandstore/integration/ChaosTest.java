@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +116,29 @@ final class ChaosTest {
       }
     }
     assertThat(silent).as("of 12 runs without consensus").hasSizeLessThanOrEqualTo(1);
+  }
+
+  /** Twenty minutes in two trials, so that each fits into a part of the long tests. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  @Tag("prove")
+  @OnProcesses
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void leaseReadsStayLinearizableWithTheClockAsANemesis(int seed) throws Exception {
+    TrialPlan plan =
+        TrialPlan.seeded(
+            seed,
+            TopologyKind.RAFT,
+            3,
+            Integer.getInteger("seconds", 600),
+            8,
+            1,
+            List.of("clock", "partitions", "kills"));
+    try (TestLab lab = new TestLab(folder)) {
+      TrialResult result = run(lab, plan.withLeaseReads());
+      passes(result);
+      assertThat(result.faults()).anyMatch(fault -> fault.nemesis().equals("clock"));
+    }
   }
 
   /** What a run's time goes to, in seconds. */

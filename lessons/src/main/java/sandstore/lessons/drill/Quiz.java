@@ -127,7 +127,7 @@ public abstract class Quiz implements SessionExtension {
           "You said "
               + letter
               + (right ? ". That is right." : ".")
-              + (right && !key.differs() ? "" : " " + solution(key))
+              + (right ? otherAnswer(key, letter) : " " + solution(key))
               + " Your score for "
               + rule
               + ": "
@@ -154,13 +154,18 @@ public abstract class Quiz implements SessionExtension {
         text);
   }
 
+  /** Names the second right answer, if there is one. */
+  private String otherAnswer(AnswerKey key, String letter) {
+    if (!key.differs()) {
+      return "";
+    }
+    return letter.equals(key.paper())
+        ? " It is the paper's answer; this node chose " + open.choice(key.node())
+        : " The paper's answer is right too: " + open.choice(key.paper());
+  }
+
   private String solution(AnswerKey key) {
-    return key.differs()
-        ? "Two answers count here. The paper's answer is "
-            + open.choice(key.paper())
-            + " This node's answer is "
-            + open.choice(key.node())
-        : "It was " + open.choice(key.node());
+    return "It was " + open.choice(key.node()) + otherAnswer(key, key.node());
   }
 
   private List<String> barred(Style style, String markdown) {

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.chaos.nemesis.ClockFaults;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
@@ -171,6 +172,12 @@ public final class NemesisCommand implements LabCommand {
   }
 
   private void play(CommandContext context, Schedule schedule) throws IOException {
+    if (schedule.nemeses().contains(ClockFaults.NAME)
+        && !context.cluster().clock().isControllable()) {
+      throw new UsageException(
+          "the nodes of this cluster share no clock",
+          "the nemesis clock needs a local cluster: up raft");
+    }
     ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
     session.requireNoNemesis(); // before the file is written
     if (save != null) {

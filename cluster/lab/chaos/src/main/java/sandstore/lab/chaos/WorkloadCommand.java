@@ -22,6 +22,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.clock.ClusterClock;
 
 /** Starts and stops clients that use the store. */
 @AutoService(LabCommand.class)
@@ -158,14 +159,15 @@ public final class WorkloadCommand implements LabCommand {
 
   private static void showProgress(CommandContext context, RunningWorkload load, Duration duration)
       throws InterruptedException {
-    long until = System.nanoTime() + duration.toNanos();
-    while (System.nanoTime() < until && load.running()) {
-      long left = until - System.nanoTime();
+    ClusterClock clock = context.cluster().clock();
+    long until = clock.nanos() + duration.toNanos();
+    while (clock.nanos() < until && load.running()) {
+      long left = until - clock.nanos();
       RunningWorkload.Status now = load.status();
       String detail = now.acknowledged() + " writes acknowledged";
       long total = Math.max(1, duration.toSeconds());
       context.progress("workload " + load.name(), (long) now.seconds(), total, "s", detail);
-      TimeUnit.NANOSECONDS.sleep(Math.min(left, TimeUnit.MILLISECONDS.toNanos(500)));
+      clock.sleep(Duration.ofNanos(Math.min(left, TimeUnit.MILLISECONDS.toNanos(500))));
     }
   }
 

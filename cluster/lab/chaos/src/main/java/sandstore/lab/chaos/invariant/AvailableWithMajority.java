@@ -12,7 +12,8 @@ import sandstore.wire.NodeId;
 /**
  * I8: the store accepts writes within 10 s after the last fault is healed, and within 5 s after the
  * leader of a healthy cluster is killed. Checked only while clients write. A pause counts only if
- * an operation has failed in it. Both limits grow with an election timeout above 1 s.
+ * an operation has failed in it. Both limits grow with an election timeout above 1 s. All times are
+ * cluster time.
  */
 @AutoService(Invariant.class)
 public final class AvailableWithMajority extends Invariant {
@@ -53,19 +54,19 @@ public final class AvailableWithMajority extends Invariant {
       NodeId gone = new NodeId(event.event().getNodeExited().getNode());
       boolean wasLeader = before.leader().filter(l -> l.id().equals(gone)).isPresent();
       if (wasLeader && InvariantContext.healthy(before) && before.voters().size() >= 3) {
-        killed = event.receivedNanos();
+        killed = after.clock().clusterNanos(event.receivedNanos());
         killedOrder = event.order();
         dead = Optional.of(gone);
       }
     }
-    if (dead.isPresent() && !onlyDead(after)) {
+    if (dead.isPresent() && (!onlyDead(after) || InvariantContext.dropsMessage(event.event()))) {
       dead = Optional.empty(); // the node is back, or there is another fault
     }
   }
 
   private boolean onlyDead(ClusterView view) {
     return view.faults().isEmpty()
-        && view.nodeFaults().isEmpty()
+        && !InvariantContext.hasNodeFaults(view)
         && view.heldMessages().rules().isEmpty()
         && view.nodes().values().stream()
             .allMatch(
@@ -84,7 +85,12 @@ public final class AvailableWithMajority extends Invariant {
               .max()
               .orElse(0);
       double factor = context.slack() * Math.max(1, timeoutMillis / 1000.0);
-      judge(System.nanoTime(), context.healthySince(), context.writingSince(), factor, findings);
+      judge(
+          context.clock().nanos(),
+          context.healthySince(),
+          context.writingSince(),
+          factor,
+          findings);
     }
   }
 

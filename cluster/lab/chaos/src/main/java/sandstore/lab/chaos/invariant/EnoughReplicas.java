@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
@@ -43,7 +42,7 @@ public final class EnoughReplicas extends Invariant {
         view.repairState().underWay().stream()
             .anyMatch(work -> work.bytesPerSecond() > 0 && work.is(RepairState.WorkKind.REPAIR));
     long count = quiet && !repairing ? repairable(view).orElse(0) : 0;
-    judge(count, System.nanoTime(), context.within(MINUTE), findings);
+    judge(count, context.clock().nanos(), context.within(MINUTE), findings);
   }
 
   /** A new policy or a drain also leaves chunks short. So the minute begins with each new count. */
@@ -66,10 +65,11 @@ public final class EnoughReplicas extends Invariant {
   @Override
   void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
-    CommandResult scrubbed = context.lab().run("scrub now --parity", reply -> {});
+    CommandResult scrubbed = context.lab().runToEnd("scrub now --parity", reply -> {});
     Cluster cluster = context.cluster();
-    long until = System.nanoTime() + context.within(MINUTE).toNanos();
-    if (!cluster.await(view -> repairable(view).orElse(-1) == 0, context.within(MINUTE))) {
+    long until = context.clock().nanos() + context.within(MINUTE).toNanos();
+    if (!cluster.awaitInClusterTime(
+        view -> repairable(view).orElse(-1) == 0, context.within(MINUTE))) {
       OptionalLong count = repairable(cluster.view());
       if (count.isEmpty()) {
         findings.unknown("no leader reports how many chunks are under-replicated");
@@ -83,8 +83,8 @@ public final class EnoughReplicas extends Invariant {
       return;
     }
     List<ReplicaInspection.Chunk> few = shortChunks(cluster);
-    while (!few.isEmpty() && System.nanoTime() < until) {
-      TimeUnit.SECONDS.sleep(1);
+    while (!few.isEmpty() && context.clock().nanos() < until) {
+      context.clock().sleep(Duration.ofSeconds(1));
       few = shortChunks(cluster);
     }
     if (!few.isEmpty()) {

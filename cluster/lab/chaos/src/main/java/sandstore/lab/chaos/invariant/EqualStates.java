@@ -68,7 +68,7 @@ public final class EqualStates extends Invariant {
       throws InterruptedException {
     Cluster cluster = context.cluster();
     boolean caughtUp =
-        cluster.await(
+        cluster.awaitInClusterTime(
             v -> v.running().stream().map(NodeView::appliedIndex).distinct().count() == 1,
             context.within(CAUGHT_UP_SECONDS));
     Map<Long, NodeState> states = new HashMap<>();

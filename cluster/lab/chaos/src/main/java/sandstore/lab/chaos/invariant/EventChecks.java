@@ -6,6 +6,7 @@ import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
+import sandstore.wire.clock.ClusterClock;
 
 /**
  * Passes each event of a cluster to the invariants, once and in order. It takes the events that its
@@ -17,6 +18,7 @@ final class EventChecks {
 
   private final List<InvariantTracker> trackers;
   private final EventLog log;
+  private final ClusterClock clock;
   private ClusterView before;
   private long checked;
   private volatile long healthySince;
@@ -26,14 +28,15 @@ final class EventChecks {
    *
    * @param now the view to start from otherwise
    */
-  EventChecks(List<InvariantTracker> trackers, EventLog log, ClusterView now) {
+  EventChecks(List<InvariantTracker> trackers, EventLog log, ClusterView now, ClusterClock clock) {
+    this.clock = clock;
     this.trackers = trackers;
     this.log = log;
     this.before = log.event(1).isPresent() ? ClusterView.EMPTY : now;
     this.checked = before.order();
   }
 
-  /** The {@link System#nanoTime} at which the cluster became healthy; 0 if it is not. */
+  /** The cluster time at which the cluster became healthy; 0 if it is not. */
   long healthySince() {
     return healthySince;
   }
@@ -74,6 +77,9 @@ final class EventChecks {
     for (InvariantTracker tracker : trackers) {
       tracker.inspect(() -> tracker.invariant().onEvent(event, before, after, tracker));
     }
+    if (InvariantContext.dropsMessage(event.event())) {
+      healthySince = 0;
+    }
     advance(event.order(), after);
   }
 
@@ -95,7 +101,7 @@ final class EventChecks {
     if (!InvariantContext.healthy(view)) {
       healthySince = 0;
     } else if (healthySince == 0) {
-      healthySince = System.nanoTime();
+      healthySince = clock.nanos();
     }
   }
 }

@@ -78,7 +78,7 @@ public final class InvariantMonitor implements AutoCloseable {
             .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
             .map(i -> new InvariantTracker(i, cluster::reportVerdict))
             .toList();
-    this.events = new EventChecks(trackers, cluster.events(), cluster.view());
+    this.events = new EventChecks(trackers, cluster.events(), cluster.view(), cluster.clock());
     this.history = new HistoryChecks(trackers, cluster::history, cluster.fresh());
     this.subscription = lab.listen(events::onEvent);
     this.threads = List.of(thread(this::tickEachSecond), thread(this::followHistory));
@@ -124,7 +124,7 @@ public final class InvariantMonitor implements AutoCloseable {
     if (!now) {
       writingSince = 0;
     } else if (writingSince == 0) {
-      writingSince = System.nanoTime();
+      writingSince = cluster.clock().nanos();
     }
   }
 

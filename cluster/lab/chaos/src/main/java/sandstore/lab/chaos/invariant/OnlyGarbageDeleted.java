@@ -58,10 +58,11 @@ public final class OnlyGarbageDeleted extends Invariant {
           }
         };
     boolean gone = false;
-    long until = System.nanoTime() + context.within(GRACE_SECONDS).toNanos();
-    while (!gone && System.nanoTime() < until) {
-      collected = context.lab().run("gc now --older 1s", keepOutput);
-      gone = context.cluster().await(OnlyGarbageDeleted::hasNoOrphans, context.within(3));
+    long until = context.clock().nanos() + context.within(GRACE_SECONDS).toNanos();
+    while (!gone && context.clock().nanos() < until) {
+      collected = context.lab().runToEnd("gc now --older 1s", keepOutput);
+      gone =
+          context.cluster().awaitInClusterTime(OnlyGarbageDeleted::hasNoOrphans, context.within(3));
     }
     if (collected.status() != 0) {
       findings.unknown("garbage could not be collected: " + collected.message());

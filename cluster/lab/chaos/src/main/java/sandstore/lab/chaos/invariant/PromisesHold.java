@@ -43,13 +43,13 @@ public final class PromisesHold extends Invariant {
   void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
     Cluster cluster = context.cluster();
-    long until = System.nanoTime() + context.within(SETTLE_SECONDS).toNanos();
+    long until = context.clock().nanos() + context.within(SETTLE_SECONDS).toNanos();
     do {
       List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
       if (chunks.isEmpty()) {
         return;
       }
-      if (!cluster.await(
+      if (!cluster.awaitInClusterTime(
           view -> Survival.ofStore(view).isPresent(), context.within(SETTLE_SECONDS))) {
         break;
       }
@@ -67,7 +67,7 @@ public final class PromisesHold extends Invariant {
         violations.forEach(findings::broken);
         return;
       }
-    } while (System.nanoTime() < until);
+    } while (context.clock().nanos() < until);
     findings.unknown("status or chunks reported no fault tolerance, or the replicas kept moving");
   }
 
@@ -92,7 +92,7 @@ public final class PromisesHold extends Invariant {
   private static Optional<Map<?, ?>> promise(Lab lab, String command) {
     List<Map<?, ?>> promises = new ArrayList<>();
     var unused =
-        lab.run(
+        lab.runToEnd(
             command,
             reply -> {
               if (reply instanceof Reply.Result result

@@ -2,12 +2,12 @@
 package sandstore.lab.chaos.invariant;
 
 import com.google.auto.service.AutoService;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
@@ -34,10 +34,10 @@ public final class RepairConverges extends Invariant {
   @Override
   void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
-    long until = System.nanoTime() + context.within(MINUTE).toNanos();
+    long until = context.clock().nanos() + context.within(MINUTE).toNanos();
     List<String> weak = weakChunks(context.cluster());
-    while (!weak.isEmpty() && System.nanoTime() < until) {
-      TimeUnit.SECONDS.sleep(1);
+    while (!weak.isEmpty() && context.clock().nanos() < until) {
+      context.clock().sleep(Duration.ofSeconds(1));
       weak = weakChunks(context.cluster());
     }
     if (!weak.isEmpty()) {

@@ -19,6 +19,8 @@ public abstract class Nemesis extends CatalogEntry {
   enum Target {
     LINKS,
     NODES,
+    /** It can begin during another fault, but no other fault begins or ends during it. */
+    CLOCK,
     /** It overlaps no other fault. */
     ALL
   }
@@ -30,10 +32,13 @@ public abstract class Nemesis extends CatalogEntry {
     this.target = target;
   }
 
-  /** The names of all nemeses that apply to such a cluster without sites. */
+  /**
+   * The nemeses from which a seed chooses for such a cluster without sites. The clock is not among
+   * them, because a longer list would change the schedule of each seed.
+   */
   public static List<String> fitting(TopologyKind topology, int nodes) {
     return CATALOG.all().stream()
-        .filter(n -> n.fits(topology, nodes) && !n.needsSites())
+        .filter(n -> n.fits(topology, nodes) && !n.needsSites() && n.target != Target.CLOCK)
         .map(Nemesis::name)
         .toList();
   }

@@ -25,12 +25,13 @@ public final class NodeRecovery {
    */
   public static boolean recover(Lab lab, Cluster cluster, Duration within)
       throws InterruptedException {
-    long until = System.nanoTime() + within.toNanos();
-    while (!recovered(cluster.view()) && System.nanoTime() < until) {
+    long until = cluster.clock().nanos() + within.toNanos();
+    while (!recovered(cluster.view()) && cluster.clock().nanos() < until) {
       for (NodeView node : cluster.view().nodes().values()) {
-        commandsFor(cluster.view(), node).forEach(line -> lab.run(line + node.id(), reply -> {}));
+        commandsFor(cluster.view(), node)
+            .forEach(line -> lab.runToEnd(line + node.id(), reply -> {}));
       }
-      cluster.await(NodeRecovery::recovered, RETRY_INTERVAL);
+      cluster.awaitInClusterTime(NodeRecovery::recovered, RETRY_INTERVAL);
     }
     return recovered(cluster.view());
   }

@@ -17,7 +17,8 @@ import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays a schedule on its own thread. It heals the active faults when the schedule ends or is
- * stopped.
+ * stopped. The schedule follows the cluster's clock, except while one of its own faults holds that
+ * clock.
  */
 public final class SchedulePlayer implements AutoCloseable {
   private static final int TRIES = 3;
@@ -45,6 +46,11 @@ public final class SchedulePlayer implements AutoCloseable {
   private final Thread thread;
   private final AutoCloseable subscription;
   private volatile boolean stopping;
+
+  // Only the player's thread uses these. They are the times of the last call of elapsed().
+  private long scheduleNanos;
+  private long realNanos = System.nanoTime();
+  private long clusterNanos;
 
   /**
    * @param planned the step with its placeholders
@@ -85,6 +91,7 @@ public final class SchedulePlayer implements AutoCloseable {
       Lab lab, Cluster cluster, Schedule schedule, Consumer<StepResult> listener) {
     this.lab = lab;
     this.cluster = cluster;
+    this.clusterNanos = cluster.clock().nanos();
     this.schedule = schedule;
     this.placeholders = new StepPlaceholders(cluster, new Random(schedule.seed()));
     this.listener = listener;
@@ -100,27 +107,29 @@ public final class SchedulePlayer implements AutoCloseable {
   }
 
   private void run() {
-    long startNanos = System.nanoTime();
+
     List<ScheduleStep> waiting = new ArrayList<>(schedule.steps());
     waiting.sort(Comparator.comparingDouble(ScheduleStep::at));
     try {
       while (!stopping && (!waiting.isEmpty() || !activeFaults().isEmpty())) {
-        double now = (System.nanoTime() - startNanos) / 1e9;
+        double now = elapsed();
         for (ActiveFault fault : due(now)) {
           end(fault);
         }
         for (ActiveFault fault : activeFaults()) {
-          if (missedItsChunk(fault, now)) {
-            begin(new Attempt(fault.attempt.planned(), fault.attempt.choice() + 1), startNanos);
+          if (!holdsClock() && missedItsChunk(fault, now)) {
+            begin(new Attempt(fault.attempt.planned(), fault.attempt.choice() + 1));
           }
         }
         if (!waiting.isEmpty() && waiting.get(0).at() <= now && !conflicts(waiting.get(0))) {
-          begin(new Attempt(waiting.remove(0), 1), startNanos);
+          begin(new Attempt(waiting.remove(0), 1));
         }
         TimeUnit.MILLISECONDS.sleep(SLEEP_MILLIS);
       }
-      for (ActiveFault fault : activeFaults()) {
-        end(fault);
+      while (!activeFaults().isEmpty()) {
+        for (ActiveFault fault : due(Double.MAX_VALUE)) {
+          end(fault);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the cluster goes down, so nothing needs healing
@@ -145,14 +154,35 @@ public final class SchedulePlayer implements AutoCloseable {
     }
   }
 
-  /** Whether an active fault has the same target. */
+  /** The time of the schedule, in seconds. */
+  private double elapsed() {
+    long real = System.nanoTime();
+    long now = cluster.clock().nanos();
+    scheduleNanos += holdsClock() ? real - realNanos : now - clusterNanos;
+    realNanos = real;
+    clusterNanos = now;
+    return scheduleNanos / 1e9;
+  }
+
+  /**
+   * While it does, other commands must wait: they could block the thread that restarts the clock.
+   */
+  private synchronized boolean holdsClock() {
+    return active.stream().anyMatch(f -> f.step.target() == Nemesis.Target.CLOCK);
+  }
+
+  /** Whether an active fault has the same target, or holds the clock. */
   private synchronized boolean conflicts(ScheduleStep next) {
+    if (holdsClock()) {
+      return true;
+    }
     return !next.begin().isEmpty()
         && active.stream().anyMatch(f -> f.step.target() == next.target());
   }
 
   private synchronized List<ActiveFault> due(double now) {
     return active.stream()
+        .filter(f -> f.step.target() == Nemesis.Target.CLOCK || !holdsClock())
         .filter(f -> f.until + (f.seen ? 0 : MAX_EXTENSION_SECONDS) <= now)
         .toList();
   }
@@ -161,16 +191,18 @@ public final class SchedulePlayer implements AutoCloseable {
     return List.copyOf(active);
   }
 
-  private void begin(Attempt next, long started) throws InterruptedException {
+  private void begin(Attempt next) throws InterruptedException {
     ScheduleStep step = next.planned();
     String problem = "";
     for (int attempt = 1; attempt <= TRIES; attempt++) {
-      if (!step.begin().isEmpty() && step.target() != Nemesis.Target.LINKS) {
+      if (!step.begin().isEmpty()
+          && step.target() != Nemesis.Target.LINKS
+          && step.target() != Nemesis.Target.CLOCK) {
         prepareNodes(attempt > 1);
       }
       try {
         StepPlaceholders.Bound bound = placeholders.bind(step);
-        double until = (System.nanoTime() - started) / 1e9 + step.seconds();
+        double until = elapsed() + step.seconds();
         var fault = new ActiveFault(next, bound, until);
         if (inject(fault, attempt < TRIES)) {
           listener.accept(fault.played(0));
@@ -194,7 +226,7 @@ public final class SchedulePlayer implements AutoCloseable {
   private void prepareNodes(boolean retry) throws InterruptedException {
     NodeRecovery.recover(lab, cluster, RECOVERY_TIMEOUT);
     if (retry) {
-      cluster.await(
+      cluster.awaitInClusterTime(
           view -> view.running().stream().allMatch(n -> n.appliedIndex() > 0), CATCH_UP_TIMEOUT);
     }
   }
@@ -206,7 +238,7 @@ public final class SchedulePlayer implements AutoCloseable {
     }
     List<String> lines = fault.step.begin();
     for (int i = 0; i < lines.size(); i++) {
-      CommandResult result = lab.run(lines.get(i), reply -> {});
+      CommandResult result = lab.runToEnd(lines.get(i), reply -> {});
       if (result.status() != 0) {
         boolean preparation = i == 0 && lines.size() > 1;
         if (mayRetry && !fault.seen && (preparation || result.status() == USAGE_ERROR)) {
@@ -224,10 +256,10 @@ public final class SchedulePlayer implements AutoCloseable {
 
   private void end(ActiveFault fault) throws InterruptedException {
     for (String line : fault.step.end()) {
-      CommandResult result = lab.run(line, reply -> {});
+      CommandResult result = lab.runToEnd(line, reply -> {});
       for (int i = 1; i < TRIES && result.status() != 0 && result.status() != USAGE_ERROR; i++) {
         TimeUnit.SECONDS.sleep(1);
-        result = lab.run(line, reply -> {});
+        result = lab.runToEnd(line, reply -> {});
       }
       if (result.status() != 0 && result.status() != USAGE_ERROR) {
         fault.problem = line + ": " + result.message();

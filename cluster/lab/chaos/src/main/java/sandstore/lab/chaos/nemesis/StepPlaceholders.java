@@ -94,7 +94,7 @@ record StepPlaceholders(Cluster cluster, Random random) {
   }
 
   private String leader() throws InterruptedException, NoValueException {
-    cluster.await(v -> v.leader().isPresent(), LEADER_TIMEOUT);
+    cluster.awaitInClusterTime(v -> v.leader().isPresent(), LEADER_TIMEOUT);
     var leader = cluster.view().leader();
     return leader.orElseThrow(() -> new NoValueException("there is no leader")).id().name();
   }

@@ -91,7 +91,7 @@ public final class LabTarget implements OperatorTarget {
     int done = 0;
     for (String line : step.lines()) {
       int status =
-          lab.run(
+          lab.runToEnd(
                   line.replace(
                       OperatorPlan.LARGE_FILE,
                       RemoteFiles.typed(largeFile.toAbsolutePath().toString())),
@@ -119,7 +119,7 @@ public final class LabTarget implements OperatorTarget {
     if (toTheEnd && cluster.isPresent()) {
       // Repair may be unable to finish. The census that follows judges what it has reached.
       var unused =
-          lab.run(
+          lab.runToEnd(
               "wait underReplicated == 0 within " + 3 * OperatorPlan.GRACE_MILLIS + "ms",
               reply -> {});
     }
@@ -135,7 +135,7 @@ public final class LabTarget implements OperatorTarget {
             .view()
             .nodeIds(node -> node.process() == NodeView.Process.QUARANTINED)
             .isEmpty()
-        || !cluster.get().await(view -> view.leader().isPresent(), LEADER_TIMEOUT)) {
+        || !cluster.get().awaitInClusterTime(view -> view.leader().isPresent(), LEADER_TIMEOUT)) {
       return Optional.empty();
     }
     Optional<ReplicaCensus> before = Optional.empty();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
+import sandstore.lab.chaos.nemesis.ClockFaults;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.history.Operation;
 import sandstore.lab.history.Operation.Outcome;
@@ -27,9 +28,17 @@ final class HistoryStatistics {
   static long writesDuringFaults(List<Operation> operations, List<StepResult> faults) {
     return operations.stream()
         .filter(HistoryStatistics::acknowledged)
-        .mapToLong(Operation::returned)
-        .filter(at -> faults.stream().anyMatch(f -> f.beganNanos() <= at && at <= f.endedNanos()))
+        .filter(write -> faults.stream().anyMatch(fault -> isDuring(write, fault)))
         .count();
+  }
+
+  /**
+   * No write can end during a stop of the clock, so a write that has waited for the clock counts.
+   */
+  private static boolean isDuring(Operation write, StepResult fault) {
+    boolean clock = fault.step().nemesis().equals(ClockFaults.NAME);
+    return fault.beganNanos() <= write.returned()
+        && (clock ? write.invoked() : write.returned()) <= fault.endedNanos();
   }
 
   static long unknown(List<Operation> operations) {

@@ -45,6 +45,7 @@ import sandstore.wire.settings.TopologyKind;
       "  soak --seeds 20",
       "  soak --hours 8 --folder night",
       "  soak --seed 17 --seeds 1 --folder again",
+      "  soak --nemesis clock,partitions,kills --lease-reads",
       "  soak --scripted --times 3 --topology replicated"
     })
 public final class SoakCommand implements ImmediateCommand {
@@ -99,6 +100,11 @@ public final class SoakCommand implements ImmediateCommand {
   private List<String> nemeses = List.of();
 
   @Option(
+      names = "--lease-reads",
+      description = "let the leader answer reads alone, as after unsafe readindex off")
+  private boolean leaseReads;
+
+  @Option(
       names = "--scripted",
       description = "run four fixed schedules that break a store without consensus")
   private boolean scripted;
@@ -134,7 +140,7 @@ public final class SoakCommand implements ImmediateCommand {
         if (hours != null && System.nanoTime() - started > hours * 3600e9) {
           break;
         }
-        soak.run(plan);
+        soak.run(leaseReads ? plan.withLeaseReads() : plan);
       }
     } finally {
       if (!soak.results().isEmpty()) {
@@ -154,6 +160,9 @@ public final class SoakCommand implements ImmediateCommand {
     nemeses.forEach(Nemesis.CATALOG::named);
     if (topology() != TopologyKind.RAFT && nemeses.contains(SiteFaults.NAME)) {
       throw new UsageException("sites need the topology raft", "soak --nemesis sites");
+    }
+    if (topology() != TopologyKind.RAFT && leaseReads) {
+      throw new UsageException("lease reads need the topology raft", "soak --lease-reads");
     }
     if (nodes() < 3 || nodes() > 5) {
       throw new UsageException("a soak needs 3 to 5 nodes", "--nodes 5");

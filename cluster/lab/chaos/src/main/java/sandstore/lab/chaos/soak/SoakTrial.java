@@ -90,6 +90,9 @@ public final class SoakTrial {
               + plan.chunkSize()
               + tlsOption());
       lab.runOrThrow("repair --grace " + (plan.repairsInBatches() ? "100ms" : "2s"));
+      if (plan.leaseReads()) {
+        lab.runOrThrow("unsafe readindex off");
+      }
       return runOn(lab.cluster().orElseThrow());
     } finally {
       removeCluster(lab);

@@ -18,8 +18,10 @@ import sandstore.wire.settings.TopologyKind;
  * @param layout the options of {@code up} for zones or sites
  * @param rate operations per second of each workload; 0 means no limit
  * @param slack factor for time limits
+ * @param leaseReads whether the leader answers reads alone while its lease lasts
  */
-public record TrialPlan(String name, Schedule schedule, String layout, double rate, double slack) {
+public record TrialPlan(
+    String name, Schedule schedule, String layout, double rate, double slack, boolean leaseReads) {
   private static final int KINDS = 4;
   private static final int SITES_EVERY = 5;
   private static final double ELECTION_SECONDS = 1;
@@ -51,7 +53,13 @@ public record TrialPlan(String name, Schedule schedule, String layout, double ra
         schedule,
         kinds.contains(SiteFaults.NAME) ? sites(seed, nodes) : "--zones " + zones,
         rate,
-        slack);
+        slack,
+        false);
+  }
+
+  /** The same trial with lease reads. It has another name, so a folder can hold both results. */
+  public TrialPlan withLeaseReads() {
+    return new TrialPlan(name + "-lease", schedule, layout, rate, slack, true);
   }
 
   /** Whether the nodes use TLS, as deployed nodes do. */
@@ -103,6 +111,6 @@ public record TrialPlan(String name, Schedule schedule, String layout, double ra
       int script, long seed, TopologyKind topology, double rate, double slack) {
     String name = String.format(Locale.ROOT, "script-%d-%06d", script + 1, seed);
     Schedule schedule = ScriptedSchedules.all(seed, topology).get(script);
-    return new TrialPlan(name, schedule, "--zones " + schedule.nodes(), rate, slack);
+    return new TrialPlan(name, schedule, "--zones " + schedule.nodes(), rate, slack, false);
   }
 }

@@ -19,6 +19,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -210,12 +211,12 @@ record ClientActions(
       write.run();
       note.ok();
       outcome = Outcome.OK;
-      folder.observe(new ClientObservation.Acknowledged(System.nanoTime()));
+      folder.observe(new ClientObservation.Acknowledged(clock().nanos()));
     } catch (DefiniteFailure e) {
       reportDataLoss(path, e);
       outcome = recordRefusal(note, e);
       if (REFUSALS.contains(e.code())) {
-        folder.observe(new ClientObservation.Refused(System.nanoTime(), ErrorText.of(e)));
+        folder.observe(new ClientObservation.Refused(clock().nanos(), ErrorText.of(e)));
       }
     } catch (StoreException e) {
       note.unknown();
@@ -252,5 +253,9 @@ record ClientActions(
         observe(new ClientObservation.NotReadBack(path));
       }
     }
+  }
+
+  ClusterClock clock() {
+    return folder.clock();
   }
 }

@@ -1,6 +1,8 @@
 package sandstore.lab.chaos.workload;
 
-/** A fact that one client can see alone, without a search of the history. */
+/**
+ * A fact that one client can see alone, without a search of the history. Times are cluster time.
+ */
 public sealed interface ClientObservation {
   /** A write was acknowledged; the store can be written. */
   record Acknowledged(long nanos) implements ClientObservation {}

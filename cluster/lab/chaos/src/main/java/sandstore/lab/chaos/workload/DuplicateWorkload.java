@@ -94,7 +94,7 @@ public final class DuplicateWorkload extends Workload {
       client.sequence = 0;
       return true;
     } catch (StoreException e) {
-      actions.observe(new ClientObservation.Failed(System.nanoTime()));
+      actions.observe(new ClientObservation.Failed(actions.clock().nanos()));
       return false; // if the session was opened, it stays unused and does no harm
     }
   }

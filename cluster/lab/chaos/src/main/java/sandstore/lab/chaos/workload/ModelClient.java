@@ -99,7 +99,7 @@ final class ModelClient implements AutoCloseable {
         ModelStep step = sequence.last();
 
         if (sequence.run.run(step) && !MAY_ONLY_READ.contains(step.kind())) {
-          actions.observe(new ClientObservation.Acknowledged(System.nanoTime()));
+          actions.observe(new ClientObservation.Acknowledged(actions.clock().nanos()));
         }
         sequence.phase = Phase.COMPARE;
       }
@@ -171,13 +171,13 @@ final class ModelClient implements AutoCloseable {
 
   /** Completes the open step, and reads every version. */
   synchronized void finish() throws InterruptedException {
-    long deadline = System.nanoTime() + TIME_TO_FINISH.toNanos();
+    long deadline = actions.clock().nanos() + TIME_TO_FINISH.toNanos();
     RateLimiter attempts = RateLimiter.create(5);
     Optional<StoreException> failure;
     do {
       attempts.acquire();
       failure = attempt(this::compareAll);
-    } while (failure.isPresent() && System.nanoTime() < deadline);
+    } while (failure.isPresent() && actions.clock().nanos() < deadline);
     failure.ifPresent(
         e ->
             actions.observe(

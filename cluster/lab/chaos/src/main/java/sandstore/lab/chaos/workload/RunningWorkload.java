@@ -1,11 +1,13 @@
 package sandstore.lab.chaos.workload;
 
-import com.google.common.util.concurrent.RateLimiter;
+import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -16,15 +18,15 @@ import sandstore.lab.history.Operation.Outcome;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
-/** A workload that runs. Each client has its own thread and connections. */
+/**
+ * A workload that runs. Each client has its own thread and connections. Its rate and its duration
+ * count cluster time; the history keeps real time.
+ */
 public final class RunningWorkload implements AutoCloseable {
   private static final Call MAKE_FOLDER = new Call(Optional.empty(), Duration.ofSeconds(20), false);
 
   /** How long {@link #stop} waits for each client. */
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-
-  /** A limiter without a warm-up saves permits during an outage, and sends a burst after it. */
-  private static final Duration LIMITER_WARM_UP = Duration.ofMillis(1);
 
   private final Cluster cluster;
   private final String name;
@@ -35,7 +37,8 @@ public final class RunningWorkload implements AutoCloseable {
   private final List<ClientActions> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final ClientActions finalReader;
-  private final long startNanos = System.nanoTime();
+  private final long startNanos;
+  private final AtomicLong lastTurnNanos = new AtomicLong(Long.MIN_VALUE);
   private volatile long endNanos;
   private volatile boolean stopping;
   private volatile @Nullable RuntimeException failure;
@@ -72,10 +75,11 @@ public final class RunningWorkload implements AutoCloseable {
       Plan plan,
       Consumer<ClientObservation> observer) {
     this.cluster = cluster;
+    this.startNanos = cluster.clock().nanos();
     this.name = name;
     this.workload = workload;
     this.plan = plan;
-    this.folder = new WorkloadFolder("/" + name, observer);
+    this.folder = new WorkloadFolder("/" + name, cluster.clock(), observer);
     for (int i = 0; i <= plan.clients(); i++) {
       UnrecordedClient connection = cluster.openClient(name);
       connections.add(connection);
@@ -100,26 +104,32 @@ public final class RunningWorkload implements AutoCloseable {
       close();
       throw e;
     }
-    RateLimiter limiter = plan.rate() > 0 ? RateLimiter.create(plan.rate(), LIMITER_WARM_UP) : null;
     for (ClientActions actions : clients) {
       var factory = new DaemonThreads(actions.lane().client());
-      threads.add(factory.newThread(() -> work(actions, limiter)));
+      threads.add(factory.newThread(() -> work(actions)));
     }
     threads.forEach(Thread::start);
   }
 
-  /** Waits for a permit, and returns whether the workload still runs. */
-  private boolean awaitTurn(@Nullable RateLimiter limiter) {
-    if (limiter != null && !stopping) {
-      limiter.acquire();
+  /**
+   * Waits for a turn, and returns whether the workload still runs. Turns that an outage has left
+   * unused cause no burst after it.
+   */
+  private boolean awaitTurn() throws InterruptedException {
+    if (plan.rate() > 0 && !stopping) {
+      long now = cluster.clock().nanos();
+      long turn =
+          lastTurnNanos.updateAndGet(
+              last -> Math.max(now, LongMath.saturatedAdd(last, (long) (1e9 / plan.rate()))));
+      cluster.clock().sleep(Duration.ofNanos(turn - now));
     }
     return !stopping;
   }
 
-  private void work(ClientActions actions, @Nullable RateLimiter limiter) {
+  private void work(ClientActions actions) {
     var unused = actions.random().nextDouble(); // a seed keeps the operations of the first release
     try {
-      while (awaitTurn(limiter)) {
+      while (awaitTurn()) {
         workload.runOperation(actions);
       }
     } catch (InterruptedException e) {
@@ -147,7 +157,7 @@ public final class RunningWorkload implements AutoCloseable {
   }
 
   public Status status() {
-    long now = endNanos == 0 ? System.nanoTime() : endNanos;
+    long now = endNanos == 0 ? cluster.clock().nanos() : endNanos;
     return new Status(
         name,
         plan.clients(),
@@ -170,7 +180,15 @@ public final class RunningWorkload implements AutoCloseable {
     }
     stopping = true;
     for (Thread thread : threads) {
-      thread.join(STOP_TIMEOUT.toMillis());
+      var unused =
+          cluster
+              .clock()
+              .await(
+                  STOP_TIMEOUT.toNanos(),
+                  nanos -> {
+                    TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
+                    return !thread.isAlive();
+                  });
     }
     RuntimeException cause = failure;
     if (cause == null) {
@@ -183,7 +201,7 @@ public final class RunningWorkload implements AutoCloseable {
   }
 
   private void end() {
-    endNanos = System.nanoTime();
+    endNanos = cluster.clock().nanos();
     workload.release();
     connections.forEach(UnrecordedClient::close);
   }

@@ -4,19 +4,26 @@ import com.google.common.util.concurrent.AtomicLongMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import sandstore.lab.history.Operation.Outcome;
+import sandstore.wire.clock.ClusterClock;
 
 /** What the clients of one workload share: folder, contents and counters. Thread-safe. */
 final class WorkloadFolder {
   private final String path;
+  private final ClusterClock clock;
   private final WorkloadContents contents;
   private final Consumer<ClientObservation> observer;
   private final AtomicLongMap<Outcome> outcomes = AtomicLongMap.create();
   private final AtomicLong acknowledged = new AtomicLong();
 
-  WorkloadFolder(String path, Consumer<ClientObservation> observer) {
+  WorkloadFolder(String path, ClusterClock clock, Consumer<ClientObservation> observer) {
+    this.clock = clock;
     this.path = path;
     this.contents = new WorkloadContents(path);
     this.observer = observer;
+  }
+
+  ClusterClock clock() {
+    return clock;
   }
 
   String path() {
@@ -36,7 +43,7 @@ final class WorkloadFolder {
 
   void recordOutcome(Outcome outcome) {
     if (outcome == Outcome.NOT || outcome == Outcome.UNKNOWN) {
-      observe(new ClientObservation.Failed(System.nanoTime()));
+      observe(new ClientObservation.Failed(clock.nanos()));
     }
     outcomes.incrementAndGet(outcome);
   }

@@ -22,6 +22,7 @@ import sandstore.proto.NodeState;
 import sandstore.proto.RecoveryForced;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
+import sandstore.wire.clock.ClusterClock;
 
 /** The invariants of Raft's log, and what happens when events are missing or a check fails. */
 final class EventChecksTest {
@@ -29,7 +30,7 @@ final class EventChecksTest {
   private final InvariantTracker matching = tracker(new LogMatching());
   private final InvariantTracker complete = tracker(new LeaderCompleteness());
   private final EventChecks checks =
-      new EventChecks(List.of(matching, complete), log, ClusterView.EMPTY);
+      new EventChecks(List.of(matching, complete), log, ClusterView.EMPTY, ClusterClock.REAL);
   private final Map<String, Long> sequences = new HashMap<>();
   private ClusterView view = ClusterView.EMPTY;
   private boolean listening = true;

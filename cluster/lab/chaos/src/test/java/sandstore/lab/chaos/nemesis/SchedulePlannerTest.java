@@ -90,4 +90,16 @@ final class SchedulePlannerTest {
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("there is no nemesis x");
   }
+
+  @Test
+  void theClockIsPlannedOnlyOnRequestAndAlwaysRunsAgain() {
+    assertThat(Nemesis.fitting(TopologyKind.RAFT, 5)).doesNotContain(ClockFaults.NAME);
+    Schedule schedule =
+        new SchedulePlanner(TopologyKind.RAFT, 3, 300, 1).plan(1, List.of(ClockFaults.NAME));
+    assertThat(Schedule.parse(schedule.json())).isEqualTo(schedule);
+    assertThat(schedule.steps())
+        .allMatch(step -> step.end().equals(List.of("clock run")))
+        .flatMap(ScheduleStep::begin)
+        .contains("clock stop", "clock next", "clock run 1/100");
+  }
 }
