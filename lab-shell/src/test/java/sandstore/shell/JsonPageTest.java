@@ -53,7 +53,8 @@ class JsonPageTest {
           "ClusterData.java",
           "LessonScreen.java",
           "LessonSection.java",
-          "LogSection.java");
+          "LogSection.java",
+          "WaitingSection.java");
 
   private static final JsonPage PAGE = new JsonPage();
   private static final Map<Path, String> SOURCES = new LinkedHashMap<>();
@@ -84,8 +85,8 @@ class JsonPageTest {
     Set<String> kinds = new TreeSet<>();
     SOURCES.values().forEach(source -> kinds.addAll(kinds(source)));
 
-    // The names of these four are computed.
-    kinds.addAll(Set.of("put-files", "get-files", "expect", "wait"));
+    // The names of these are computed, or constants.
+    kinds.addAll(Set.of("put-files", "get-files", "expect", "wait", "watch"));
     assertThat(PAGE.kinds()).containsExactlyInAnyOrderElementsOf(kinds);
   }
 

@@ -58,10 +58,11 @@ class OwnRaftClusterTest {
   private static void stepThroughAWrite(ExerciseLab lab) {
     lab.run(0, "clock stop; mkdir /stepped --timeout 60s &");
     StringBuilder steps = new StringBuilder();
-    for (int i = 0; i < 200 && steps.indexOf("mkdir /stepped has succeeded") < 0; i++) {
+    for (int i = 0; i < 200 && lab.lab.jobs().running(); i++) {
       steps.append(lab.run(0, "clock next")).append('\n');
     }
-    assertThat(steps).contains("commits entr", "mkdir /stepped has succeeded");
+    assertThat(lab.lab.jobs().running()).as("after %s", steps).isFalse();
+    assertThat(steps).contains("commits entr");
     lab.run(0, "clock run; wait job 1");
   }
 
