@@ -15,6 +15,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import sandstore.OnProcesses;
 import sandstore.lab.view.NodeView;
+import sandstore.shell.view.Moment;
 import sandstore.wire.NodeId;
 
 /** A learner stops, steps and slows down a real cluster in Chromium. */
@@ -31,7 +32,17 @@ final class PageClockTest {
         WebLab web = new WebLab(folder)) {
       browser.resize(1366, 768);
       browser.open(web.acting);
-      web.ok("up raft");
+      // The client's session and the registrations are log entries too, so they come first.
+      web.ok("up raft; put --text first /first");
+      eventually(
+          () ->
+              assertThat(
+                      Moment.live(web.lab)
+                          .newest(100, 100_000, at -> at.event().hasMemberRegistered()))
+                  .extracting(at -> at.event().getMemberRegistered().getNode())
+                  .contains("node1", "node2", "node3"));
+      web.ok(
+          "wait underReplicated == 0 && nodes.all(n, n.commitIndex == node(leader).lastIndex) within 60s");
       browser.find("#do-toggle:enabled");
       browser.press("H");
       browser.awaitText("#signs", "clock stopped");
@@ -46,9 +57,11 @@ final class PageClockTest {
   }
 
   private static void commitByKeys(Browser browser, WebLab web) {
+    awaitDrawn(browser, web);
     stepUntil(browser, web, () -> browser.text("#next").contains("Only heartbeats"));
     act(browser, web, "f", "put --text hello /file1");
-    stepUntil(browser, web, () -> browser.text("#logs").contains("put /file1"));
+    stepUntil(browser, web, () -> awaitMessages(browser).contains("AppendEntries"));
+    browser.awaitText("#logs", "put /file1");
     NodeView leader = web.lab.view().leaders().get(0);
     NodeId follower = Iterables.getLast(web.lab.view().nodeIds(node -> !node.leads()));
     long entry = leader.lastIndex();
@@ -139,6 +152,12 @@ final class PageClockTest {
       assertThat(browser.value("document.documentElement.scrollWidth <= innerWidth"))
           .isEqualTo("true");
     }
+  }
+
+  /** Waits until a message is listed, and returns the texts of all. */
+  private static String awaitMessages(Browser browser) {
+    browser.find("#next .pick");
+    return browser.value("[...$('next').querySelectorAll('.pick')].map(row => row.textContent)");
   }
 
   private static void select(Browser browser, Keys arrow, String text) {
