@@ -33,9 +33,7 @@ public final class JobList implements ImmediateCommand {
           ending
               .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
               .orElse(
-                  (context.view().clock().isStopped()
-                          ? "waits for the stopped clock, "
-                          : "running, ")
+                  "running, "
                       + ByteSizes.of(job.bytes())
                       + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
@@ -50,7 +48,8 @@ public final class JobList implements ImmediateCommand {
     if (text.isEmpty()) {
       text.add("no jobs; a command that ends with & runs in the background");
     }
-    context.result("jobs", Map.of("jobs", fields), text);
+    if (context.jobs().running() && !context.view().clock().isNormal()) { text.add(ClockAdvice.reason(context.view().clock())); }
+context.result("jobs", Map.of("jobs", fields), text);
   }
 
   /**

@@ -28,7 +28,8 @@ final class ClusterData {
     if (reply instanceof Reply.Result result) {
       ObjectNode fields = McpJson.JACKSON.valueToTree(result.fields());
       nameEvents(fields);
-      if (withText) {
+      // A model must not take a waiting write for a finished one.
+if (withText || result.kind().equals("job")) {
         result.text().stream().map(Style::strip).forEach(fields.putArray("lines")::add);
       }
       results.add(fields);
