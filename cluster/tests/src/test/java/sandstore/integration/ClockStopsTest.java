@@ -95,7 +95,7 @@ final class ClockStopsTest {
     stopMany(
         Integer.getInteger("stops", 100),
         List.of(Work.values()),
-        () -> longest.plusMillis(random.nextInt(100, 3000)));
+        () -> longest.plusMillis(random.nextInt(300, 2000)));
   }
 
   @Test
@@ -221,14 +221,22 @@ final class ClockStopsTest {
   private void advance(Work work) {
     int way = random.nextInt(3);
     if (way == 0) {
-      for (int steps = random.nextInt(12); steps > 0 && !isDone(work); steps--) {
+      for (int steps = random.nextInt(work == Work.REPAIR ? 4 : 12);
+          steps > 0 && !isDone(work);
+          steps--) {
         lab.ok("clock next");
       }
     } else {
       ClusterClock clock = lab.cluster().clock();
-      long moment = clock.after(TimeUnit.MILLISECONDS.toNanos(random.nextInt(way == 1 ? 150 : 25)));
-      lab.ok(way == 1 ? "clock run 1/10" : "clock run");
-      await().pollInterval(Duration.ofMillis(1)).until(() -> clock.nanos() >= moment);
+      long moment =
+          clock.after(TimeUnit.MICROSECONDS.toNanos(random.nextInt(way == 1 ? 120_000 : 15_000)));
+      // The work would often end while a command is parsed.
+      clock.run(way == 1 ? 0.1 : 1);
+      await()
+          .pollInSameThread()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> clock.nanos() >= moment);
+      clock.stop();
       lab.ok("clock stop");
     }
   }
