@@ -11,6 +11,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
@@ -32,10 +33,7 @@ public final class JobList implements ImmediateCommand {
       String state =
           ending
               .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
-              .orElse(
-                  "running, "
-                      + ByteSizes.of(job.bytes())
-                      + " so far");
+              .orElse("running, " + ByteSizes.of(job.bytes()) + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
       fields.add(
           Map.of(
@@ -48,8 +46,10 @@ public final class JobList implements ImmediateCommand {
     if (text.isEmpty()) {
       text.add("no jobs; a command that ends with & runs in the background");
     }
-    if (context.jobs().running() && !context.view().clock().isNormal()) { text.add(ClockAdvice.reason(context.view().clock())); }
-context.result("jobs", Map.of("jobs", fields), text);
+    if (context.jobs().running() && !context.view().clock().isNormal()) {
+      text.add(ClockAdvice.reason(context.view().clock()));
+    }
+    context.result("jobs", Map.of("jobs", fields), text);
   }
 
   /**

@@ -29,7 +29,7 @@ final class ClusterData {
       ObjectNode fields = McpJson.JACKSON.valueToTree(result.fields());
       nameEvents(fields);
       // A model must not take a waiting write for a finished one.
-if (withText || result.kind().equals("job")) {
+      if (withText || result.kind().equals("job")) {
         result.text().stream().map(Style::strip).forEach(fields.putArray("lines")::add);
       }
       results.add(fields);
