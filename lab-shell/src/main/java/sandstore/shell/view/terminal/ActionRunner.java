@@ -12,6 +12,7 @@ import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.reply.ReplyPrinter;
+import sandstore.shell.view.action.ClaimedPaths;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -33,6 +34,7 @@ final class ActionRunner implements AutoCloseable {
   private final Consumer<String> echo;
   private final Lane controls = new Lane();
   private final Lane others = new Lane();
+  private final ClaimedPaths paths = new ClaimedPaths();
   private String notice = "";
 
   /** A late reply of an earlier action must not replace the notice of this one. */
@@ -69,7 +71,8 @@ final class ActionRunner implements AutoCloseable {
     notice = "› " + line + " …";
   }
 
-  void run(String line) {
+  void run(String offered) {
+    String line = paths.claim(offered);
     Lane lane = laneOf(line);
     if (lane.waiting.size() >= MAX_WAITING) {
       latest = "";
