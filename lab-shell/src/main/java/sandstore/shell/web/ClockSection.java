@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +40,10 @@ final class ClockSection implements PageSection {
         "clock", "label", ClockLabel.of(clock).replaceFirst("^\\W+", "")); // the page has icons
     state.set("clock", "words", ClockSentences.state(clock));
     state.set("clock", "sentence", clock.sentence());
-    ClockChanged last = Iterables.getLast(clock.changes(), ClockChanged.getDefaultInstance());
+    ClockChanged last =
+        clock.changes().isEmpty()
+            ? ClockChanged.getDefaultInstance()
+            : clock.changes().get(clock.changes().size() - 1);
     state.set(
         "clock", "reached", !last.getCause().isEmpty() && last.getCause().equals(clock.sentence()));
     state.set("clock", "since", clock.changes().isEmpty() ? null : since(state, last));

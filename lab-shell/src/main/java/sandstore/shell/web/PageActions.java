@@ -4,7 +4,6 @@ package sandstore.shell.web;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -41,7 +40,7 @@ record PageActions(LabActions actions, Supplier<List<ChunkRow>> chunks) {
           .toList();
     }
     checkArgument(query.size() == 1, "name only one object");
-    Map.Entry<String, String> object = Iterables.getOnlyElement(query.entrySet());
+    Map.Entry<String, String> object = query.entrySet().iterator().next();
     String name = object.getValue();
     List<String> parts = Splitter.on(',').splitToList(name);
     List<NodeId> nodes = allNodes().stream().filter(id -> parts.contains(id.name())).toList();
@@ -50,7 +49,8 @@ record PageActions(LabActions actions, Supplier<List<ChunkRow>> chunks) {
       case "link" -> nodes.size() == 2 ? actions.onLink(nodes.get(0), nodes.get(1)) : List.of();
       case "held" -> actions.onHeld(name);
       case "entry" -> actions.onEntry(Long.parseLong(name));
-      case "copy" -> nodes.size() == 1 ? onCopy(nodes.get(0), Iterables.getLast(parts)) : List.of();
+      case "copy" ->
+          nodes.size() == 1 ? onCopy(nodes.get(0), parts.get(parts.size() - 1)) : List.of();
       case "side" ->
           LabActions.partition(allNodes(), nodes).stream()
               .map(line -> new LabAction("partition", NO_KEY, "partition", line, "", false))

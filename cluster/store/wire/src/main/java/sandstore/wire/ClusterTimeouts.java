@@ -12,7 +12,6 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,7 +29,8 @@ import sandstore.wire.transport.Headers;
 final class ClusterTimeouts implements ClientInterceptor {
   private final ClusterClock clock;
   private final ExpiryCheck check;
-  private final Map<Context.CancellableContext, Long> dueNanos = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<Context.CancellableContext, Long> dueNanos =
+      new ConcurrentHashMap<>();
 
   ClusterTimeouts(ClockScheduler timer) {
     clock = timer.clock();

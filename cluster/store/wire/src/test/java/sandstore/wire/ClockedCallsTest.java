@@ -9,6 +9,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -82,7 +83,7 @@ class ClockedCallsTest {
   ClockedCallsTest() throws IOException {
     var services = List.of(new Proposals().bindService(), new Chunks().bindService());
     Set<String> direct = Set.of(MetadataServiceGrpc.SERVICE_NAME);
-    var at = new InetSocketAddress("127.0.0.1", 0);
+    var at = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     server =
         GrpcServers.open(NODE, at, Tls.NONE, token, callee, tap, threads, direct)
             .addServices(services)
