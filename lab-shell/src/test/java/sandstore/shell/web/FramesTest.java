@@ -116,6 +116,37 @@ final class FramesTest {
   }
 
   @Test
+  void chunksAndEntriesKeepTheirReleasedFields() throws IOException {
+    FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frame -> {});
+    for (String event :
+        List.of(
+            "node: 'lab' node_spawned { node: 'node1' }",
+            "node: 'node1' chunk_stored { id { upload: 'u' fragment: 1 } }",
+            "node: 'node1' chunk_stored { id { upload: 'u' index: 1 fragment: 1 } }",
+            "node: 'node1' file_committed { path: '/f' chunks: 2 uploads: 'u' policy { data: 3 parity: 2 } }",
+            "node: 'node1' entries_truncated { first: 7 last: 7 terms { first: 7 term: 2 } operations: 'CommitFile /g' }")) {
+      writer.add(new LabEvent(writer.order() + 1, 0, TextFormat.parse(event, Event.class)));
+    }
+    var view = writer.state.whole();
+    assertThat(text(PageJson.line(view.get("chunks"))))
+        .contains(
+            "\"file\":\"/f\"",
+            "\"old\":false",
+            "\"first\":0",
+            "\"last\":1",
+            "\"live\":0",
+            "\"code\":\"0 of 3+2\"",
+            "\"margin\":-3",
+            "\"remark\":",
+            "\"copies\":");
+    assertThat(view.get("struck"))
+        .containsEntry(
+            "node1", Map.of("firstIndex", 7L, "lastIndex", 7L, "terms", List.of(List.of(7L, 2L))));
+    assertThat(text(PageJson.line(view.get("entries"))))
+        .contains("\"7/2\":", "\"text\":\"CommitFile /g\"");
+  }
+
+  @Test
   void chunksFollowTheirFolder() throws IOException {
     FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frame -> {});
     List<Object> files = new ArrayList<>();

@@ -59,13 +59,21 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
   /**
    * Where a chunk is.
    *
+   * @param live how many copies, or different fragments, count
+   * @param code {@code 4 of 3+2}; empty for whole copies
    * @param margin how many more nodes may fail; negative if too few are left
    * @param tooFew whether fewer copies count than the chunk should have
    * @param amount the copies that count: {@code 3 copies}, or {@code 4 of 5, 3 needed}
    * @param remark about copies that do not count, repair and sharing; may be empty
    */
   public record Copies(
-      Map<NodeId, Cell> cells, int margin, boolean tooFew, String amount, String remark) {
+      Map<NodeId, Cell> cells,
+      int live,
+      String code,
+      int margin,
+      boolean tooFew,
+      String amount,
+      String remark) {
     /** {@code 2 of 3} for an amount that begins so; otherwise the whole amount. */
     public String briefAmount() {
       return amount.replaceFirst("( of \\d+).*", "$1");

@@ -218,6 +218,10 @@ public final class ChunkRows {
                 + EventSentence.count(total, coded ? "fragment" : "copy");
     return new ChunkRow.Copies(
         cells,
+        live,
+        code.isCoded()
+            ? live + " of " + code.describe(0)
+            : coded ? EventSentence.count(live, "fragment") : "",
         live - code.needed(),
         live < total && (unavailable > 0 || !unknown),
         (unknown ? "at least " : "") + amount,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.storage;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,21 +55,24 @@ public final class ChunkSection implements PageSection {
       row.copies().cells().forEach((node, cell) -> copies.put(node.name(), cell.sign()));
       page.put(
           row.chunks().get(0) + row.file(),
-          Map.of(
-              "rank",
-              page.size(),
-              "file",
-              row.file(),
-              "tone",
-              row.ink().name().toLowerCase(Locale.ROOT),
-              "chunk",
-              row.chunks().get(0),
-              "positions",
-              row.positions(),
-              "summary",
-              row.summary(),
-              "copies",
-              copies));
+          ImmutableMap.<String, Object>builder()
+              .put("rank", page.size())
+              .put("file", row.file())
+              .put(
+                  "old",
+                  row.owner() == ChunkRow.Owner.OLDER_VERSION || row.owner() == ChunkRow.Owner.NONE)
+              .put("tone", row.ink().name().toLowerCase(Locale.ROOT))
+              .put("chunk", row.chunks().get(0))
+              .put("first", row.first())
+              .put("last", row.first() + row.chunks().size() - 1)
+              .put("positions", row.positions())
+              .put("live", row.copies().live())
+              .put("code", row.copies().code())
+              .put("margin", row.copies().margin())
+              .put("remark", row.copies().remark())
+              .put("summary", row.summary())
+              .put("copies", copies)
+              .buildOrThrow());
     }
     return page;
   }

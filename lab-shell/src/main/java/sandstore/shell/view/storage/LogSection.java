@@ -9,10 +9,13 @@ import java.util.stream.Collectors;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.StoreContents;
+import sandstore.proto.EntriesTruncated;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
-/** The newest log entries of all nodes, for the web page. */
+/**
+ * The newest log entries of all nodes, and those that each node struck out last, for the web page.
+ */
 public final class LogSection implements PageSection {
   private static final int ENTRIES = 40;
 
@@ -22,6 +25,15 @@ public final class LogSection implements PageSection {
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
     memory.add(event);
+    if (event.event().hasEntriesTruncated()) {
+      EntriesTruncated gone = event.event().getEntriesTruncated();
+      var terms = gone.getTermsList().stream().map(run -> List.of(run.getFirst(), run.getTerm()));
+      state.set(
+          "struck",
+          event.event().getNode(),
+          Map.of(
+              "firstIndex", gone.getFirst(), "lastIndex", gone.getLast(), "terms", terms.toList()));
+    }
   }
 
   @Override
@@ -45,6 +57,10 @@ public final class LogSection implements PageSection {
     return Map.of(
         "first",
         row.first(),
+        "last",
+        row.last(),
+        "text",
+        row.first() == row.last() ? EntryText.explained(row.operation()) : row.label(),
         "indexes",
         row.indexes(),
         "term",
