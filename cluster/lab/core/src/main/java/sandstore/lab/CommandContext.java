@@ -117,6 +117,11 @@ public final class CommandContext {
     return lab.jobs();
   }
 
+  /** Whether the line comes from an interface that draws cards. */
+  public boolean showsCards() {
+    return source.showsCards();
+  }
+
   /** Whether the line has {@code --json}. Most commands need not know. */
   public boolean json() {
     return source.json();

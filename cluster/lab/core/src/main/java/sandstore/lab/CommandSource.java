@@ -18,6 +18,7 @@ import sandstore.lab.reply.Reply;
  * @param currentFolder relative paths of the store begin there; {@code cd} changes it
  * @param waitsForClock whether its commands wait as long as the clock is stopped, instead of
  *     becoming jobs
+ * @param showsCards whether the interface draws cards, so that a lesson waits at each one
  */
 public record CommandSource(
     Path workingFolder,
@@ -26,7 +27,8 @@ public record CommandSource(
     boolean json,
     Consumer<Reply> replies,
     AtomicReference<CurrentFolder> currentFolder,
-    boolean waitsForClock) {
+    boolean waitsForClock,
+    boolean showsCards) {
 
   /** What the commands of a source may do. */
   public enum Access {
@@ -61,7 +63,8 @@ public record CommandSource(
         json,
         replies,
         new AtomicReference<>(CurrentFolder.ROOT),
-        false);
+        false,
+        access == Access.PAGE);
   }
 
   /** A source without standard input. */
@@ -71,12 +74,12 @@ public record CommandSource(
 
   CommandSource withJson(boolean asJson) {
     return new CommandSource(
-        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock);
+        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock, showsCards);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
     return new CommandSource(
-        workingFolder, access, input, json, others, currentFolder, waitsForClock);
+        workingFolder, access, input, json, others, currentFolder, waitsForClock, showsCards);
   }
 
   /**
@@ -84,12 +87,26 @@ public record CommandSource(
    */
   public CommandSource in(CurrentFolder folder) {
     return new CommandSource(
-        workingFolder, access, input, json, replies, new AtomicReference<>(folder), waitsForClock);
+        workingFolder,
+        access,
+        input,
+        json,
+        replies,
+        new AtomicReference<>(folder),
+        waitsForClock,
+        showsCards);
   }
 
   /** A copy whose commands never become jobs by themselves. */
   public CommandSource waitingForClock() {
-    return new CommandSource(workingFolder, access, input, json, replies, currentFolder, true);
+    return new CommandSource(
+        workingFolder, access, input, json, replies, currentFolder, true, showsCards);
+  }
+
+  /** A copy for an interface that draws cards, or for one that does not. */
+  public CommandSource showingCards(boolean shown) {
+    return new CommandSource(
+        workingFolder, access, input, json, replies, currentFolder, waitsForClock, shown);
   }
 
   CurrentFolder folder() {

@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.CommandResult;
@@ -76,6 +77,17 @@ public interface LabSession extends AutoCloseable {
 
   /** What a lesson shows beside this prompt; {@link SidePanel#NONE} if none is played. */
   SidePanel sidePanel();
+
+  /** The card of the lesson, puzzle or quiz in front; {@link Card#NONE} if there is none. */
+  default Card card() {
+    return Card.NONE;
+  }
+
+  /**
+   * Sets whether the later lines of {@link #run} come from an interface that draws cards. A lesson
+   * then waits at each card.
+   */
+  default void showCards(boolean shown) {}
 
   /**
    * Calls the listener, on any thread, with replies that belong to no command, until the handle is

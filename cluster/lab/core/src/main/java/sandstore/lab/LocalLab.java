@@ -13,6 +13,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandSource.Access;
+import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -41,6 +42,7 @@ public final class LocalLab implements Lab {
   private final AtomicReference<@Nullable LabServer> server = new AtomicReference<>();
   private final AtomicReference<CurrentFolder> currentFolder =
       new AtomicReference<>(CurrentFolder.ROOT);
+  private volatile boolean showsCards;
   private volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
   private volatile Runnable beforeClose = () -> {};
   private volatile Optional<InputStream> input = Optional.empty();
@@ -104,7 +106,14 @@ public final class LocalLab implements Lab {
 
   private CommandSource ownSource(Consumer<Reply> replies) {
     return new CommandSource(
-        settings.workingFolder(), Access.FULL, input, false, replies, currentFolder, false);
+        settings.workingFolder(),
+        Access.FULL,
+        input,
+        false,
+        replies,
+        currentFolder,
+        false,
+        showsCards);
   }
 
   @Override
@@ -136,6 +145,16 @@ public final class LocalLab implements Lab {
   @Override
   public String position() {
     return extension.front().map(SessionExtension::position).orElse("");
+  }
+
+  @Override
+  public Card card() {
+    return extension.front().map(SessionExtension::card).orElse(Card.NONE);
+  }
+
+  @Override
+  public void showCards(boolean shown) {
+    showsCards = shown;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.card.Card;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 
@@ -21,6 +22,11 @@ public interface SessionExtension extends AutoCloseable {
   /** The text to show beside a live view. May be called at any time. */
   default SidePanel sidePanel() {
     return SidePanel.NONE;
+  }
+
+  /** The card that the reader is at. Any thread may call it at any time. */
+  default Card card() {
+    return Card.NONE;
   }
 
   /** The questions that a class can answer now, or has just answered; oldest first. */

@@ -53,6 +53,7 @@ public final class AttachedLab implements LabSession {
   private final Set<RemoteCommand> withJobs = ConcurrentHashMap.newKeySet();
 
   private volatile CurrentFolder currentFolder = CurrentFolder.ROOT;
+  private volatile boolean showsCards;
 
   private AttachedLab(
       String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address) {
@@ -149,6 +150,11 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
+  public void showCards(boolean shown) {
+    showsCards = shown;
+  }
+
+  @Override
   public SidePanel sidePanel() {
     return remoteView.sidePanel();
   }
@@ -184,7 +190,7 @@ public final class AttachedLab implements LabSession {
         .setFolderCluster(current.cluster())
         .setStoreFolder(current.path())
         .setPreviousFolder(current.previous());
-    command.start(lab::run, typed.setOnlyLooks(readOnly).build());
+    command.start(lab::run, typed.setOnlyLooks(readOnly).setShowsCards(showsCards).build());
     CommandResult result = command.await();
     if (jobs || becameJob.get()) {
       withJobs.add(command);

@@ -80,7 +80,10 @@ final class CommandCall implements StreamObserver<RunRequest> {
     startThread(
         () ->
             lab.runFrom(
-                new CommandSource(folder, access, this::reply).in(current), typed.getLine()));
+                new CommandSource(folder, access, this::reply)
+                    .in(current)
+                    .showingCards(typed.getShowsCards()),
+                typed.getLine()));
   }
 
   private void startThread(Supplier<CommandResult> line) {

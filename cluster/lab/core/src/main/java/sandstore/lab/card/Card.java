@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.card;
+
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.reply.Reply;
+
+/**
+ * One step of a lesson, a puzzle or a quiz. An interface draws, from top to bottom: the verdict,
+ * the text, the choices, the checklist and the notice.
+ *
+ * @param position for the prompt, such as {@code elections 2/4 ?}; empty if there is no card
+ * @param title plain text
+ * @param number of this card, from 1; 0 if it has none
+ * @param count the number of cards in the lesson
+ * @param text Markdown
+ * @param notice Markdown: what is in the way now, and the remedy; mostly empty. It may be drawn
+ *     with the replies
+ * @param suggestion a line that the user could type now, or empty
+ * @param earlier whether the reader has gone back to this card
+ * @param back the command line that shows the previous card; empty if there is none
+ * @param onward the command line that goes on; empty while the learner must act or wait
+ */
+public record Card(
+    Kind kind,
+    String position,
+    String title,
+    int number,
+    int count,
+    String text,
+    List<Option> choices,
+    List<Tick> checklist,
+    Optional<Judgement> verdict,
+    String notice,
+    String suggestion,
+    CardPicture picture,
+    Practice practice,
+    boolean earlier,
+    String back,
+    String onward) {
+  /** The lines that a card has in a terminal of 80x24, below its title. */
+  public static final int ROWS = 8;
+
+  /** The columns that a card has in a terminal of 80x24. */
+  public static final int COLUMNS = 76;
+
+  /** The end of a position while a lesson prepares its cluster. */
+  public static final String PREPARING = " ..";
+
+  /** The field that is true in a result whose text a card shows, too. */
+  public static final String ON_CARD = "onCard";
+
+  /** No lesson, puzzle or quiz is active. */
+  public static final Card NONE = builder(Kind.TEXT, "").build();
+
+  /** What the reader does with a card. */
+  public enum Kind {
+    /** Reads it. If it has a checklist, the cluster meets those checks by itself. */
+    TEXT,
+    /** Answers with {@code answer LETTER}. */
+    QUESTION,
+    /** Acts until the checklist is complete. */
+    TASK,
+    /** Reads the grade of an answer. The text is the explanation. */
+    VERDICT,
+    /** Reads the summary. No card follows. */
+    END
+  }
+
+  /** An ungraded exercise with one tick. The reader may pass it. */
+  public enum Practice {
+    NONE,
+    /** Only the interface knows of a selection, so it calls {@link Card#withNodeSelected}. */
+    SELECT,
+    CLOCK_STOP,
+    CLOCK_RUN
+  }
+
+  /** A choice of a question. Its text is Markdown. */
+  public record Option(String letter, String text, boolean chosen) {}
+
+  /** A line of a checklist. Its label is Markdown. */
+  public record Tick(TickState state, String label) {}
+
+  /** {@code BROKEN} is a rule that had to hold and was violated. */
+  public enum TickState {
+    OPEN,
+    TICKED,
+    BROKEN
+  }
+
+  /**
+   * The grade of an answer. The texts are Markdown.
+   *
+   * @param headline the grade, the learner's answer, and the right one if it differs
+   * @param evidence the one observation that decided; empty if the question needed none
+   */
+  public record Judgement(Ruling ruling, String headline, String evidence) {}
+
+  /** {@code UNGRADED}: the question was skipped, or the run did not test it. */
+  public enum Ruling {
+    RIGHT,
+    WRONG,
+    UNGRADED
+  }
+
+  public Card {
+    choices = List.copyOf(choices);
+    checklist = List.copyOf(checklist);
+  }
+
+  /** Whether a reply only repeats a card. An interface that draws cards leaves it out. */
+  public static boolean isRepeatedBy(Reply reply) {
+    return reply instanceof Reply.Result result
+        && Boolean.TRUE.equals(result.fields().get(ON_CARD));
+  }
+
+  public boolean isEmpty() {
+    return position.isEmpty();
+  }
+
+  /** Whether this card waits for an answer. */
+  public boolean asks() {
+    return kind == Kind.QUESTION && !earlier && position.endsWith(" ?");
+  }
+
+  /** This card after the reader has selected a node. That completes {@link Practice#SELECT}. */
+  public Card withNodeSelected() {
+    return practice != Practice.SELECT
+        ? this
+        : toBuilder()
+            .checklist(
+                checklist.stream().map(tick -> new Tick(TickState.TICKED, tick.label())).toList())
+            .build();
+  }
+
+  /** Begins a card whose other components are empty. */
+  public static Builder builder(Kind kind, String position) {
+    return new Builder(kind, position);
+  }
+
+  /** Begins a changed copy. */
+  public Builder toBuilder() {
+    Builder copy = builder(kind, position).place(number, count);
+    verdict.ifPresent(copy::verdict);
+    return copy.title(title)
+        .text(text)
+        .choices(choices)
+        .checklist(checklist)
+        .notice(notice)
+        .suggestion(suggestion)
+        .picture(picture)
+        .practice(practice)
+        .earlier(earlier)
+        .back(back)
+        .onward(onward);
+  }
+
+  /** Each method sets the component of its name. */
+  public static final class Builder {
+    private Kind kind;
+    private String position;
+    private String title = "";
+    private int number;
+    private int count;
+    private String text = "";
+    private List<Option> choices = List.of();
+    private List<Tick> checklist = List.of();
+    private Optional<Judgement> verdict = Optional.empty();
+    private String notice = "";
+    private String suggestion = "";
+    private CardPicture picture = CardPicture.LIVE;
+    private Practice practice = Practice.NONE;
+    private boolean earlier;
+    private String back = "";
+    private String onward = "";
+
+    private Builder(Kind kind, String position) {
+      this.kind = kind;
+      this.position = position;
+    }
+
+    public Builder kind(Kind value) {
+      kind = value;
+      return this;
+    }
+
+    public Builder position(String value) {
+      position = value;
+      return this;
+    }
+
+    public Builder title(String value) {
+      title = value;
+      return this;
+    }
+
+    public Builder place(int card, int of) {
+      number = card;
+      count = of;
+      return this;
+    }
+
+    public Builder text(String value) {
+      text = value;
+      return this;
+    }
+
+    public Builder choices(List<Option> value) {
+      choices = value;
+      return this;
+    }
+
+    public Builder checklist(List<Tick> value) {
+      checklist = value;
+      return this;
+    }
+
+    public Builder verdict(Judgement value) {
+      verdict = Optional.of(value);
+      return this;
+    }
+
+    public Builder notice(String value) {
+      notice = value;
+      return this;
+    }
+
+    public Builder suggestion(String value) {
+      suggestion = value;
+      return this;
+    }
+
+    public Builder picture(CardPicture value) {
+      picture = value;
+      return this;
+    }
+
+    public Builder practice(Practice value) {
+      practice = value;
+      return this;
+    }
+
+    public Builder earlier(boolean value) {
+      earlier = value;
+      return this;
+    }
+
+    public Builder back(String value) {
+      back = value;
+      return this;
+    }
+
+    public Builder onward(String value) {
+      onward = value;
+      return this;
+    }
+
+    public Card build() {
+      return new Card(
+          kind,
+          position,
+          title,
+          number,
+          count,
+          text,
+          choices,
+          checklist,
+          verdict,
+          notice,
+          suggestion,
+          picture,
+          practice,
+          earlier,
+          back,
+          onward);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.card;
+
+import com.google.common.collect.Sets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a card needs of the picture.
+ *
+ * @param view the id of the live view that the text refers to; empty for the combined picture
+ * @param parts the only parts to show, beside those of the marks; empty if the picture chooses
+ * @param focus the part that gets the most room
+ * @param moment the order of the event after which the recorded picture is shown; 0 = live
+ */
+public record CardPicture(
+    String view, Set<Part> parts, Optional<Part> focus, List<CardMark> marks, long moment) {
+  /** The live picture without marks. */
+  public static final CardPicture LIVE =
+      new CardPicture("", Set.of(), Optional.empty(), List.of(), 0);
+
+  /** A part of the picture. */
+  public enum Part {
+    NODES,
+    MESSAGES,
+    LOGS,
+    CHUNKS;
+
+    /** Empty for an unknown word. */
+    public static Optional<Part> named(String word) {
+      return Arrays.stream(values()).filter(part -> part.word().equals(word)).findFirst();
+    }
+
+    /** The name as lessons write it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public CardPicture {
+    parts = Sets.immutableEnumSet(parts);
+    marks = List.copyOf(marks);
+  }
+
+  /** Whether the picture may show this part. */
+  public boolean shows(Part part) {
+    return parts.isEmpty()
+        || parts.contains(part)
+        || marks.stream().anyMatch(mark -> mark.part() == part);
+  }
+
+  /** The same picture after the event of this order; 0 = live. */
+  public CardPicture at(long order) {
+    return new CardPicture(view, parts, focus, marks, order);
+  }
+}
