@@ -84,7 +84,9 @@ public final class CheckEvaluator {
     values.values().forEach(v -> v.setStart(now));
     if (part instanceof ScreenPart.Task task) {
       TaskWatch watch = task(task.id());
-      writer.reached(order, task.id(), now);
+      if (!watch.isSkipped()) {
+        writer.reached(order, task.id(), now);
+      }
       watch.reach(now);
       return publish(watch.judge(now, jobs, order));
     }
@@ -182,12 +184,29 @@ public final class CheckEvaluator {
   /** How many tasks are done and questions answered. */
   synchronized int completed() {
     return (int)
-        (tasks.values().stream().filter(TaskWatch::done).count()
+        (tasks.values().stream().filter(t -> t.done() && !t.isSkipped()).count()
             + questions.values().stream().filter(q -> !q.open()).count());
   }
 
-  synchronized List<CheckStatus> statuses(String task) {
+  /** From now on, the task reports nothing and earns no credit, because the lab does it. */
+  synchronized void skip(String task) {
+    task(task).skip();
+    writer.skipped(task);
+  }
+
+  /** Whether the learner has met a check of the task, or has left its plan. */
+  synchronized boolean isBegun(String task) {
+    return task(task).isBegun();
+  }
+
+  /** The checks as they count for the goal: a check that was true once stays met. */
+  synchronized List<CheckStatus> gradedStatuses(String task) {
     return task(task).statuses();
+  }
+
+  /** The checks as the learner sees them: a step that was undone is open again. */
+  synchronized List<CheckStatus> statuses(String task) {
+    return task(task).shownStatuses();
   }
 
   /**

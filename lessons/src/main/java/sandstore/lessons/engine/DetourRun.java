@@ -31,12 +31,6 @@ final class DetourRun {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** The time to read a reply, in which the checks may tick. */
-  private static final Duration READING = Duration.ofMillis(400);
-
-  /** The time after which the learner types the same line again. */
-  private static final Duration REPEAT = Duration.ofSeconds(6);
-
   private static final int MAX_REPEATS = 3;
 
   private final Lab lab;
@@ -150,9 +144,10 @@ final class DetourRun {
     int steps = (int) task.guidance().steps().stream().map(Guidance.Step::check).distinct().count();
     int mistakeAt = tried.add(task.id()) ? random.nextInt(steps) : -1;
     List<String> hinted = new ArrayList<>();
+    HintedLines hints = new HintedLines(session.evaluator(), task, () -> session.nextLine(task));
     String last = "";
     for (int step = 0; ; step++) {
-      String line = awaitLine(session, task, last);
+      String line = hints.await(last);
       if (session.evaluator().done(task.id())) {
         return true;
       }
@@ -185,23 +180,6 @@ final class DetourRun {
         }
       }
     }
-  }
-
-  /**
-   * Waits until the task is done or the hints name a line. Returns an empty line after the timeout.
-   */
-  private static String awaitLine(LessonSession session, ScreenPart.Task task, String last)
-      throws InterruptedException {
-    CheckEvaluator evaluator = session.evaluator();
-    for (long start = System.nanoTime();
-        !evaluator.await(() -> evaluator.done(task.id()), READING); ) {
-      String line = session.nextLine(task);
-      Duration wait = line.isEmpty() ? TIMEOUT : line.equals(last) ? REPEAT : Duration.ZERO;
-      if (System.nanoTime() - start >= wait.toNanos()) {
-        return line;
-      }
-    }
-    return "";
   }
 
   private CommandResult type(String line, Duration patience) throws InterruptedException {

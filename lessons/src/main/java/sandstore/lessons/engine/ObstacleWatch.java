@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine;
 
+import com.google.common.base.Splitter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import sandstore.wire.settings.TopologyKind;
  * <ul>
  *   <li>A node that was killed, paused or started outside the plan has a remedy, and so has a
  *       further bad link.
+ *   <li>If a planned kill or a setting of the nodes was undone, its line is the remedy.
  *   <li>A planned fault that was healed is a dead end, because the nodes have caught up.
  *   <li>Where messages are held, or the topology has no votes, each difference is a dead end: its
  *       remedy would not bring the old state back.
@@ -31,6 +33,9 @@ final class ObstacleWatch {
   private List<String> lines = List.of();
   private PlannedFaults plan;
   private boolean plannedHolds;
+  private boolean plannedSetting;
+  private int unnamedDead;
+  private boolean stepUndone;
   private Optional<Obstacle> deadEnd = Optional.empty();
 
   ObstacleWatch(ClusterView start) {
@@ -64,15 +69,51 @@ final class ObstacleWatch {
         .filter(plan::disturbs)
         .forEach(plannedLinks::add);
     plannedHolds |= plan.uses("hold") && !view.heldMessages().rules().isEmpty();
+    Optional<Obstacle> undone = undoneSetting(view).or(() -> undoneKill(view));
+    stepUndone = undone.or(() -> healed(view)).or(() -> restarted(view)).isPresent();
     Optional<Obstacle> found =
         healed(view)
             .or(() -> otherLinks(view))
             .or(() -> otherStopped(view))
             .or(() -> restarted(view))
-            .map(
-                obstacle -> isFragile() ? new Obstacle(obstacle.text(), Obstacle.RETRY) : obstacle);
+            .map(obstacle -> isFragile() ? new Obstacle(obstacle.text(), Obstacle.RETRY) : obstacle)
+            .or(() -> undone);
     deadEnd = found.filter(Obstacle::isDeadEnd);
     return found;
+  }
+
+  /** Whether the last view lacked a fault that an earlier step had set. */
+  boolean isStepUndone() {
+    return stepUndone;
+  }
+
+  /** Of several such lines, one may revert another on purpose, so only a single one is watched. */
+  private Optional<Obstacle> undoneSetting(ClusterView view) {
+    List<String> settings =
+        lines.stream()
+            .flatMap(line -> Splitter.on(';').trimResults().splitToStream(line))
+            .filter(line -> line.matches("(unsafe|disk|skew) .*"))
+            .distinct()
+            .toList();
+    if (settings.size() != 1 || plan.uses("heal")) {
+      return Optional.empty();
+    }
+    boolean changed = !Set.copyOf(view.nodeFaults()).equals(Set.copyOf(start.nodeFaults()));
+    plannedSetting |= changed;
+    return plannedSetting && !changed
+        ? Optional.of(new Obstacle("This step needs the setting that was undone.", settings.get(0)))
+        : Optional.empty();
+  }
+
+  /** For a step that kills any node. */
+  private Optional<Obstacle> undoneKill(ClusterView view) {
+    int dead =
+        view.nodeIds(n -> n.process() == NodeView.Process.EXITED && !plannedDead.contains(n.id()))
+            .size();
+    unnamedDead = Math.max(unnamedDead, Math.min(dead, plan.anyStopped()));
+    return dead < unnamedDead && !plan.uses("start", "restart")
+        ? Optional.of(new Obstacle("This step needs one more dead node.", "kill follower"))
+        : Optional.empty();
   }
 
   /** With a planned bad link, it matters which node leads and what it has in memory. */

@@ -28,6 +28,7 @@ final class SolutionRun {
   /** Tests run on busy machines, so tasks may take this many times longer than the lesson says. */
   private static final int SLACK = 3;
 
+  private static final int MAX_STEPS = 20;
   private static final Duration GRADED = Duration.ofSeconds(5 * SLACK);
 
   private final Lab lab;
@@ -73,7 +74,7 @@ final class SolutionRun {
       BooleanSupplier decided =
           () ->
               evaluator.done(goal.id())
-                  || evaluator.statuses(goal.id()).stream().anyMatch(CheckStatus::broken);
+                  || evaluator.gradedStatuses(goal.id()).stream().anyMatch(CheckStatus::broken);
       if (evaluator.await(decided, lesson.setup().atPace(goal.within()))
           && evaluator.done(goal.id())) {
         throw new TrialException("`" + line + "` solves it");
@@ -197,11 +198,41 @@ final class SolutionRun {
         evaluator.answer(question.id(), Optional.of(question.choices().firstKey()));
       } else if (part instanceof ScreenPart.Task task) {
         evaluator.reach(task, lab.view());
-        if (task.byLearner()) {
-          type(solution(lesson, task, evaluator));
-        }
-        awaitDone(lesson, task, evaluator);
+        solve(task, evaluator);
       }
+    }
+  }
+
+  /** Completes a task that was just reached. A lesson pack has no solutions, but it has steps. */
+  void solve(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws TrialException, InterruptedException {
+    if (lesson.ways().isEmpty() && !task.guidance().steps().isEmpty()) {
+      followSteps(task, evaluator);
+    } else if (task.byLearner()) {
+      type(solution(lesson, task, evaluator));
+    }
+    awaitDone(lesson, task, evaluator);
+  }
+
+  /** Types the lines that the hints name, until they name none. */
+  private void followSteps(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws InterruptedException {
+    HintedLines hinted =
+        new HintedLines(
+            evaluator,
+            task,
+            () -> {
+              evaluator.catchUp(lab.view().order());
+              String line = evaluator.advice(task.id(), false).next();
+              return line.endsWith("&") && lab.jobs().running() ? "" : line;
+            });
+    String line = hinted.await("");
+    for (int step = 0;
+        step < MAX_STEPS && !line.isEmpty() && !line.equals(Obstacle.RETRY);
+        step++) {
+      // A step may be meant to fail, so only the checks judge it.
+      var unused = folder.run(line, reply -> {});
+      line = hinted.await(line);
     }
   }
 
@@ -212,7 +243,7 @@ final class SolutionRun {
    */
   static List<TypedLine> solution(Lesson lesson, ScreenPart.Task task, CheckEvaluator evaluator)
       throws TrialException {
-    for (CheckStatus s : evaluator.statuses(task.id())) {
+    for (CheckStatus s : evaluator.gradedStatuses(task.id())) {
       if (s.check().kind() == NamedCondition.Kind.CHECK && s.met()) {
         throw new TrialException(
             task.id() + ": " + s.check().name() + " is true before anything was done");
@@ -239,7 +270,7 @@ final class SolutionRun {
 
   /** The checks that are not met, and what each sees. */
   static String openChecks(ScreenPart.Task task, CheckEvaluator evaluator) {
-    return evaluator.statuses(task.id()).stream()
+    return evaluator.gradedStatuses(task.id()).stream()
         .filter(s -> !s.met())
         .map(s -> s.check().name() + (s.broken() ? " came true" : " saw " + s.saw()))
         .collect(Collectors.joining("; "));
@@ -288,17 +319,17 @@ final class SolutionRun {
     Set<String> fails = Set.copyOf(way.fails());
     BooleanSupplier decided =
         () ->
-            evaluator.statuses(task.id()).stream()
+            evaluator.gradedStatuses(task.id()).stream()
                 .allMatch(s -> fails.contains(s.check().name()) ? s.broken() : s.met());
     BooleanSupplier wrong =
         () ->
-            evaluator.statuses(task.id()).stream()
+            evaluator.gradedStatuses(task.id()).stream()
                 .filter(s -> s.check().kind() == NamedCondition.Kind.CHECK)
                 .anyMatch(s -> fails.contains(s.check().name()) && s.met());
     Duration timeout = lesson.setup().atPace(task.within());
     // The loop below judges each check, whether the wait has timed out or not.
     var unused = evaluator.await(() -> decided.getAsBoolean() || wrong.getAsBoolean(), timeout);
-    for (CheckStatus s : evaluator.statuses(task.id())) {
+    for (CheckStatus s : evaluator.gradedStatuses(task.id())) {
       String name = s.check().name();
       if (s.met() == fails.contains(name)) {
         String what = s.met() ? " meets " + name : " fails " + name + " as well, saw " + s.saw();

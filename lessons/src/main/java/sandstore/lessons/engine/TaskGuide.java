@@ -152,4 +152,8 @@ final class TaskGuide {
   boolean hasObstacle() {
     return obstacle.isPresent();
   }
+
+  boolean isStepUndone() {
+    return obstacles.isStepUndone();
+  }
 }

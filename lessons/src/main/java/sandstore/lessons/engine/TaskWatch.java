@@ -29,6 +29,10 @@ final class TaskWatch {
     final ConditionWatch watch;
     boolean ticked;
     boolean broken;
+
+    /** It was ticked, but it is false since the learner undid a step. */
+    boolean undone;
+
     String saw = "";
 
     Line(NamedCondition clause, ConditionWatch watch) {
@@ -48,6 +52,7 @@ final class TaskWatch {
   private Optional<String> stuck = Optional.empty();
   private long reachedAt = Long.MAX_VALUE;
   private boolean done;
+  private boolean skipped;
 
   TaskWatch(ScreenPart.Task task, ClusterView begin) throws ConditionException {
     this.task = task;
@@ -66,6 +71,20 @@ final class TaskWatch {
 
   boolean done() {
     return done;
+  }
+
+  void skip() {
+    skipped = true;
+  }
+
+  boolean isSkipped() {
+    return skipped;
+  }
+
+  boolean isBegun() {
+    return isOffPlan()
+        || lines.stream()
+            .anyMatch(l -> l.broken || (l.ticked && l.clause.kind() == NamedCondition.Kind.CHECK));
   }
 
   void reach(ClusterView now) {
@@ -115,7 +134,11 @@ final class TaskWatch {
           .filter(o -> stuck.isEmpty() && !task.guidance().unaided())
           .ifPresent(o -> results.add(new CheckEvent.Hindered(task, o)));
     }
-    return results;
+    for (Line line : lines) {
+      line.undone =
+          !done && line.ticked && guide.isStepUndone() && !line.watch.evaluate(view, jobs).isTrue();
+    }
+    return skipped ? List.of() : results;
   }
 
   private void judge(
@@ -138,6 +161,12 @@ final class TaskWatch {
 
   List<CheckStatus> statuses() {
     return lines.stream().map(l -> new CheckStatus(l.clause, l.met(), l.broken, l.saw)).toList();
+  }
+
+  List<CheckStatus> shownStatuses() {
+    return lines.stream()
+        .map(l -> new CheckStatus(l.clause, l.met() && !l.undone, l.broken, l.saw))
+        .toList();
   }
 
   /** A mistake that the lesson names comes before what the lab finds itself. */

@@ -21,7 +21,8 @@ import sandstore.lab.view.ClusterView;
  */
 public final class PassRecorder implements PassWriter {
   private final Path folder;
-  private final List<String> lines;
+  private final List<String> head;
+  private final List<LearnerAction> marks = new ArrayList<>();
   private final Function<String, Optional<String>> firstAnswer;
   private final Map<Long, JobState> jobs = new HashMap<>();
   private @Nullable RecordingWriter writer;
@@ -40,7 +41,7 @@ public final class PassRecorder implements PassWriter {
       ClusterView begin,
       Function<String, Optional<String>> firstAnswer) {
     this.folder = folder;
-    this.lines = new ArrayList<>(head);
+    this.head = List.copyOf(head);
     this.firstAnswer = firstAnswer;
     record(begin);
   }
@@ -103,8 +104,15 @@ public final class PassRecorder implements PassWriter {
     }
   }
 
+  /** Grading evaluates only the tasks that were reached. */
+  @Override
+  public synchronized void skipped(String task) {
+    marks.removeIf(
+        mark -> mark instanceof LearnerAction.Reached reached && reached.part().equals(task));
+  }
+
   private void mark(LearnerAction mark) {
-    lines.add(mark.toString());
+    marks.add(mark);
   }
 
   /**
@@ -118,6 +126,8 @@ public final class PassRecorder implements PassWriter {
       return false;
     }
     try {
+      List<String> lines = new ArrayList<>(head);
+      marks.forEach(mark -> lines.add(mark.toString()));
       lines.add(ScreenPass.end(completed));
       Files.write(folder.resolve(ScreenPass.MARKS), lines);
       return true;

@@ -28,4 +28,7 @@ public interface PassWriter {
 
   /** A condition has read the state of a background job. */
   default void job(long after, long number, JobState state) {}
+
+  /** The learner has skipped a task, so the events must not complete it when they are graded. */
+  default void skipped(String task) {}
 }

@@ -18,6 +18,7 @@ import sandstore.proto.FaultSet;
 import sandstore.proto.LeaderElected;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeExited;
+import sandstore.proto.NodeRule;
 import sandstore.proto.NodeSpawned;
 import sandstore.proto.NodeState;
 import sandstore.proto.Role;
@@ -183,5 +184,30 @@ final class Story {
     }
     CheckEvent.Graded g = (CheckEvent.Graded) h;
     return "graded " + g.question().id() + ": " + g.answer().orElse("-") + " was " + g.right();
+  }
+
+  /** The checks that the learner sees ticked. */
+  List<String> ticks(String task) {
+    return evaluator.statuses(task).stream()
+        .filter(TaskWatch.CheckStatus::met)
+        .map(status -> status.check().name())
+        .toList();
+  }
+
+  Story starts(int n) {
+    return report(
+        "lab",
+        Event.newBuilder()
+            .setNodeSpawned(
+                NodeSpawned.newBuilder().setNode("node" + n).setPid(n).setIncarnation(2)));
+  }
+
+  Story fillsDisk(int n, boolean full) {
+    NodeRule rule = NodeRule.newBuilder().setNode("node" + n).setDiskFull(true).build();
+    return report(
+        "lab",
+        full
+            ? Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule))
+            : Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setNodeRule(rule)));
   }
 }

@@ -72,4 +72,35 @@ class TaskGuideTest {
     assertThat(TaskHelp.oneVariant(steps, "")).containsExactly("heal", "scrub now");
     assertThat(TaskHelp.oneVariant(steps, steps.get(1))).containsExactly(steps.get(1));
   }
+
+  @Test
+  void anUndoneKillIsOpenUntilItIsRepeated() throws Exception {
+    String dead = "check dead: nodes.exists(n, n.process == 'exited')\nstep dead: ";
+    for (String line : List.of("kill node4", "kill follower")) {
+      Story story = task(3, "", dead + line + READ).exits(4).starts(4);
+      assertThat(story.ticks("t")).isEmpty();
+      assertThat(story.advises("t")).isEqualTo(line);
+      assertThat(story.exits(4).ticks("t")).containsExactly("dead");
+    }
+  }
+
+  @Test
+  void anUndoneSettingIsOpenUntilItIsRepeated() throws Exception {
+    Story story =
+        task(3, "", "check full: faults.size() > 0\nstep full: disk node1 full" + READ)
+            .fillsDisk(1, true)
+            .fillsDisk(1, false);
+    assertThat(story.ticks("t")).isEmpty();
+    assertThat(story.advises("t")).isEqualTo("disk node1 full");
+    assertThat(story.fillsDisk(1, true).ticks("t")).containsExactly("full");
+    assertThat(story.advises("t")).isEqualTo("cat /a");
+  }
+
+  @Test
+  void aHealedCutKeepsItsTickOnlyIfThePlanHealsIt() throws Exception {
+    assertThat(task(3, "", CUT + READ).cuts(1, 3).heals(1, 3).ticks("t")).isEmpty();
+    String heal = "\ncheck healed: seen('FaultCleared', true)\nstep healed: heal";
+    assertThat(task(3, "", CUT + heal + READ).cuts(1, 3).heals(1, 3).ticks("t"))
+        .containsExactly("cut", "healed");
+  }
 }
