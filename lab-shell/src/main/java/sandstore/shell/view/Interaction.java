@@ -2,7 +2,7 @@
 package sandstore.shell.view;
 
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 
 /**
  * What the user does in the picture.
@@ -10,9 +10,8 @@ import sandstore.lab.SidePanel;
  * @param selection null if nothing is selected
  * @param command the line of the last action
  * @param notice one line about the last action, or about the drag in progress
- * @param focus the part that a lesson highlights
+ * @param card the card beside the picture; it is empty outside of lessons
  */
-public record Interaction(
-    @Nullable Selection selection, String command, String notice, SidePanel.Focus focus) {
-  static final Interaction NONE = new Interaction(null, "", "", SidePanel.Focus.NONE);
+public record Interaction(@Nullable Selection selection, String command, String notice, Card card) {
+  static final Interaction NONE = new Interaction(null, "", "", Card.NONE);
 }

@@ -1,9 +1,12 @@
 package sandstore.shell.view;
 
+import com.google.common.collect.Maps;
 import com.google.common.graph.SuccessorsFunction;
 import com.google.common.graph.Traverser;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import sandstore.lab.eventtext.EventSentence;
@@ -73,10 +76,25 @@ public final class PartitionSides {
         && sides.stream().noneMatch(side -> side.contains(from) && side.contains(to));
   }
 
-  /** All nodes, those of one side and of one site together. */
+  /** All nodes, those of one side and of one site or zone together. */
   public static List<NodeId> order(ClusterView view) {
+    Map<NodeId, String> places = places(view);
     return of(view).stream()
-        .flatMap(side -> view.nodesBySite().stream().filter(side::contains))
+        .flatMap(
+            side ->
+                side.stream().sorted(Comparator.comparing(node -> places.getOrDefault(node, ""))))
         .toList();
+  }
+
+  /**
+   * The site of each node, or else its zone. Empty if the zones do not divide the nodes into
+   * groups.
+   */
+  public static Map<NodeId, String> places(ClusterView view) {
+    if (!view.sites().isEmpty()) {
+      return Maps.toMap(view.nodes().keySet(), view.sites()::siteOf);
+    }
+    Map<NodeId, String> zones = Maps.filterValues(view.zones(), zone -> !zone.isEmpty());
+    return view.hasSharedZones() && Set.copyOf(zones.values()).size() > 1 ? zones : Map.of();
   }
 }

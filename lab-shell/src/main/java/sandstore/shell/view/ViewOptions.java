@@ -1,9 +1,12 @@
 package sandstore.shell.view;
 
 import com.google.common.collect.Sets;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPicture;
 import sandstore.shell.view.draw.Theme;
 
 /**
@@ -144,7 +147,7 @@ public record ViewOptions(
   public ViewOptions select(@Nullable Selection selection) {
     return interacting(
         new Interaction(
-            selection, interaction.command(), interaction.notice(), interaction.focus()));
+            selection, interaction.command(), interaction.notice(), interaction.card()));
   }
 
   /**
@@ -153,13 +156,28 @@ public record ViewOptions(
    */
   public ViewOptions run(String command, boolean destroys) {
     return interacting(
-            new Interaction(selection(), command, interaction.notice(), interaction.focus()))
+            new Interaction(selection(), command, interaction.notice(), interaction.card()))
         .with(destroys ? Mode.CONFIRMING : Mode.ACTING);
+  }
+
+  /** The card beside the picture; it is empty outside of lessons. */
+  public Card card() {
+    return interaction.card();
+  }
+
+  /** Sets the notice and the card for one frame. */
+  public ViewOptions showing(String notice, Card card) {
+    return interacting(new Interaction(selection(), interaction.command(), notice, card));
   }
 
   /** Sets the notice and the highlighted part for one frame. */
   public ViewOptions showing(String notice, SidePanel.Focus focus) {
-    return interacting(new Interaction(selection(), interaction.command(), notice, focus));
+    return showing(
+        notice,
+        Card.NONE.toBuilder()
+            .picture(
+                new CardPicture("", Set.of(), CardPicture.Part.named(focus.word()), List.of(), 0))
+            .build());
   }
 
   private ViewOptions interacting(Interaction next) {

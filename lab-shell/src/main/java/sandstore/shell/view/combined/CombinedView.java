@@ -87,27 +87,40 @@ public final class CombinedView implements View {
         options.has(Flag.GUIDED) || (canvas.height() < ROOMY && options.mode() == Mode.COMMANDING)
             ? 0
             : ActionPane.ROWS;
-    int events = canvas.height() >= TALL ? canvas.height() / 7 : 0;
+    int events = canvas.height() >= TALL && options.card().isEmpty() ? canvas.height() / 7 : 0;
     Canvas picture = canvas.rows(1, canvas.height() - 1 - dock - events);
     HealthHeadlines health = HealthHeadlines.at(moment);
     canvas.fitted(
         1,
         0,
-        StateSentence.of(moment.view(), health),
+        options.card().asks()
+            ? StateSentence.neutral(moment.view())
+            : StateSentence.of(moment.view(), health),
         canvas.width() - 1,
-        health.hasHarm() ? Ink.BAD : Ink.STRONG);
+        health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
-    int boxes = new NodeBoxes(content, columns).draw(picture);
-    new RowSections(content, columns).draw(picture.rows(boxes, picture.height() - boxes));
+    RowSections sections = new RowSections(content, columns);
+    LoadLine load = new LoadLine(moment);
+    int top = new NodeBoxes(content, columns).draw(picture, sections.leastRows() + load.rows());
+    load.draw(picture.rows(top, load.rows()));
+    sections.draw(picture.rows(top + load.rows(), picture.height()));
     columns.drawWalls(picture);
     if (events > 0) {
       Canvas list = canvas.rows(1 + picture.height(), events);
-      RowSections.heading(list, "Events", "", false);
+      RowSections.heading(list, "Events", "");
       RecentEvents.draw(list.rows(1, events - 1), moment);
     }
     if (dock > 0) {
       new ActionPane(content).draw(canvas.rows(canvas.height() - dock, dock));
     }
+  }
+
+  /**
+   * Draws only the four rows with the details of the selection and the actions. {@link Flag#GUIDED}
+   * hides those of the view.
+   */
+  public static void drawActions(Canvas canvas, Moment moment, ViewOptions options) {
+    new ActionPane(PictureContent.at(moment, options)).draw(canvas);
   }
 
   @Override

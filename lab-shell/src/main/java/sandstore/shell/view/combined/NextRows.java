@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ import sandstore.wire.NodeId;
  * Draws what can happen next while the clock is stopped or slow: each message at its place between
  * sender and receiver, and then the timers.
  */
-record NextRows(PictureContent content, NodeColumns columns) {
+record NextRows(PictureContent content, NodeColumns columns, MessageArrows arrows) {
   /** These kinds of timers show their remaining time in the column of each node. */
   private static final Map<String, String> IN_COLUMNS =
       Map.of("election", "election timeout", "heartbeat", "next heartbeat");
@@ -76,18 +75,24 @@ record NextRows(PictureContent content, NodeColumns columns) {
                     Collectors.groupingBy(NextRows::kind, LinkedHashMap::new, Collectors.toList()))
                 .values());
     int y = 0;
-    if (steps.messages().isEmpty() && !steps.isIdle() && (stopped || !hasColumns(timers.get(0)))) {
+    long marked = content.messages().stream().filter(row -> !arrows.marksOn(row).isEmpty()).count();
+    if (marked < canvas.height()
+        && steps.messages().isEmpty()
+        && !steps.isIdle()
+        && (stopped || !hasColumns(timers.get(0)))) {
       timers(canvas.rows(y++, 1), timers.remove(0)); // the cluster waits for this timer
     }
     List<MessageRow> messages = content.messages();
-    int room = Math.max(0, canvas.height() - y);
-    int chosen = Iterables.indexOf(messages, row -> row.id().equals(content.selection()));
-    int first = Math.max(0, chosen - room + 1);
-    if (stopped && !steps.isIdle() && (y > 0 || first == 0)) {
+    if (stopped && y > 0) {
       canvas.put(0, 0, '▸', Ink.TITLE);
     }
-    for (MessageRow row : Iterables.limit(Iterables.skip(messages, first), room)) {
+    for (MessageRow row : arrows.choose(messages, canvas.height() - y, 0)) {
       Canvas line = canvas.rows(y++, 1);
+      boolean isNext = stopped && !steps.messages().isEmpty() && row.equals(messages.get(0));
+      if (isNext) {
+        line.put(0, 0, '▸', Ink.TITLE);
+      }
+      arrows.label(line, isNext && !arrows.marksOn(row).isEmpty() ? 1 : 0, row);
       if (row.id() instanceof Selection.OfHeld id) {
         content.view().heldMessages().held(id.id()).ifPresent(held -> message(line, row, held));
       }
@@ -114,8 +119,6 @@ record NextRows(PictureContent content, NodeColumns columns) {
 
   private void message(Canvas line, MessageRow row, Held held) {
     boolean chosen = row.id().equals(content.selection());
-    line.onClick(row.id());
-    line.fitted(1, 0, row.label(), columns.label - 3, chosen ? Ink.CURSOR : row.ink());
     int from = columns.middle(held.from());
     int to = columns.middle(held.to());
     int toward = to < from ? -1 : 1;
@@ -124,6 +127,9 @@ record NextRows(PictureContent content, NodeColumns columns) {
     int place = 1 + (int) Math.round(way * Math.max(0, cells - 2));
     for (int i = 1; i < cells; i++) {
       line.put(from + toward * i, 0, i < place ? '━' : '┄', row.ink());
+    }
+    if (content.view().clock().isStopped()) {
+      arrows.name(line, held);
     }
     line.put(from, 0, '●', row.ink());
     line.put(to, 0, to < from ? '◀' : '▶', row.ink());

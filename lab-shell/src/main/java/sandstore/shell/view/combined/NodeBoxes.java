@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
+import com.google.common.collect.Range;
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.CardPicture.Part;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteText;
@@ -23,6 +25,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.HeartbeatAges;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeCondition;
 
 /**
  * Draws the client and the nodes as boxes, with the names of their sides or sites, and the lines
@@ -30,83 +33,181 @@ import sandstore.wire.NodeId;
  */
 record NodeBoxes(PictureContent content, NodeColumns columns) {
   /** A narrower column has no frame. */
-  private static final int FRAMED = 8;
+  private static final int FRAMED = 6;
+
+  /** From this width on, a box has room for the sign beside the name, and for the role. */
+  private static final int WIDE = 11;
+
+  /** A box of this width has room for its name only inside. */
+  private static final Range<Integer> NAME_INSIDE = Range.closed(7, 8);
 
   private static final int MAX_LABEL_ROWS = 3;
 
-  /** Returns the rows that it has used. */
-  int draw(Canvas canvas) {
-    ClusterView view = content.view();
-    boolean focused = content.options().interaction().focus() == SidePanel.Focus.NODES;
-    int height = canvas.height() >= 26 ? 6 : canvas.height() >= 14 || focused ? 4 : 3;
-    int top = (columns.sides.size() > 1 || !view.sites().isEmpty()) && height > 3 ? 2 : 1;
-    if (top > 1) {
+  /** From this height on, the nodes are boxes even if a card does not ask for them. */
+  private static final int ROOMY = 20;
+
+  /**
+   * Returns the rows that it has used. If boxes do not fit, or a card does not need them, the
+   * columns only have heads.
+   *
+   * @param below the rows that the other parts need
+   */
+  int draw(Canvas canvas, int below) {
+    boolean grouped = columns.sides.size() > 1 || !PartitionSides.places(content.view()).isEmpty();
+    int top = grouped ? 1 : 0;
+    if (grouped) {
       groups(canvas);
     }
-    if (focused) {
-      canvas.text(0, top - 1, "▶ Nodes ", Ink.CURSOR);
-    }
+    int room = canvas.height() - top - below;
+    boolean tall =
+        content.card().isEmpty()
+            ? canvas.height() >= 26
+            : canvas.height() >= ROOMY || (below == 0 && room >= 9);
+    int height = (tall ? 6 : 4) + (NAME_INSIDE.contains(columns.width - 1) ? 1 : 0);
+    Set<Part> parts = content.card().picture().parts();
+    boolean wanted = parts.isEmpty() || parts.contains(Part.NODES) || canvas.height() >= ROOMY;
+    int labelRows =
+        columns.nodes.stream().anyMatch(node -> !labels(node).words().isEmpty()) ? 1 : 0;
+    Canvas rest = canvas.rows(top, canvas.height() - top);
+    int used =
+        wanted && room >= height + labelRows
+            ? boxes(rest, height, tall, room > height + labelRows)
+            : heads(rest);
+    return top
+        + used
+        + drawLabels(rest.rows(used, Ints.constrainToRange(room - used, 1, MAX_LABEL_ROWS)));
+  }
+
+  private int boxes(Canvas canvas, int height, boolean tall, boolean withLinks) {
+    int top = withLinks ? 1 : 0;
     if (!content.options().has(ViewOptions.Flag.IN_MEMORY)) {
       client(canvas.part(0, top, columns.label - 1, height));
     }
     HeartbeatAges ages = HeartbeatAges.in(content.moment());
-    Map<NodeId, NodeLabels> labels = new TreeMap<>();
-    view.nodes().forEach((id, node) -> labels.put(id, NodeLabels.of(view, node)));
-    int labelRows =
-        labels.values().stream()
-            .mapToInt(
-                one ->
-                    one.lines(
-                            columns.width - 1,
-                            height > 3 && columns.width >= FRAMED ? MAX_LABEL_ROWS : 1)
-                        .size())
-            .max()
-            .orElse(0);
-    // The lower edge has room for one row of labels, unless a low box has its timer there.
-    int grown = height + (height > 3 ? Math.max(0, labelRows - 1) : labelRows);
-    labels.forEach(
-        (id, own) -> {
-          Canvas box = canvas.part(columns.left(id), top, columns.width - 1, grown);
-          node(box, view.node(id).orElseThrow(), ages, height > 4);
-          if (columns.width >= FRAMED) {
-            own.draw(box, labelRows);
-          } else if (!own.words().isEmpty()) {
-            centred(box, 3, "!", own.ink());
-          }
-        });
-    view.leaders().forEach(leader -> links(canvas.rows(top - 1, 1), leader));
-    return top + grown;
+    content
+        .view()
+        .nodes()
+        .forEach(
+            (id, node) -> {
+              node(canvas.part(columns.left(id), top, columns.width - 1, height), node, ages, tall);
+              CardMarks.point(
+                  canvas,
+                  columns.left(id) - 1,
+                  top + (NAME_INSIDE.contains(columns.width - 1) ? 1 : 0),
+                  content.marks().on(id));
+            });
+    content.view().leaders().forEach(leader -> links(canvas.rows(0, top), leader));
+    return top + height;
   }
 
+  private int heads(Canvas canvas) {
+    if (!content.options().has(ViewOptions.Flag.IN_MEMORY)) {
+      Canvas client = canvas.part(0, 0, columns.label - 1, 1);
+      int x = client.text(1, 0, "client", nameInk(client, NodeId.CLIENT, Ink.STRONG)) + 1;
+      client.fitted(x, 0, content.client().stage(), client.width() - x, content.client().ink());
+      CardMarks.point(client, 0, 0, content.marks().on(NodeId.CLIENT));
+    }
+    content
+        .view()
+        .nodes()
+        .forEach(
+            (id, node) -> {
+              NodeSymbol symbol = NodeSymbol.of(node);
+              Canvas head = canvas.part(columns.left(id), 0, columns.width - 1, 1);
+              String name = symbol.glyph + " " + id;
+              String text =
+                  firstThatFits(
+                      head.width(),
+                      name + " " + NodeSymbol.word(node) + " t" + node.term(),
+                      name + " t" + node.term(),
+                      name,
+                      symbol.glyph + Integer.toString(id.number()));
+              int x = centred(head, 0, text, nameInk(head, id, symbol.ink));
+              CardMarks.point(canvas, columns.left(id) + x - 1, 0, content.marks().on(id));
+            });
+    return 1;
+  }
+
+  /** Beside a card, rows are scarce, and the wall of a partition shows which nodes are cut off. */
+  private NodeLabels labels(NodeId id) {
+    NodeView node = content.view().node(id).orElseThrow();
+    NodeLabels labels = NodeLabels.of(content.view(), node);
+    List<String> words = new ArrayList<>(labels.words());
+    if (!content.card().isEmpty() && columns.sides.size() > 1) {
+      words.remove(NodeCondition.CUT_OFF.label());
+    }
+    if (columns.width > WIDE && !fitsInside(NodeSymbol.word(node))) {
+      words.add(0, NodeSymbol.word(node));
+    }
+    return new NodeLabels(words, labels.faulty());
+  }
+
+  private boolean fitsInside(String text) {
+    return text.length() <= columns.width - 3;
+  }
+
+  /** Returns the rows that it has used. */
+  private int drawLabels(Canvas canvas) {
+    int rows = 0;
+    for (NodeId node : columns.nodes) {
+      NodeLabels labels = labels(node);
+      Canvas place = canvas.part(columns.left(node), 0, columns.width - 1, canvas.height());
+      List<String> lines =
+          place.width() < NAME_INSIDE.lowerEndpoint() && !labels.words().isEmpty()
+              ? List.of("!")
+              : labels.lines(place.width(), Math.max(1, place.height()));
+      for (int y = 0; y < lines.size(); y++) {
+        centred(place, y, lines.get(y), labels.ink());
+      }
+      rows = Math.max(rows, lines.size());
+    }
+    return rows;
+  }
+
+  /** While a question is open, the titles do not say which side has a quorum. */
   private void groups(Canvas canvas) {
     ClusterView view = content.view();
+    Map<NodeId, String> places = PartitionSides.places(view);
     for (List<NodeId> side : columns.sides) {
-      String votes = columns.sides.size() > 1 ? PartitionSides.votes(view, side) : "";
+      String votes =
+          columns.sides.size() > 1 && !content.card().asks()
+              ? PartitionSides.votes(view, side)
+              : "";
+      String quorum = votes.replaceFirst(".*, ", "");
+      Ink ink =
+          votes.isEmpty() ? Ink.TITLE : PartitionSides.hasQuorum(view, side) ? Ink.GOOD : Ink.BAD;
       side.stream()
-          .collect(Collectors.groupingBy(view.sites()::siteOf))
+          .collect(Collectors.groupingBy(node -> places.getOrDefault(node, "")))
           .forEach(
-              (site, nodes) -> {
+              (place, nodes) -> {
                 Canvas title =
                     canvas.part(columns.left(nodes.get(0)), 0, nodes.size() * columns.width - 1, 1);
-                String name = view.sites().isEmpty() ? "" : SiteText.title(view.sites(), site);
-                String quorum = votes.replaceFirst(".*, ", "");
                 String text =
-                    (name.isEmpty()
-                            ? Stream.of(votes, quorum)
-                            : Stream.of(votes.isEmpty() ? name : site + ": " + quorum, site))
-                        .filter(words -> words.length() <= title.width())
-                        .findFirst()
-                        .orElse("");
+                    place.isEmpty()
+                        ? firstThatFits(title.width(), votes, quorum, "")
+                        : firstThatFits(
+                            title.width(),
+                            votes.isEmpty()
+                                ? SiteText.title(view.sites(), place)
+                                : place + ": " + quorum,
+                            place,
+                            "");
                 title.row(0, '═', Ink.FRAME);
                 title.text(
                     Math.floorDiv(title.width() - text.length() - 2, 2),
                     0,
-                    " " + text + " ",
-                    votes.isEmpty()
-                        ? Ink.TITLE
-                        : PartitionSides.hasQuorum(view, side) ? Ink.GOOD : Ink.BAD);
+                    text.isEmpty() ? "" : " " + text + " ",
+                    ink);
               });
     }
+  }
+
+  /** Returns the last text if none fits. */
+  private static String firstThatFits(int room, String... texts) {
+    return Stream.of(texts)
+        .filter(text -> text.length() <= room)
+        .findFirst()
+        .orElse(texts[texts.length - 1]);
   }
 
   private void links(Canvas row, NodeView leader) {
@@ -143,7 +244,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
   private Ink nameInk(Canvas box, NodeId node, Ink usual) {
     Selection id = new Selection.OfNode(node);
     box.onClick(id);
-    return id.equals(content.selection()) ? Ink.CURSOR : usual;
+    return CardMarks.ink(id.equals(content.selection()), content.marks().on(node), usual);
   }
 
   private void client(Canvas box) {
@@ -153,9 +254,14 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     String site =
         content.view().sites().isEmpty()
             ? ""
-            : "in " + content.view().sites().siteOf(NodeId.CLIENT) + " ";
-    box.text(1, 0, " client " + site, nameInk(box, NodeId.CLIENT, Ink.STRONG));
-    box.text(2, 1, RowSections.shortened(scene.operation(), room), Ink.PLAIN);
+            : " in " + content.view().sites().siteOf(NodeId.CLIENT);
+    box.text(
+        2,
+        0,
+        firstThatFits(room, " client" + site + " ", "client" + site, " client "),
+        nameInk(box, NodeId.CLIENT, Ink.STRONG));
+    CardMarks.point(box, 1, 0, content.marks().on(NodeId.CLIENT));
+    box.text(2, 1, EntryLines.shortened(scene.operation(), room), Ink.PLAIN);
     int done = (int) (scene.progress() * room);
     box.text(
         2,
@@ -176,22 +282,32 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
       return;
     }
     box.frame(symbol.frame, symbol.ink);
-    boolean wide = box.width() >= 11;
-
-    centred(box, 0, wide ? " " + symbol.glyph + " " + node.id() + " " : node.id().name(), name);
-    int margin = box.width() >= 15 ? 2 : 1;
-    Canvas inside = box.part(margin, 1, box.width() - 2 * margin, box.height() - 1);
+    boolean wide = box.width() >= WIDE;
+    int top = NAME_INSIDE.contains(box.width()) ? 1 : 0;
+    String title = symbol.glyph + " " + node.id();
     centred(
-        wide ? box.rows(1, 1) : inside,
-        0,
-        wide ? NodeSymbol.word(node) : symbol.glyph + " t" + node.term(),
-        symbol.ink);
+        box,
+        top,
+        firstThatFits(
+            box.width() - (top > 0 ? 2 : 4),
+            " " + title + " ",
+            title,
+            node.id().name(),
+            Integer.toString(node.id().number())),
+        name);
+    int margin = box.width() >= 15 ? 2 : 1;
+    Canvas inside = box.part(margin, top + 1, box.width() - 2 * margin, box.height() - top - 2);
+    String brief =
+        firstThatFits(
+            inside.width(),
+            symbol.glyph + " t" + node.term(),
+            symbol.glyph + "t" + node.term(),
+            String.valueOf(symbol.glyph));
+    String role = NodeSymbol.word(node);
+    centred(inside, 0, !wide ? brief : fitsInside(role) ? role : "", symbol.ink);
     boolean waits =
         HeartbeatAges.waits(node) && symbol != NodeSymbol.CAMPAIGNS && symbol != NodeSymbol.LEARNS;
     int x = 0;
-    if (wide || waits) {
-      inside.row(1, ' ', Ink.PLAIN); // in a low box, this row is the frame
-    }
     if (wide && (tall || !waits)) {
       centred(inside, 1, "term " + node.term(), Ink.term(node.term()));
     } else if (wide) {
@@ -200,7 +316,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     if (waits) {
       ages.bar(inside, x, tall ? 2 : 1, inside.width() - x, node);
     }
-    if (tall) {
+    if (tall && inside.width() >= "1000 ms".length()) {
       centred(
           inside, 3, remark(node, waits ? ages.timeoutMillis(node) : 0, inside.width()), Ink.DIM);
     }
@@ -217,7 +333,10 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     return timeoutMillis == 0 ? "" : (room >= 15 ? "timeout " : "") + timeoutMillis + " ms";
   }
 
-  private static void centred(Canvas canvas, int y, String text, Ink ink) {
-    canvas.fitted(Math.max(0, (canvas.width() - text.length()) / 2), y, text, canvas.width(), ink);
+  /** Returns the column at which the text begins. */
+  static int centred(Canvas canvas, int y, String text, Ink ink) {
+    int x = Math.max(0, (canvas.width() - text.length()) / 2);
+    canvas.fitted(x, y, text, canvas.width(), ink);
+    return x;
   }
 }

@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardMark;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.LinkRule;
 import sandstore.shell.view.Moment;
@@ -41,7 +45,14 @@ record PictureContent(
       new ViewMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
-    List<EntryRow> entries = EntryRows.at(moment);
+    CardMarks marks = new CardMarks(options.card());
+    List<EntryRow> entries =
+        EntryRows.including(
+            moment,
+            marks
+                .ofKind(CardMark.OfEntry.class)
+                .map(CardMark.OfEntry::index)
+                .collect(Collectors.toSet()));
     return new PictureContent(
         moment,
         options,
@@ -49,7 +60,7 @@ record PictureContent(
             ? messages(moment, options, entries)
             : MessageRows.inFlight(moment),
         entries,
-        ChunkRows.at(moment),
+        marks.separate(ChunkRows.at(moment)),
         CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())));
   }
 
@@ -59,21 +70,31 @@ record PictureContent(
         options.has(ViewOptions.Flag.IN_MEMORY)
             ? MessageRows.heldWithTerms(moment.view())
             : MessageRows.held(moment.view());
-    List<MessageRow> recent =
-        MessageRows.recent(
-            moment,
-            index ->
-                entries.stream()
-                    .anyMatch(
-                        row ->
-                            row.first() <= index
-                                && index <= row.last()
-                                && !row.byUser()
-                                && !row.diverges()
-                                && !row.operation().isEmpty()));
+    List<MessageRow> recent = MessageRows.recent(moment, bookkeeping(entries));
     return held.isEmpty()
         ? recent
         : Stream.concat(held.stream(), Lists.reverse(recent).stream()).toList();
+  }
+
+  /** Whether no user has asked for the entry of an index. */
+  static LongPredicate bookkeeping(List<EntryRow> entries) {
+    return index ->
+        entries.stream()
+            .anyMatch(
+                row ->
+                    row.first() <= index
+                        && index <= row.last()
+                        && !row.byUser()
+                        && !row.diverges()
+                        && !row.operation().isEmpty());
+  }
+
+  Card card() {
+    return options.card();
+  }
+
+  CardMarks marks() {
+    return new CardMarks(card());
   }
 
   OfferedActions actions() {

@@ -6,9 +6,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
+import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.NodeView;
@@ -22,7 +25,7 @@ import sandstore.wire.NodeId;
  * Says the state of the cluster in one sentence: the harm, then the leader, then the lesser
  * problems.
  */
-final class StateSentence {
+public final class StateSentence {
   private static final Set<ProblemKind> ABOUT_THE_LEADER =
       EnumSet.of(
           ProblemKind.SPLIT_BRAIN,
@@ -30,7 +33,33 @@ final class StateSentence {
           ProblemKind.NO_MAJORITY,
           ProblemKind.STALE_LEADER);
 
+  /** What was done to the cluster, as opposed to what follows from it. */
+  private static final Set<ProblemKind> CAUSES =
+      EnumSet.of(
+          ProblemKind.UNSAFE_SETTING,
+          ProblemKind.CUT_LINKS,
+          ProblemKind.DISK_FAULT,
+          ProblemKind.NODE_DOWN,
+          ProblemKind.HELD_MESSAGES,
+          ProblemKind.BAD_LINKS,
+          ProblemKind.INJECTED_FAULT);
+
   private StateSentence() {}
+
+  /** The sentence for an open question: the leaders and the faults, without their consequences. */
+  public static String neutral(ClusterView view) {
+    List<NodeId> leaders = view.leaders().stream().map(NodeView::id).toList();
+    String leader =
+        leaders.size() > 1
+            ? NodeNames.of(leaders) + " claim to lead"
+            : view.leader().map(StateSentence::leadership).orElse("no node leads");
+    return Stream.concat(
+            Stream.of(leader),
+            Problems.of(view, Optional.empty()).stream()
+                .filter(problem -> CAUSES.contains(problem.kind()))
+                .map(Problem::headline))
+        .collect(Collectors.joining("; "));
+  }
 
   static String of(ClusterView view, HealthHeadlines health) {
     List<String> clauses = new ArrayList<>();

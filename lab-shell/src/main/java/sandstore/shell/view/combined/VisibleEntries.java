@@ -23,6 +23,13 @@ final class VisibleEntries {
    * result is in the order of the log.
    */
   static List<EntryRow> choose(List<EntryRow> all, int rows, @Nullable Selection selection) {
+    return byPriority(all, rows, selection)
+        .sorted(Comparator.comparingLong(EntryRow::first).thenComparingLong(EntryRow::term))
+        .toList();
+  }
+
+  /** The same rows, the most important one first. */
+  static Stream<EntryRow> byPriority(List<EntryRow> all, int rows, @Nullable Selection selection) {
     List<EntryRow> newest = Lists.reverse(all);
     Stream<EntryRow> selected = all.stream().filter(row -> row.has(selection));
     Stream<EntryRow> users = newest.stream().filter(EntryRow::byUser);
@@ -34,9 +41,7 @@ final class VisibleEntries {
             newest.stream())
         .flatMap(Function.identity())
         .distinct()
-        .limit(rows)
-        .sorted(Comparator.comparingLong(EntryRow::first).thenComparingLong(EntryRow::term))
-        .toList();
+        .limit(rows);
   }
 
   /** Both entries at one index, preferably where a user's entry loses. */

@@ -24,6 +24,8 @@ public enum Ink {
   BAR_BAD,
   /** Under the cursor. */
   CURSOR,
+  /** An object that a card speaks of. */
+  MARK,
   TERM_A,
   TERM_B,
   TERM_C,

@@ -13,21 +13,21 @@ import java.util.stream.Collectors;
  */
 public enum Theme {
   DARK(
-      "- -;244 -;- -b;80 -;114 -;221 -;210 -b;87 -b;240 -;81 -b;252 236;231 236b;222 236b;210 236b;16 252"),
+      "- -;244 -;- -b;80 -;114 -;221 -;210 -b;87 -b;240 -;81 -b;252 236;231 236b;222 236b;210 236b;16 252;16 226b"),
   LIGHT(
-      "- -;242 -;- -b;25 -;28 -;130 -;124 -b;19 -b;250 -;25 -b;236 254;16 254b;130 254b;124 254b;231 238"),
+      "- -;242 -;- -b;25 -;28 -;130 -;124 -b;19 -b;250 -;25 -b;236 254;16 254b;130 254b;124 254b;231 238;16 226b"),
   /** The colours of Okabe and Ito, which differ for every common kind of colour vision. */
   COLOUR_BLIND(
-      "- -;244 -;- -b;117 -;75 -;214 -;208 -b;227 -b;240 -;117 -b;252 236;231 236b;214 236b;208 236b;16 252"),
+      "- -;244 -;- -b;117 -;75 -;214 -;208 -b;227 -b;240 -;117 -b;252 236;231 236b;214 236b;208 236b;16 252;16 226b"),
   /** Medium tones, for a terminal whose background is not known. */
   NEUTRAL(
-      "- -;244 -;- -b;32 -;64 -;166 -;196 -b;33 -b;244 -;32 -b;252 236;231 236b;222 236b;210 236b;- -r"),
+      "- -;244 -;- -b;32 -;64 -;166 -;196 -b;33 -b;244 -;32 -b;252 236;231 236b;222 236b;210 236b;- -r;16 226b"),
   /**
    * For terminals with 8 or 16 colours. Yellow and cyan are hard to read on white, and blue on
    * black.
    */
-  BASIC("- -;- -d;- -b;- -b;2 -;5 -;1 -b;- -b;- -d;- -b;- -r;- -rb;- -rb;7 1b;- -r"),
-  MONO("- -;- -d;- -b;- -;- -;- -b;- -b;- -b;- -d;- -b;- -r;- -rb;- -rb;- -rb;- -r");
+  BASIC("- -;- -d;- -b;- -b;2 -;5 -;1 -b;- -b;- -d;- -b;- -r;- -rb;- -rb;7 1b;- -r;0 3"),
+  MONO("- -;- -d;- -b;- -;- -;- -b;- -b;- -b;- -d;- -b;- -r;- -rb;- -rb;- -rb;- -r;- -rb");
 
   /** No term is red, because its entries would look like errors. */
   private static final Map<Theme, int[]> TERMS =

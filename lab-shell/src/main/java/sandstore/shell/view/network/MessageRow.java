@@ -57,6 +57,17 @@ public record MessageRow(
     return chain ? hops : List.of(this);
   }
 
+  /** Whether the row shows a message from one end to the other, or the link between them. */
+  public boolean passes(String sender, String receiver) {
+    return hops().stream().anyMatch(hop -> hop.leads(sender, receiver))
+        || (id instanceof Selection.OfLink && leads(receiver, sender));
+  }
+
+  private boolean leads(String start, String end) {
+    return from.name().equals(start)
+        && heads.keySet().stream().anyMatch(head -> head.name().equals(end));
+  }
+
   /** Joins two links of one node in one row. */
   public MessageRow plusLink(MessageRow other) {
     Map<NodeId, String> both = new TreeMap<>(heads);

@@ -112,14 +112,17 @@ public final class MessageRows {
     };
   }
 
+  private static String heldReplyLabel(RpcHeld reply) {
+    String label = replyLabel(reply);
+    int answer = label.indexOf(':');
+    return answer < 0 ? "reply " + reply.getKind() : "reply" + label.substring(answer);
+  }
+
   private static List<MessageRow> held(ClusterView view, Function<RpcHeld, String> arrow) {
     List<MessageRow> rows = new ArrayList<>();
     for (Held held : view.heldMessages().held()) {
       RpcHeld message = held.message();
-      String label =
-          message.getReply()
-              ? "reply " + message.getKind()
-              : label(message.getKind(), message.getDetail());
+      String label = message.getReply() ? heldReplyLabel(message) : requestLabel(message);
       rows.add(
           new MessageRow(
               new Selection.OfHeld(held.id()),
@@ -168,7 +171,7 @@ public final class MessageRows {
     return List.copyOf(rows.values());
   }
 
-  private static MessageRow ofCalls(long order, List<RpcCall> calls) {
+  static MessageRow ofCalls(long order, List<RpcCall> calls) {
     RpcCall first = calls.get(0);
     Map<NodeId, String> answers = new TreeMap<>();
     calls.forEach(
@@ -176,7 +179,8 @@ public final class MessageRows {
             answers.put(
                 new NodeId(call.to),
                 switch (call.fate) {
-                  case OPEN -> "…";
+                  case OPEN -> call.sent == null ? "" : "…"; // a client does not report the answers
+
                   case ANSWERED -> call.answer();
                   case DROPPED, REPLY_DROPPED -> MessageRow.LOST;
                   case FAILED -> MessageRow.FAILED;

@@ -4,6 +4,7 @@ package sandstore.shell.view.storage;
 import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
@@ -107,6 +108,25 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
     return chunks.size() == 1
         ? Integer.toString(first)
         : first + ".." + (first + chunks.size() - 1);
+  }
+
+  /** Whether the chunk at this position of the file is in this row. */
+  public boolean has(int position) {
+    return position >= first && position < first + chunks.size();
+  }
+
+  /** Divides this row, so that the chunk at a position has a row of its own. */
+  public List<ChunkRow> splitAt(int position) {
+    int at = position - first;
+    return !has(position)
+        ? List.of(this)
+        : Stream.of(range(0, at), range(at, at + 1), range(at + 1, chunks.size()))
+            .filter(row -> !row.chunks.isEmpty())
+            .toList();
+  }
+
+  private ChunkRow range(int from, int to) {
+    return new ChunkRow(file, owner, first + from, chunks.subList(from, to), copies);
   }
 
   /** Selects the first of the chunks on a node. */

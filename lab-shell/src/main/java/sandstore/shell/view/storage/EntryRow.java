@@ -54,7 +54,7 @@ public record EntryRow(
   /** The command that made the entry, such as {@code put /a}. */
   public String label() {
     return operation.isEmpty()
-        ? "(no details)"
+        ? (term == 0 && cells.containsValue(State.COMPACTED) ? "in a snapshot" : "(no details)")
         : first < last ? "bookkeeping" : EntryText.label(operation);
   }
 
@@ -73,11 +73,11 @@ public record EntryRow(
   public String describe() {
     StringJoiner text = new StringJoiner("; ", "", ".");
     text.add(
-        "%s %s of term %s: %s"
+        "%s %s%s: %s"
             .formatted(
                 first == last ? "Entry" : "Entries",
                 indexes(),
-                term,
+                term == 0 ? "" : " of term " + term,
                 first == last && !operation.isEmpty() ? EntryText.explained(operation) : label()));
     for (State state : State.values()) {
       if (cells.containsValue(state)) {

@@ -4,6 +4,8 @@ package sandstore.shell.view.storage;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,11 @@ public final class EntryRows {
     return MEMORY.read(moment, memory -> memory.rows(moment.view(), NEWEST));
   }
 
+  /** The same, but each of these indexes has rows of its own, even if only snapshots have it. */
+  public static List<EntryRow> including(Moment moment, Set<Long> separate) {
+    return MEMORY.read(moment, memory -> memory.rows(moment.view(), NEWEST, separate));
+  }
+
   /** The entries at one index, by term. */
   static List<EntryRow> at(Moment moment, long index) {
     return MEMORY.read(moment, memory -> memory.atIndex(moment.view(), index));
@@ -92,7 +99,12 @@ public final class EntryRows {
 
   /** Returns the same list until a log changes. */
   List<EntryRow> rows(ClusterView view, int newest) {
-    List<Object> now = new ArrayList<>(List.of(view.contents().stamp(), operations.size()));
+    return rows(view, newest, Set.of());
+  }
+
+  private List<EntryRow> rows(ClusterView view, int newest, Set<Long> separate) {
+    List<Object> now =
+        new ArrayList<>(List.of(view.contents().stamp(), operations.size(), separate));
     view.nodes()
         .values()
         .forEach(
@@ -107,8 +119,16 @@ public final class EntryRows {
     if (!now.equals(inputs)) {
       inputs = now;
       List<EntryRow> folded = new ArrayList<>();
-      indexes(view, newest)
-          .forEach(index -> atIndex(view, index).forEach(row -> fold(folded, row)));
+      for (long index : new TreeSet<>(Sets.union(indexes(view, newest), separate))) {
+        List<EntryRow> entries = atIndex(view, index);
+        if (separate.contains(index) && entries.isEmpty()) {
+          folded.addAll(inSnapshots(view, index));
+        } else if (separate.contains(index) || separate.contains(index - 1)) {
+          folded.addAll(entries);
+        } else {
+          entries.forEach(row -> fold(folded, row));
+        }
+      }
       rows = List.copyOf(folded);
     }
     return rows;
@@ -191,5 +211,14 @@ public final class EntryRows {
                   byTerm.size() > 1 || cells.containsValue(EntryRow.State.REMOVED)));
         });
     return entries;
+  }
+
+  /** A snapshot does not keep the term of an entry, so the row has term 0. */
+  private static List<EntryRow> inSnapshots(ClusterView view, long index) {
+    Map<NodeId, EntryRow.State> cells =
+        Maps.toMap(
+            view.nodeIds(node -> index > 0 && index <= node.snapshotIndex()),
+            node -> EntryRow.State.COMPACTED);
+    return cells.isEmpty() ? List.of() : List.of(new EntryRow(index, index, 0, "", cells, false));
   }
 }

@@ -15,9 +15,15 @@ import java.util.Set;
  * @param parts the only parts to show, beside those of the marks; empty if the picture chooses
  * @param focus the part that gets the most room
  * @param moment the order of the event after which the recorded picture is shown; 0 = live
+ * @param sketch a situation that is drawn in place of the cluster
  */
 public record CardPicture(
-    String view, Set<Part> parts, Optional<Part> focus, List<CardMark> marks, long moment) {
+    String view,
+    Set<Part> parts,
+    Optional<Part> focus,
+    List<CardMark> marks,
+    long moment,
+    Optional<CardSketch> sketch) {
   /** The live picture without marks. */
   public static final CardPicture LIVE =
       new CardPicture("", Set.of(), Optional.empty(), List.of(), 0);
@@ -45,6 +51,17 @@ public record CardPicture(
     marks = List.copyOf(marks);
   }
 
+  /** A picture of the cluster. */
+  public CardPicture(
+      String view, Set<Part> parts, Optional<Part> focus, List<CardMark> marks, long moment) {
+    this(view, parts, focus, marks, moment, Optional.empty());
+  }
+
+  /** A picture of only this situation. */
+  public static CardPicture of(CardSketch sketch) {
+    return new CardPicture("", Set.of(), Optional.empty(), List.of(), 0, Optional.of(sketch));
+  }
+
   /** Whether the picture may show this part. */
   public boolean shows(Part part) {
     return parts.isEmpty()
@@ -54,6 +71,6 @@ public record CardPicture(
 
   /** The same picture after the event of this order; 0 = live. */
   public CardPicture at(long order) {
-    return new CardPicture(view, parts, focus, marks, order);
+    return new CardPicture(view, parts, focus, marks, order, sketch);
   }
 }

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardMark;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.ClickTarget;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.storage.ChunkRow;
+import sandstore.shell.view.storage.EntryRow;
+import sandstore.wire.NodeId;
+
+/**
+ * Finds the rows that a card speaks of, marks them, and reads from a screen which of the marks are
+ * visible.
+ */
+public final class CardMarks {
+  private static final char SIGN = '»';
+
+  /**
+   * The cell of the sign carries its marks. So a mark that is cut off or covered does not count as
+   * visible.
+   */
+  private record MarkedCell(List<CardMark> marks) implements ClickTarget {}
+
+  private final List<CardMark> all;
+
+  CardMarks(Card card) {
+    all = card.picture().marks();
+  }
+
+  /** The marks of the card that the screen does not show. */
+  public static List<CardMark> missing(Canvas screen, Card card) {
+    List<CardMark> missing = new ArrayList<>(card.picture().marks());
+    for (int y = 0; y < screen.height(); y++) {
+      for (int x = 0; x < screen.width(); x++) {
+        if (screen.targetAt(x, y) instanceof MarkedCell cell && screen.inkAt(x, y) == Ink.MARK) {
+          missing.removeAll(cell.marks);
+        }
+      }
+    }
+    return missing;
+  }
+
+  /** Draws the sign if there are marks. Call it after {@link Canvas#onClick} for the same cells. */
+  static void point(Canvas canvas, int x, int y, List<? extends CardMark> marks) {
+    if (!marks.isEmpty()) {
+      canvas.put(x, y, SIGN, Ink.MARK);
+      canvas.part(x, y, 1, 1).onClick(new MarkedCell(List.copyOf(marks)));
+    }
+  }
+
+  /** The ink for the name of an object. A selected one keeps only the sign of its mark. */
+  static Ink ink(boolean selected, List<? extends CardMark> marks, Ink usual) {
+    return selected ? Ink.CURSOR : marks.isEmpty() ? usual : Ink.MARK;
+  }
+
+  <T extends CardMark> Stream<T> ofKind(Class<T> kind) {
+    return all.stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  List<CardMark.OfNode> on(NodeId node) {
+    return ofKind(CardMark.OfNode.class).filter(mark -> mark.node().equals(node.name())).toList();
+  }
+
+  List<CardMark> on(ChunkRow row) {
+    return all.stream()
+        .filter(
+            mark ->
+                (mark instanceof CardMark.OfFile file && file.path().equals(row.file()))
+                    || (mark instanceof CardMark.OfChunk chunk
+                        && chunk.path().equals(row.file())
+                        && row.has(chunk.index())))
+        .toList();
+  }
+
+  /**
+   * If the logs differ at an index, a mark on one node means that node's entry. If the node has
+   * none, it means the gap.
+   */
+  List<CardMark.OfEntry> on(EntryRow row, List<EntryRow> log) {
+    return ofKind(CardMark.OfEntry.class)
+        .filter(mark -> mark.index() == row.first())
+        .filter(
+            mark ->
+                mark.node().isEmpty()
+                    || has(row, mark.node())
+                    || log.stream()
+                        .noneMatch(
+                            other -> other.first() == row.first() && has(other, mark.node())))
+        .toList();
+  }
+
+  private static boolean has(EntryRow row, String node) {
+    return row.cells().keySet().stream().anyMatch(id -> id.name().equals(node));
+  }
+
+  /** Gives each marked chunk a row of its own. */
+  List<ChunkRow> separate(List<ChunkRow> chunks) {
+    List<ChunkRow> rows = chunks;
+    for (CardMark.OfChunk mark : ofKind(CardMark.OfChunk.class).toList()) {
+      rows =
+          rows.stream()
+              .flatMap(
+                  row ->
+                      row.file().equals(mark.path())
+                          ? row.splitAt(mark.index()).stream()
+                          : Stream.of(row))
+              .toList();
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sandstore.lab.card.CardMark;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.shell.view.Selection;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.storage.ChunkRow;
+import sandstore.shell.view.storage.ChunkRows;
+import sandstore.wire.NodeId;
+
+/** Draws chunks, each run of them in one line through the columns of the nodes. */
+record ChunkLines(PictureContent content, NodeColumns columns) {
+  /** From this height on, a list that is cut ends with the number of chunks on each node. */
+  private static final int WITH_TOTALS = 4;
+
+  int markedRows() {
+    CardMarks marks = content.marks();
+    return (int) content.chunks().stream().filter(row -> !marks.on(row).isEmpty()).count();
+  }
+
+  /** The words for a heading above so many rows. */
+  String note(int room) {
+    List<ChunkRow> rows = rows(room);
+    StringJoiner note = new StringJoiner(", ");
+    content.view().files().ifPresent(count -> note.add(EventSentence.count(count, "file")));
+    if (content.card().isEmpty()) {
+      if (rows.size() > room) {
+        note.add(
+            "row "
+                + Math.max(1, 1 + ChunkRow.find(rows, content.selection()))
+                + " of "
+                + rows.size());
+      }
+      return note.toString();
+    }
+    List<ChunkRow> marked =
+        rows.stream().filter(row -> !content.marks().on(row).isEmpty()).toList();
+    int unreadable =
+        rows.stream()
+            .filter(row -> row.isDegraded() && row.copies().margin() < 0)
+            .mapToInt(row -> row.chunks().size())
+            .sum();
+    if (!content.card().asks() && unreadable > 0) {
+      note.add(EventSentence.count(unreadable, "unreadable chunk"));
+    }
+    int hidden = rows.size() - listed(rows, room);
+    if (hidden > 0) {
+      note.add(EventSentence.count(hidden, "more row"));
+    }
+    if (content.card().asks() || marked.stream().map(ChunkRow::summary).distinct().count() != 1) {
+      return note.toString();
+    }
+    return "marked: "
+        + marked.get(0).summary()
+        + (hidden > 0 ? "; " + EventSentence.count(hidden, "more row") : "");
+  }
+
+  /** If the rows beside a card do not fit, the files that share their chunks have one row. */
+  private List<ChunkRow> rows(int room) {
+    List<ChunkRow> all = content.chunks();
+    if (content.card().isEmpty() || all.size() <= room) {
+      return all;
+    }
+    int chosen = ChunkRow.find(all, content.selection());
+    Predicate<ChunkRow> wanted =
+        row -> !content.marks().on(row).isEmpty() || (chosen >= 0 && row.equals(all.get(chosen)));
+    Set<List<String>> seen =
+        all.stream()
+            .filter(wanted)
+            .map(ChunkRow::chunks)
+            .collect(Collectors.toCollection(HashSet::new));
+    return all.stream().filter(row -> wanted.test(row) || seen.add(row.chunks())).toList();
+  }
+
+  private int listed(List<ChunkRow> rows, int room) {
+    return !content.card().isEmpty()
+            && rows.size() > room + 1
+            && room >= WITH_TOTALS
+            && room > markedRows()
+        ? room - 1
+        : room;
+  }
+
+  void draw(Canvas canvas) {
+    List<ChunkRow> rows = rows(canvas.height());
+    int room = Math.max(1, listed(rows, canvas.height()));
+    int chosen = ChunkRow.find(rows, content.selection());
+    CardMarks marks = content.marks();
+    int anchor = chosen >= 0 ? chosen : Iterables.indexOf(rows, row -> !marks.on(row).isEmpty());
+    int first = (anchor >= 0 ? anchor : liveliest(rows)) / room * room;
+    IntStream rest = IntStream.range(first, rows.size());
+    if (!content.card().isEmpty()) {
+      rest =
+          Streams.concat(
+              IntStream.range(0, rows.size())
+                  .filter(i -> chosen < 0 && rows.get(i).isDegraded())
+                  .boxed()
+                  .sorted(Comparator.comparingInt(i -> rows.get(i).copies().margin()))
+                  .mapToInt(i -> i),
+              rest,
+              IntStream.range(0, first).map(i -> first - 1 - i));
+    }
+    int y = 0;
+    for (ChunkRow row : VisibleRows.choose(rows, room, chosen, marks::on, rest)) {
+      long folded =
+          rows.size() == content.chunks().size()
+              ? 0
+              : sharers(content.chunks(), row) - sharers(rows, row);
+      chunk(
+          canvas.rows(y++, 1),
+          row,
+          folded == 0 ? " #" + row.positions() : " +" + EventSentence.count(folded, "file"),
+          chosen >= 0 && row.equals(rows.get(chosen)));
+    }
+    if (rows.isEmpty()) {
+      canvas.text(1, 0, ChunkRows.whyEmpty(content.view()), Ink.DIM);
+    }
+    totals(canvas.rows(room, 1));
+  }
+
+  private static long sharers(List<ChunkRow> rows, ChunkRow row) {
+    return rows.stream()
+        .filter(
+            other -> other.owner() == ChunkRow.Owner.FILE && other.chunks().equals(row.chunks()))
+        .count();
+  }
+
+  private void totals(Canvas line) {
+    line.text(1, 0, "all on its disk", Ink.DIM);
+    content
+        .view()
+        .nodes()
+        .forEach(
+            (id, node) -> {
+              String count = Long.toString(node.chunks());
+              line.text(
+                  columns.middle(id) - count.length() / 2,
+                  0,
+                  count,
+                  node.alive() ? Ink.PLAIN : Ink.DIM);
+            });
+  }
+
+  /** The first row of the first file that is damaged or being written; 0 if there is none. */
+  private int liveliest(List<ChunkRow> rows) {
+    return IntStream.range(0, rows.size())
+        .takeWhile(i -> rows.get(i).file().equals(rows.get(0).file()))
+        .filter(i -> rows.get(i).isDegraded() || isWritten(rows.get(i)))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private void chunk(Canvas line, ChunkRow row, String place, boolean chosen) {
+    List<CardMark> marks = content.marks().on(row);
+    int end = columns.label + (columns.width - 4) / 2;
+    int x =
+        line.text(
+            1,
+            0,
+            Canvas.fitPath(row.file(), end - 1 - place.length()),
+            CardMarks.ink(chosen, marks, row.ink()));
+    int free = end - line.text(x, 0, place, CardMarks.ink(false, marks, Ink.DIM));
+    String brief =
+        row.copies().remark().isEmpty() || (row.isDegraded() && !isWritten(row))
+            ? row.copies().amount()
+            : row.copies().remark();
+    Stream.of(row.summary(), brief, row.copies().amount(), row.copies().briefAmount())
+        .filter(text -> text.length() < free)
+        .filter(text -> !content.card().asks() || text.equals(row.copies().briefAmount()))
+        .findFirst()
+        .ifPresent(text -> line.textTo(end, 0, text, row.isDegraded() ? Ink.WARN : Ink.DIM));
+    line.onClick(SelectionKeys.firstCopy(row, columns.nodes));
+    CardMarks.point(line, 0, 0, marks);
+    for (NodeId node : columns.nodes) {
+      ChunkRow.Cell cell = row.cell(node);
+      boolean here =
+          chosen
+              && content.selection() instanceof Selection.OfChunk chunk
+              && chunk.node().equals(node);
+      line.part(columns.left(node), 0, columns.width - 1, 1).onClick(row.on(node));
+      line.text(
+          columns.middle(node) - (here ? 1 : 0),
+          0,
+          here ? "[" + cell.sign() + "]" : cell.sign(),
+          here ? Ink.CURSOR : cell.state().ink);
+    }
+  }
+
+  private boolean isWritten(ChunkRow row) {
+    return columns.nodes.stream()
+        .anyMatch(node -> row.cell(node).state() == ChunkRow.State.WRITING);
+  }
+}

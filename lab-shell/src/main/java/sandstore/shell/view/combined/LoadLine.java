@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.combined;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Iterables;
+import java.util.List;
+import java.util.Queue;
+import sandstore.lab.event.LabEvent;
+import sandstore.proto.LoadMeasured;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewMemory;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+
+/** Draws what the simulated users of the command {@code users} achieve, while they run. */
+final class LoadLine {
+  private static final int SECONDS = 20;
+  private static final long STALE_MILLIS = 3_000;
+  private static final String BARS = "▁▂▃▄▅▆▇█";
+  private static final ViewMemory<Queue<LabEvent>> MEASURED =
+      new ViewMemory<>(
+          () -> EvictingQueue.create(SECONDS),
+          (seconds, at) -> {
+            if (at.event().hasLoadMeasured()) {
+              seconds.add(at);
+            }
+          });
+
+  private final List<LoadMeasured> seconds;
+
+  LoadLine(Moment moment) {
+    List<LabEvent> events = MEASURED.read(moment, List::copyOf);
+    boolean running =
+        !events.isEmpty()
+            && moment.ageMillis(Iterables.getLast(events).receivedNanos()) < STALE_MILLIS;
+    seconds =
+        running ? events.stream().map(at -> at.event().getLoadMeasured()).toList() : List.of();
+  }
+
+  int rows() {
+    return seconds.isEmpty() ? 0 : 1;
+  }
+
+  void draw(Canvas line) {
+    if (seconds.isEmpty()) {
+      return;
+    }
+    LoadMeasured now = Iterables.getLast(seconds);
+    int x =
+        line.text(
+            1,
+            0,
+            "users: %3s attempts/s, %3s retrying, %3s OK/s  "
+                .formatted(now.getAttempts(), now.getRetrying(), now.getOk()),
+            now.getRetrying() > 0 ? Ink.WARN : Ink.PLAIN);
+    int most = seconds.stream().mapToInt(LoadMeasured::getOk).reduce(1, Math::max);
+    for (LoadMeasured second : seconds) {
+      line.put(
+          x++,
+          0,
+          second.getOk() == 0 ? '·' : BARS.charAt(second.getOk() * (BARS.length() - 1) / most),
+          second.getOk() == 0 ? Ink.BAD : Ink.GOOD);
+    }
+  }
+}
