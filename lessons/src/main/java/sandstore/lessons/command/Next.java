@@ -7,6 +7,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.drill.Quiz;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -19,6 +20,8 @@ import sandstore.lessons.engine.LessonSession;
 public final class Next implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    LessonSession.in(context.lab()).next(context);
+    if (!Quiz.in(context.lab()).map(quiz -> quiz.next(context)).orElse(false)) {
+      LessonSession.in(context.lab()).next(context);
+    }
   }
 }

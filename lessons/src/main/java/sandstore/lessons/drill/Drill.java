@@ -27,7 +27,12 @@ final class Drill extends Quiz {
         context,
         letter,
         current.decision().rule().id(),
-        current.decision().sentence(current.node()));
+        current.decision().sentence(current.node()),
+        false);
+  }
+
+  @Override
+  void proceed(CommandContext context) {
     current = situations.next();
     number.incrementAndGet();
     replaceQuestion(current.question());
@@ -40,12 +45,19 @@ final class Drill extends Quiz {
   }
 
   @Override
-  public String position() {
-    return "drill " + number.get() + " ?";
+  String name() {
+    return "drill " + number.get();
   }
 
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
+    if (showsVerdict()) {
+      return command.name().matches("back|hint|task|skip|solution|show|retry")
+          ? Optional.of(
+              new UsageException(
+                  "the drill is running", "next asks another question; drill quit ends it"))
+          : Optional.empty();
+    }
     return command.name().matches("next|back|hint|task|skip|solution|show|retry")
         ? Optional.of(
             new UsageException(

@@ -110,7 +110,9 @@ public final class DrillCommand implements ImmediateCommand {
     Optional<Quiz> running =
         Quiz.in(context.lab()).filter(quiz -> quiz instanceof Drill && context.typed().isEmpty());
     if (running.isPresent()) {
-      running.get().ask(context);
+      if (!running.get().next(context)) {
+        running.get().ask(context);
+      }
       return;
     }
     long chosen = seed != null ? seed : ThreadLocalRandom.current().nextInt(SEEDS);
@@ -118,7 +120,9 @@ public final class DrillCommand implements ImmediateCommand {
     context.note(
         "these situations are invented (seed "
             + chosen
-            + "); step --ask asks about a real cluster");
+            + (context.showsCards()
+                ? "); drill quit ends the drill"
+                : "); step --ask asks about a real cluster"));
     new Drill(context.lab(), present, situations, situations.next()).ask(context);
   }
 

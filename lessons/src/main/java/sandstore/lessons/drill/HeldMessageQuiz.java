@@ -72,7 +72,8 @@ final class HeldMessageQuiz extends Quiz {
           context,
           letter,
           decision.map(event -> event.getRuleApplied().getRule()).orElse(""),
-          sentence);
+          sentence,
+          true);
     } else {
       context.note(
           sentence
@@ -84,20 +85,26 @@ final class HeldMessageQuiz extends Quiz {
   }
 
   @Override
+  void proceed(CommandContext context) {
+    close();
+  }
+
+  @Override
   String wayOut() {
     return "`step` delivers without an answer";
   }
 
   @Override
-  public String position() {
-    return "as " + held.to() + " ?";
+  String name() {
+    return "as " + held.to();
   }
 
   /** A command that can change the situation dismisses the question. */
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
     if (CommandCatalog.rights(command).effect() != Rights.Effect.OBSERVES
-        && !command.name().matches("answer|drill|serve|wait")) {
+        && !command.name().matches("answer|drill|serve|wait")
+        && !(showsVerdict() && command.name().equals("next"))) {
       close();
     }
     return Optional.empty();

@@ -43,6 +43,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import sandstore.lab.card.CardSketch;
 import sandstore.rules.PaperRules;
 import sandstore.rules.PeerRole;
 import sandstore.rules.PeerState;
@@ -55,11 +56,11 @@ import sandstore.rules.TermLog;
 /**
  * A question about one message, with its choices. Pure.
  *
- * @param text Markdown
+ * @param event what happens, in a few words
  * @param choices in the order in which a node makes its checks
  * @param paperRule the rule that decides in Raft as it was published
  */
-record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
+record NodeQuestion(CardSketch sketch, String event, List<Choice> choices, RaftRule paperRule) {
   private static final int SHOWN_ENTRIES = 8;
   private static final Choice OLD_TERM =
       Choice.of("Refuse: the request's term is too old.", STALE_TERM);
@@ -132,11 +133,11 @@ record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
                       "Start an election, if I am a follower in that term.", LEADERSHIP_TRANSFER));
         };
     return new NodeQuestion(
-        state(node, detail)
-            + request.sender()
-            + " sends you "
-            + describe(request)
-            + ". What do you do?",
+        new QuestionSketch(
+                node,
+                state(node, detail) + request.sender() + " sends you " + describe(request) + ".")
+            .of(request),
+        request.sender() + " sends you " + request.kind().rpc(),
         choices,
         PaperRules.onRequest(node, request));
   }
@@ -151,10 +152,14 @@ record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
         " There are %s voters. So far, these have said yes, including you: %s."
             .formatted(node.voters().size(), String.join(", ", new TreeSet<>(counted)));
     return new NodeQuestion(
-        state(node, detail)
-            + "You asked for a %s in term %s. "
-                .formatted(preVote ? "pre-vote" : "vote", reply.request().term())
-            + describe(reply),
+        new QuestionSketch(
+                node,
+                state(node, detail)
+                    + "You asked for a %s in term %s. "
+                        .formatted(preVote ? "pre-vote" : "vote", reply.request().term())
+                    + describe(reply))
+            .ofVote(reply, counted),
+        event(reply),
         List.of(
             IGNORE,
             FOLLOW,
@@ -182,7 +187,15 @@ record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
             .formatted(
                 node.voters().size(), node.commitIndex(), confirmed.isEmpty() ? "none" : confirmed);
     return new NodeQuestion(
-        state(node, detail) + "You sent " + describe(reply.request()) + ". " + describe(reply),
+        new QuestionSketch(
+                node,
+                state(node, detail)
+                    + "You sent "
+                    + describe(reply.request())
+                    + ". "
+                    + describe(reply))
+            .ofEntries(reply, matches),
+        event(reply),
         List.of(
             IGNORE,
             FOLLOW,
@@ -253,10 +266,28 @@ record NodeQuestion(String text, List<Choice> choices, RaftRule paperRule) {
 
   private static String describe(RaftReply reply) {
     if (reply.isError()) {
-      return reply.sender() + " replies with an error. What do you do?";
+      return reply.sender() + " replies with an error.";
     }
-    return "%s replies %s, and its term is %s. What do you do?"
+    return "%s replies %s, and its term is %s."
         .formatted(reply.sender(), reply.accepted() ? "yes" : "no", reply.term());
+  }
+
+  private static String event(RaftReply reply) {
+    return reply.sender() + " replies to your " + reply.request().kind().rpc();
+  }
+
+  /** The whole question in words, as Markdown. */
+  String text() {
+    return sketch.description() + " What do you do?";
+  }
+
+  /** The question beside its picture. */
+  String brief() {
+    return "You are "
+        + sketch.you().name()
+        + ", and "
+        + event
+        + ". What do you do? If several choices are true, take the first.";
   }
 
   /** The texts of the choices, by letter. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.drill;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +13,11 @@ import sandstore.lab.ClassPoll;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Audience;
 import sandstore.lessons.engine.TypedAnswer;
 import sandstore.lessons.page.MarkdownText;
@@ -28,7 +31,10 @@ public abstract class Quiz implements SessionExtension {
   private final Audience audience;
   private volatile ScreenPart.Question open;
   private volatile NodeQuestion asked;
-  private volatile String verdict = "";
+
+  /** The card of the last answer, until the learner goes on; empty while the question is open. */
+  private volatile Card verdict = Card.NONE;
+
   private volatile List<ClassPoll> closed = List.of();
 
   Quiz(Lab lab, boolean presented, NodeQuestion first) {
@@ -59,6 +65,12 @@ public abstract class Quiz implements SessionExtension {
   /** Finds the right answer, shows the verdict, and asks again or ends the quiz. */
   abstract void onAnswer(CommandContext context, String letter) throws IOException;
 
+  /** Goes on after a verdict. */
+  abstract void proceed(CommandContext context);
+
+  /** The position, without the sign of an open question. */
+  abstract String name();
+
   /** What the user can type instead of an answer, as Markdown. */
   abstract String wayOut();
 
@@ -68,15 +80,39 @@ public abstract class Quiz implements SessionExtension {
    * @throws UsageException if the words are no answer; the question then stays open
    */
   public synchronized void answer(CommandContext context, List<String> words) throws IOException {
-    String letter = audience.readAnswer(open, words);
+    if (showsVerdict()) {
+      throw new UsageException("this question is already answered", "next goes on");
+    }
+    // A presenter can reveal the answer without any votes.
+    boolean reveals =
+        context.showsCards()
+            && audience.isPresent()
+            && words.isEmpty()
+            && audience.poll(open).answers() == 0;
+    String letter = reveals ? "" : audience.readAnswer(open, words);
     closed = audience.closedPoll(open).stream().toList();
     onAnswer(context, letter);
+  }
+
+  /** Leaves the card of a verdict. Returns false, and does nothing, while the question is open. */
+  public synchronized boolean next(CommandContext context) {
+    if (!showsVerdict()) {
+      return false;
+    }
+    closed = List.of();
+    proceed(context);
+    return true;
+  }
+
+  final boolean showsVerdict() {
+    return !verdict.isEmpty();
   }
 
   final void replaceQuestion(NodeQuestion next) {
     asked = next;
     open = asPart(next);
     audience.reset();
+    verdict = Card.NONE;
   }
 
   /** Puts this quiz in front, and prints its question. */
@@ -89,54 +125,40 @@ public abstract class Quiz implements SessionExtension {
                 text.add(Style.WARN.of("┃ ") + Style.STRONG.of(letter) + "  " + choice));
     MarkdownText.lines(instructions(), lab.columns() - 2)
         .forEach(line -> text.add("  " + Style.DIM.of(Style.strip(line))));
-    context.result("question", Map.of("question", open.text(), "choices", open.choices()), text);
+    context.result(
+        "question",
+        Map.of("question", open.text(), "choices", open.choices(), Card.ON_CARD, true),
+        text);
   }
 
   private String instructions() {
     return (audience.isPresent()
             ? "if several choices are true, the first is right; type `answer` to count the votes from `serve web`, or votes such as `a 12 b 7`; "
-            : "type a letter (if several choices are true, the first of them); ")
+            : "type a letter; if several choices are true, take the first; ")
         + wayOut();
   }
 
-  /** Prints the decision and then the verdict. Answers of a class are not saved. */
-  final void grade(CommandContext context, String letter, String rule, String decision)
+  /**
+   * Prints the verdict, and then the decision. Answers of a class are not saved. An interface with
+   * cards stays at the verdict; all others go on.
+   *
+   * @param letter empty if a class has not voted
+   * @param observed whether a real node has made the decision
+   */
+  final void grade(
+      CommandContext context, String letter, String rule, String decision, boolean observed)
       throws IOException {
     AnswerKey key = AnswerKey.of(asked, rule);
-    String result;
-    if (!key.counts()) {
-      result =
-          "None of the choices describes this, so your answer is not counted."
-              + (key.paper().isEmpty() ? "" : " The paper's answer is " + open.choice(key.paper()));
-    } else if (audience.isPresent()) {
-      Map<String, Integer> votes =
-          closed.stream().findFirst().flatMap(ClassPoll::result).orElse(Map.of(letter, 1));
-      result =
-          solution(key)
-              + " "
-              + votes.entrySet().stream()
-                  .filter(vote -> key.accepts(vote.getKey()))
-                  .mapToInt(Map.Entry::getValue)
-                  .sum()
-              + " of "
-              + votes.values().stream().mapToInt(Integer::intValue).sum()
-              + (key.differs() ? " said one of these." : " said so.");
-    } else {
-      boolean right = key.accepts(letter);
-      result =
-          "You said "
-              + letter
-              + (right ? ". That is right." : ".")
-              + (right ? otherAnswer(key, letter) : " " + solution(key))
-              + " Your score for "
-              + rule
-              + ": "
-              + new RuleScores(lab.home()).count(rule, right)
-              + ".";
-    }
-    verdict = Markup.markdown(decision) + ".\n\n" + result;
+    boolean right = !letter.isEmpty() && key.accepts(letter);
+    String headline = headline(key, letter);
+    String reason = Markup.markdown(decision) + ".";
+    String score =
+        key.counts() && !audience.isPresent()
+            ? "Your score for " + rule + ": " + new RuleScores(lab.home()).count(rule, right) + "."
+            : "";
     List<String> text =
-        new ArrayList<>(barred(key.accepts(letter) ? Style.GOOD : Style.WARN, verdict));
+        new ArrayList<>(
+            barred(right ? Style.GOOD : Style.WARN, String.join("\n\n", headline, reason, score)));
     text.add("");
     context.result(
         "verdict",
@@ -144,14 +166,59 @@ public abstract class Quiz implements SessionExtension {
             "answer",
             letter,
             "right",
-            key.accepts(letter) ? letter : key.node(),
+            right ? letter : key.node(),
             "paper",
             key.paper(),
             "rule",
             rule,
             "reason",
-            decision),
+            decision,
+            Card.ON_CARD,
+            true),
         text);
+    if (!context.showsCards()) {
+      proceed(context);
+      return;
+    }
+    Card.Ruling ruling =
+        !key.counts() || letter.isEmpty()
+            ? Card.Ruling.UNGRADED
+            : right ? Card.Ruling.RIGHT : Card.Ruling.WRONG;
+    verdict =
+        card(Card.Kind.VERDICT, name(), asked)
+            .verdict(new Card.Judgement(ruling, headline, observed ? reason : ""))
+            .text(observed ? score : reason + "\n\n" + (score + " " + wayOut() + ".").strip())
+            .onward("next")
+            .build();
+    lab.extension().setQuiz(this);
+  }
+
+  private String headline(AnswerKey key, String letter) {
+    if (!key.counts()) {
+      return "None of the choices describes what happened, so your answer is not counted."
+          + (key.paper().isEmpty() ? "" : " The paper's answer is " + open.choice(key.paper()));
+    }
+    if (letter.isEmpty()) {
+      return solution(key);
+    }
+    if (audience.isPresent()) {
+      Map<String, Integer> votes =
+          closed.stream().findFirst().flatMap(ClassPoll::result).orElse(Map.of(letter, 1));
+      return solution(key)
+          + " "
+          + sum(Maps.filterKeys(votes, key::accepts))
+          + " of "
+          + sum(votes)
+          + (key.differs() ? " said one of these." : " said so.");
+    }
+    String said = " You said " + open.choice(letter);
+    return key.accepts(letter)
+        ? "**That is right.**" + said + otherAnswer(key, letter)
+        : "**Not quite.**" + said + " " + solution(key);
+  }
+
+  private static int sum(Map<String, Integer> votes) {
+    return votes.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   /** Names the second right answer, if there is one. */
@@ -165,7 +232,7 @@ public abstract class Quiz implements SessionExtension {
   }
 
   private String solution(AnswerKey key) {
-    return "It was " + open.choice(key.node()) + otherAnswer(key, key.node());
+    return "It was **" + open.choice(key.node()) + "**" + otherAnswer(key, key.node());
   }
 
   private List<String> barred(Style style, String markdown) {
@@ -176,28 +243,37 @@ public abstract class Quiz implements SessionExtension {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    ScreenPart.Question question = open;
-    StringBuilder text = new StringBuilder(question.text());
-    question
-        .choices()
-        .forEach(
-            (letter, choice) -> text.append("\n\n**").append(letter).append("** ").append(choice));
-    var pieces =
-        Stream.of(
-            new SidePanel.Piece(SidePanel.Kind.GRADED, verdict),
-            new SidePanel.Piece(SidePanel.Kind.QUESTION, text.toString()),
-            new SidePanel.Piece(SidePanel.Kind.ONWARD, instructions()));
-    return new SidePanel(
-        position(),
-        "Play a node",
-        "",
-        "",
-        pieces.filter(piece -> !piece.text().isEmpty()).toList());
+  public String position() {
+    return name() + (showsVerdict() ? "" : " ?");
+  }
+
+  @Override
+  public Card card() {
+    Card graded = verdict;
+    if (!graded.isEmpty()) {
+      return graded;
+    }
+    NodeQuestion question = asked;
+    return card(Card.Kind.QUESTION, name() + " ?", question)
+        .text(question.brief())
+        .choices(
+            question.byLetter().entrySet().stream()
+                .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
+                .toList())
+        .build();
+  }
+
+  private static Card.Builder card(Card.Kind kind, String position, NodeQuestion question) {
+    return Card.builder(kind, position)
+        .title("Play a node")
+        .picture(CardPicture.of(question.sketch()));
   }
 
   @Override
   public List<ClassPoll> polls() {
+    if (showsVerdict()) {
+      return closed;
+    }
     return audience.isPresent()
         ? Stream.concat(closed.stream(), Stream.of(audience.poll(open))).toList()
         : List.of();

@@ -58,7 +58,7 @@ final class DrillTest {
       assertThat(learner.types(first.question().byLetter().get(right))).contains("That is right");
       assertThat(lab.position()).isEqualTo("drill 2 ?");
       assertThat(learner.types("drill --seed 7; " + (right.equals("a") ? "b" : "a")))
-          .contains("It was " + right);
+          .containsPattern("It[\\s┃]+was[\\s┃]+" + right);
     }
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       assertThat(new Learner(lab).types("drill score"))
@@ -90,9 +90,13 @@ final class DrillTest {
           "up raft --pace manual; kill node1; hold reply RequestVote; elect node2; wait held.size() == 1 within 30s");
       assertThat(learner.types("step --ask")).contains("You are node3", "RequestVote of term 2");
       assertThat(lab.view().hasNode(NodeId.of(3), node -> node.term() == 1)).isTrue();
-      assertThat(learner.types("c")).containsSubsequence("node3 votes for node2", "It was d");
+      assertThat(learner.types("c"))
+          .containsSubsequence("Not quite", "d)", "node3 votes for node2");
+      lab.showCards(true);
       assertThat(learner.types("step --ask; Become the leader"))
-          .containsSubsequence("You are node2, a candidate", "node2 wins term 2", "That is right");
+          .containsSubsequence("You are node2, a candidate", "That is right", "node2 wins term 2");
+      assertThat(lab.card().verdict().orElseThrow().evidence()).contains("node2 wins term 2");
+      learner.types("next");
       assertThat(lab.position()).isEmpty();
     }
   }
@@ -112,5 +116,18 @@ final class DrillTest {
             VoteRules.onReply(leader, reply, votes).rule().id());
     assertThat(Stream.of("a", "b", "c", "d").filter(key::accepts)).containsExactly("a", "b");
     assertThat(key.paper()).isEqualTo("b");
+  }
+
+  @Test
+  void aPresenterRevealsTheAnswerWithoutVotes() {
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      lab.showCards(true);
+      Learner learner = new Learner(lab);
+      learner.types("drill --present; answer");
+      assertThat(lab.card().verdict().orElseThrow().headline()).startsWith("It was");
+      assertThat(learner.types("a")).contains("already answered");
+      learner.types("next");
+      assertThat(lab.position()).isEqualTo("drill 2 ?");
+    }
   }
 }
