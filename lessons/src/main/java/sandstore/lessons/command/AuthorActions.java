@@ -23,6 +23,7 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.card.CardWarnings;
 import sandstore.lessons.engine.LessonCatalog;
 import sandstore.lessons.engine.LessonTrial;
 import sandstore.lessons.engine.LessonTrials;
@@ -97,24 +98,27 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     Lesson lesson = find(word);
     List<String> text = new ArrayList<>();
     mistakes(lesson).forEach(m -> text.add(Style.WARN.of(m)));
+    CardWarnings.of(lesson).forEach(warning -> text.add(Style.WARN.of(warning)));
     text.addAll(Preview.lines(lesson, context.lab()::columns));
     context.result("preview", Map.of("text", text.stream().map(Style::strip).toList()), text);
   }
 
   void lint(List<String> words) throws IOException {
     List<LintError> all = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     for (String word : words) {
       try {
-        all.addAll(mistakes(find(word)));
+        Lesson lesson = find(word);
+        all.addAll(mistakes(lesson));
+        CardWarnings.of(lesson).forEach(warning -> warnings.add(warning.toString()));
       } catch (LessonException e) {
         all.addAll(e.mistakes());
       }
     }
     List<String> text = all.stream().map(LintError::toString).toList();
-    context.result(
-        "lint",
-        Map.of("mistakes", text),
-        all.isEmpty() ? List.of(Style.GOOD.of("no mistakes")) : text);
+    List<String> lines = new ArrayList<>(warnings.stream().map(Style.WARN::of).toList());
+    lines.addAll(all.isEmpty() ? List.of(Style.GOOD.of("no mistakes")) : text);
+    context.result("lint", Map.of("mistakes", text, "warnings", warnings), lines);
     if (!all.isEmpty()) {
       throw new ExpectationFailedException(EventSentence.count(all.size(), "mistake"));
     }

@@ -52,7 +52,7 @@ final class SidePanelWriter {
       Lesson.Screen screen = lesson.screens().get(passed);
       player.values().shown(passed).forEach(this::addReadOnly);
       add(Kind.ONWARD, "an earlier screen; `next` goes forward, `task` returns to your place");
-      return new SidePanel(where, screen.title(), view, "", pieces, true, screen.focus());
+      return new SidePanel(where, screen.title(), view, "", pieces, true, SidePanel.Focus.NONE);
     }
     List<ScreenPart> parts = player.values().shown(position.screen());
     int reached = Math.min(position.part(), parts.size() - 1);
@@ -62,7 +62,7 @@ final class SidePanelWriter {
     addVerdicts();
     addNextStep();
     return new SidePanel(
-        where, position.now().title(), view, suggests, pieces, false, position.now().focus());
+        where, position.now().title(), view, suggests, pieces, false, SidePanel.Focus.NONE);
   }
 
   private void add(Kind kind, String text) {

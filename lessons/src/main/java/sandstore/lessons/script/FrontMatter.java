@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class FrontMatter {
   /** The newest format that this lab can read. */
-  static final int FORMAT = 3;
+  static final int FORMAT = 4;
 
   private static final int MOST_LINES = 40;
   private static final Set<String> KEYS =

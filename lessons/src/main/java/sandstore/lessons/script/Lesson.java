@@ -7,15 +7,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.CardPicture;
 import sandstore.lab.syntax.UsageException;
 
 /**
  * A lesson.
  *
  * @param file where it was read from, for messages
- * @param format 1; 2, in which braces in the prose hold values of the run; or 3, with {@link
- *     Guidance}
+ * @param format 1; 2, in which braces in the prose hold values of the run; 3, with {@link
+ *     Guidance}; or 4, in which the author sets each {@link CardSpan}
  * @param id never changes; progress is saved under it
  * @param minutes for a newcomer
  * @param prerequisites ids of lessons that come first
@@ -53,11 +53,22 @@ public record Lesson(
    *
    * @param values expressions in its texts
    * @param focus the part of the picture that matters
+   * @param cards they cover all parts, in order
    */
   public record Screen(
-      String title, int line, List<ScreenPart> parts, Set<String> values, SidePanel.Focus focus) {
+      String title,
+      int line,
+      List<ScreenPart> parts,
+      Set<String> values,
+      Optional<CardPicture.Part> focus,
+      List<CardSpan> cards) {
+    /** The card on which the part of this index stands. */
+    public CardSpan cardOf(int part) {
+      return cards.stream().filter(card -> part < card.end()).findFirst().orElseThrow();
+    }
+
     Screen with(List<ScreenPart> others) {
-      return new Screen(title, line, others, values, focus);
+      return new Screen(title, line, others, values, focus, cards);
     }
 
     /** Whether it has the final task, which names no command. */

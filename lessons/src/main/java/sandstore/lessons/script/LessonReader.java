@@ -3,7 +3,9 @@ package sandstore.lessons.script;
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,7 +19,7 @@ import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.CardPicture;
 
 /** Reads a lesson's file. It runs nothing, and does not check commands and conditions. */
 public final class LessonReader {
@@ -38,7 +40,8 @@ public final class LessonReader {
   private String title = "";
   private String screenTitle = "";
   private int screenLine;
-  private SidePanel.Focus focus = SidePanel.Focus.NONE;
+  private Optional<CardPicture.Part> focus = Optional.empty();
+  private final CardReader cards;
   private List<ScreenPart> parts = new ArrayList<>();
   private final List<String> prose = new ArrayList<>();
   private int proseLine;
@@ -51,6 +54,7 @@ public final class LessonReader {
   private LessonReader(String file, String text, int seed) {
     this.seed = seed;
     this.file = file;
+    this.cards = new CardReader(file, mistakes);
     this.text = text;
     this.unshuffled = LessonMarkup.lines(text);
     this.lines = new ArrayList<>(unshuffled);
@@ -228,8 +232,15 @@ public final class LessonReader {
             .flatMap(text -> Placeholders.in(text).stream())
             .filter(Placeholder::closed)
             .map(Placeholder::expression)
-            .collect(Collectors.toUnmodifiableSet());
-    return new Lesson.Screen(screen.title(), screen.line(), screen.parts(), values, screen.focus());
+            .collect(Collectors.toCollection(HashSet::new));
+    screen.cards().stream().flatMap(CardSpan::expressions).forEach(values::add);
+    return new Lesson.Screen(
+        screen.title(),
+        screen.line(),
+        screen.parts(),
+        Set.copyOf(values),
+        screen.focus(),
+        screen.cards());
   }
 
   private void body(BlockReader blocks) {
@@ -261,12 +272,15 @@ public final class LessonReader {
         endScreen();
         screenTitle = words;
         screenLine = line;
-        focus = SidePanel.Focus.NONE;
+        focus = Optional.empty();
         forAuthors = false;
       }
     } else if (node instanceof HtmlBlock html) {
       forAuthors |= html.getLiteral().contains("<details");
       readFocus(html.getLiteral(), line);
+      if (format >= 4 && !forAuthors && cards.read(html.getLiteral(), line)) {
+        endProse();
+      }
       Matcher evidence = LearnersText.EVIDENCE.matcher(html.getLiteral());
       if (evidence.matches()) {
         blocks.evidence(evidence.group(1), line);
@@ -279,6 +293,10 @@ public final class LessonReader {
         part.ifPresent(parts::add);
       }
     } else if (!forAuthors) {
+      if (format >= 4 && node instanceof Heading) {
+        endProse();
+        cards.breakAt(line);
+      }
       node.accept(new NestedFences());
       addProse(node, line);
     }
@@ -287,8 +305,8 @@ public final class LessonReader {
   private void readFocus(String html, int line) {
     Matcher mark = LearnersText.FOCUS.matcher(html);
     if (mark.matches()) {
-      focus = SidePanel.Focus.named(mark.group(1));
-      if (!focus.word().equalsIgnoreCase(mark.group(1))) {
+      focus = CardPicture.Part.named(mark.group(1).toLowerCase(Locale.ROOT));
+      if (focus.isEmpty() && !mark.group(1).equalsIgnoreCase("none")) {
         wrong(line, 1, "highlight takes nodes, messages, logs, chunks or none");
       }
     }
@@ -314,7 +332,14 @@ public final class LessonReader {
   private void endScreen() {
     endProse();
     if (screenLine > 0) {
-      screens.add(new Lesson.Screen(screenTitle, screenLine, List.copyOf(parts), Set.of(), focus));
+      screens.add(
+          new Lesson.Screen(
+              screenTitle,
+              screenLine,
+              List.copyOf(parts),
+              Set.of(),
+              focus,
+              cards.endScreen(parts, format)));
     } else if (isPuzzle
         && parts.stream()
             .allMatch(p -> p instanceof ScreenPart.Prose || p instanceof ScreenPart.Typing)) {

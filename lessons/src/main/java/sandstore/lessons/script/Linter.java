@@ -72,6 +72,7 @@ public final class Linter {
     conditions();
     commands();
     checkLookSteps();
+    lesson.screens().forEach(screen -> screen.cards().forEach(this::card));
     concepts();
     if (lesson.takesValues()) {
       mistakes.addAll(RunNames.mistakes(lesson));
@@ -91,7 +92,7 @@ public final class Linter {
         .filter(p -> !others.contains(p))
         .forEach(p -> wrong(1, "there is no lesson " + p + " to use as a prerequisite"));
     lesson.screens().stream()
-        .filter(s -> proseLines(s) > MOST_LINES_OF_PROSE)
+        .filter(s -> lesson.format() < 4 && proseLines(s) > MOST_LINES_OF_PROSE)
         .forEach(s -> wrong(s.line(), "this screen is too long; split it with another ## heading"));
   }
 
@@ -107,17 +108,36 @@ public final class Linter {
       }
     }
     for (Placeholder brace : Placeholders.in(String.join(" ", task.guidance().needs().values()))) {
-      try {
-        var unused = ValueExpression.compile(brace.expression());
-      } catch (ConditionException e) {
-        wrong(task.line(), "needs: " + e.getMessage() + "; " + e.hint());
-      }
+      value("needs", brace.expression(), task.line());
     }
     if (lesson.hintsFor(task.id()).isEmpty()) {
       wrong(task.line(), task.id() + " has no hint");
     }
     if (solved && lesson.solutionOf(task.id()).isEmpty()) {
       wrong(task.line(), task.id() + " has no solution");
+    }
+  }
+
+  private void value(String keyword, String expression, int line) {
+    try {
+      var unused = ValueExpression.compile(expression);
+    } catch (ConditionException e) {
+      wrong(line, keyword + ": " + e.getMessage() + "; " + e.hint());
+    }
+  }
+
+  private void card(CardSpan card) {
+    for (MarkTemplate mark : card.marks()) {
+      mark.expressions().forEach(expression -> value("mark", expression, mark.line()));
+    }
+    card.moment().ifPresent(this::moment);
+  }
+
+  private void moment(NamedCondition clause) {
+    try {
+      Condition.compileWatched(clause.condition());
+    } catch (ConditionException e) {
+      wrong(clause.line(), "moment: " + e.getMessage() + "; " + e.hint());
     }
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.CardPicture;
 import sandstore.lessons.engine.LessonCatalog;
 
 final class HighlightTest {
@@ -17,9 +17,13 @@ final class HighlightTest {
   @Test
   void eachScreenOfTheCourseNamesAPartOfThePicture() throws LessonException {
     for (Lesson lesson : LessonCatalog.graded()) {
-      assertThat(lesson.source().lines().filter(LearnersText.FOCUS.asMatchPredicate()))
+      assertThat(lesson.screens())
           .as(lesson.id())
-          .hasSameSizeAs(lesson.screens());
+          .allMatch(
+              screen ->
+                  lesson.setup().up().isEmpty()
+                      || screen.focus().isPresent()
+                      || !screen.cards().get(0).shown().isEmpty());
     }
   }
 
@@ -32,7 +36,7 @@ final class HighlightTest {
       })
   void aHighlightChangesNeitherTheTextNorTheEdition(String line) throws LessonException {
     Lesson lesson = LessonReader.read("a.md", TEXT.formatted(line));
-    assertThat(lesson.screens().get(0).focus()).isEqualTo(SidePanel.Focus.LOGS);
+    assertThat(lesson.screens().get(0).focus()).contains(CardPicture.Part.LOGS);
     assertThat(lesson.screens().get(0).parts(ScreenPart.Prose.class))
         .extracting(ScreenPart.Prose::markdown)
         .containsExactly("Text.");

@@ -20,6 +20,8 @@ import sandstore.lab.reply.Reply;
  * @param earlier whether the reader has gone back to this card
  * @param back the command line that shows the previous card; empty if there is none
  * @param onward the command line that goes on; empty while the learner must act or wait
+ * @param actions other command lines that help now, such as {@code hint} and {@code skip}
+ * @param presented whether a class watches
  */
 public record Card(
     Kind kind,
@@ -37,7 +39,9 @@ public record Card(
     Practice practice,
     boolean earlier,
     String back,
-    String onward) {
+    String onward,
+    List<String> actions,
+    boolean presented) {
   /** The lines that a card has in a terminal of 80x24, below its title. */
   public static final int ROWS = 8;
 
@@ -94,8 +98,19 @@ public record Card(
    *
    * @param headline the grade, the learner's answer, and the right one if it differs
    * @param evidence the one observation that decided; empty if the question needed none
+   * @param question the text of the question; empty unless there are votes
+   * @param votes of a class, for each choice; empty without a class
    */
-  public record Judgement(Ruling ruling, String headline, String evidence) {}
+  public record Judgement(
+      Ruling ruling, String headline, String evidence, String question, List<Votes> votes) {
+    /** The grade of one learner. */
+    public Judgement(Ruling ruling, String headline, String evidence) {
+      this(ruling, headline, evidence, "", List.of());
+    }
+  }
+
+  /** How many in a class took a choice. Its text is Markdown. */
+  public record Votes(String letter, String text, int count, boolean right) {}
 
   /** {@code UNGRADED}: the question was skipped, or the run did not test it. */
   public enum Ruling {
@@ -107,6 +122,7 @@ public record Card(
   public Card {
     choices = List.copyOf(choices);
     checklist = List.copyOf(checklist);
+    actions = List.copyOf(actions);
   }
 
   /** Whether a reply only repeats a card. An interface that draws cards leaves it out. */
@@ -153,7 +169,9 @@ public record Card(
         .practice(practice)
         .earlier(earlier)
         .back(back)
-        .onward(onward);
+        .onward(onward)
+        .actions(actions)
+        .presented(presented);
   }
 
   /** Each method sets the component of its name. */
@@ -174,6 +192,8 @@ public record Card(
     private boolean earlier;
     private String back = "";
     private String onward = "";
+    private List<String> actions = List.of();
+    private boolean presented;
 
     private Builder(Kind kind, String position) {
       this.kind = kind;
@@ -256,6 +276,16 @@ public record Card(
       return this;
     }
 
+    public Builder actions(List<String> value) {
+      actions = value;
+      return this;
+    }
+
+    public Builder presented(boolean value) {
+      presented = value;
+      return this;
+    }
+
     public Card build() {
       return new Card(
           kind,
@@ -273,7 +303,9 @@ public record Card(
           practice,
           earlier,
           back,
-          onward);
+          onward,
+          actions,
+          presented);
     }
   }
 }
