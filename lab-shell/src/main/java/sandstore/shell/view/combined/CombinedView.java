@@ -55,6 +55,7 @@ public final class CombinedView implements View {
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
         new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
         new LegendEntry("▸", "the next step, by the key N; dim timers change nothing"),
+        new LegendEntry("»", "the card of the lesson speaks of this object"),
         new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
