@@ -38,8 +38,8 @@ final class LearnersLab implements AutoCloseable {
     return Style.strip(String.join("\n", text));
   }
 
-  String sidePanel() {
-    return lab.sidePanel().toString();
+  String card() {
+    return lab.card().toString();
   }
 
   @Override

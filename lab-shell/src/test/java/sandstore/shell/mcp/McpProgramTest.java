@@ -55,14 +55,14 @@ final class McpProgramTest {
     lab.type("answer a; hint");
     await()
         .until(
-            lab::sidePanel,
+            lab::card,
             panel ->
                 Stream.of("SECRET-reason", "SECRET-hint", "SECRET-line").allMatch(panel::contains));
     assertThat(tutor.readEverything()).contains("Store a file.").doesNotContain("SECRET");
     lab.type("put --text a /a; wait files == 1");
-    await().until(lab::sidePanel, panel -> panel.contains("TICKED"));
+    await().until(lab::card, panel -> panel.contains("TICKED"));
     lab.type("next; back");
-    assertThat(lab.sidePanel()).contains("SECRET-reason");
+    assertThat(lab.card()).contains("SECRET-reason");
     assertThat(tutor.call("lesson").toString()).doesNotContain("SECRET");
   }
 

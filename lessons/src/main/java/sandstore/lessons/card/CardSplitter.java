@@ -54,6 +54,8 @@ public final class CardSplitter {
     if (cards.isEmpty()) {
       return List.of(verdict);
     }
+    cards.replaceAll(
+        card -> card.toBuilder().kind(Card.Kind.VERDICT).title(verdict.title()).build());
     cards.set(0, verdict.toBuilder().text(cards.get(0).text()).build());
     return cards;
   }
@@ -76,7 +78,7 @@ public final class CardSplitter {
    * Whether the parts have neither text nor a visible command, so that a reader need not stop at
    * them.
    */
-  static boolean isSilent(List<ScreenPart> parts) {
+  public static boolean isSilent(List<ScreenPart> parts) {
     Card card = whole(parts, Card.Practice.NONE);
     return card.kind() == Card.Kind.TEXT && card.text().isEmpty();
   }

@@ -13,7 +13,8 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "back",
     headerHeading = "Lessons",
-    description = "In a lesson: shows the previous screen again, without running its commands.",
+    description =
+        "In a lesson: shows the previous card or screen again, without running its commands.",
     footer = {"  back", "  next"})
 public final class Back implements ImmediateCommand {
   @Override

@@ -15,7 +15,8 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "next",
     headerHeading = "Lessons",
-    description = "In a lesson: moves to the next screen when the question or task is done.",
+    description =
+        "In a lesson: goes on to the next card, or at the prompt to the next question or task.",
     footer = {"  next"})
 public final class Next implements ImmediateCommand {
   @Override

@@ -124,6 +124,15 @@ public final class Audience {
     return lines.get(next);
   }
 
+  /** Whether {@link #nextSolutionLine} has a line. */
+  boolean canShowLine(Lesson lesson, ScreenPart.Task task) {
+    return present
+        && lesson
+            .solutionOf(task.id())
+            .filter(way -> linesShown.getOrDefault(task.id(), 0) < way.lines().size())
+            .isPresent();
+  }
+
   /** Forgets all votes and shown lines, because the screen starts again. */
   public void reset() {
     votes.clear();

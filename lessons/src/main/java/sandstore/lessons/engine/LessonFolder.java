@@ -20,10 +20,11 @@ import sandstore.lessons.script.ScreenPart;
  * A lesson's own folder in the lab's home. It holds the files that the lesson brings. The lines
  * that a lesson types can reach no other local file, because others may have written the lesson.
  */
-record LessonFolder(Lab lab, Lesson lesson, Path path) {
+record LessonFolder(Lab lab, Lesson lesson, Path path, LessonClock clock) {
   /** Makes the folder with the lesson's files, and removes those of an earlier lesson. */
   static LessonFolder create(Lab lab, Lesson lesson) throws IOException {
-    LessonFolder folder = new LessonFolder(lab, lesson, lab.home().resolve("lesson"));
+    LessonFolder folder =
+        new LessonFolder(lab, lesson, lab.home().resolve("lesson"), new LessonClock(lab, lesson));
     folder.clear();
     Files.createDirectories(folder.path);
     for (Lesson.Exhibit exhibit : lesson.exhibits()) {
@@ -34,16 +35,7 @@ record LessonFolder(Lab lab, Lesson lesson, Path path) {
 
   /** Runs a line of the lesson; see {@link LessonClock}. */
   CommandResult run(String line, Consumer<Reply> replies) {
-    if (clock().isSubject()) {
-      return lab.runConfined(line, path, replies);
-    }
-    clock().resumeFor(line);
-    return lab.runFrom(
-        new CommandSource(path, CommandSource.Access.CONFINED, replies).waitingForClock(), line);
-  }
-
-  LessonClock clock() {
-    return new LessonClock(lab, lesson);
+    return clock.run(line, new CommandSource(path, CommandSource.Access.CONFINED, replies));
   }
 
   /** One of the lesson's files. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
@@ -17,7 +18,10 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
-/** Shows the parts of a lesson and types its lines, up to the next question or task. */
+/**
+ * Shows the parts of a lesson and types its lines, up to the next question or task. For an
+ * interface that draws cards, it also pauses after each card.
+ */
 record LessonPlayer(
     Lab lab,
     LessonPosition position,
@@ -26,42 +30,99 @@ record LessonPlayer(
     RunValues values,
     ScreenChecks checks,
     LessonFolder folder,
-    GivenHints hints) {
+    GivenHints hints,
+    LessonCards cards) {
 
   /** Begins a screen, and plays it up to the first question or task. */
   void begin(CommandContext context, int screen) throws InterruptedException {
+    cards.begin(screen, 0);
     folder.clock().resumeUnlessSubject();
     position.begin(screen);
     values.begin(screen);
     Checkpoints.take(lab, position.place());
     checks.begin(screen);
-    texts.print(context, texts.heading(position.lesson(), screen));
+    texts.printCard(context, texts.heading(position.lesson(), screen));
     playToNextInput(context);
   }
 
-  /** Shows parts up to the next one that the learner must answer or do. */
+  /**
+   * Shows parts up to the next one that the learner must answer or do, or up to the end of a card.
+   */
   void playToNextInput(CommandContext context) throws InterruptedException {
-    while (!position.atTheEndOfTheScreen()) {
-      if (show(context, position.now().parts().get(position.part()))) {
+    position.setPaused(false);
+    try {
+      play(context);
+    } finally {
+      if (!context.showsCards()) {
+        cards.toLastCard();
+      }
+    }
+  }
+
+  private void play(CommandContext context) throws InterruptedException {
+    boolean unread = false;
+    for (; !position.atTheEndOfTheScreen(); position.nextPart()) {
+      int part = position.part();
+      if (!cards.isOpen(part)) {
+        if (unread || stopsAtInsertedCard(context)) {
+          pause();
+          return;
+        }
+        cards.open(part);
+      }
+      unread = context.showsCards() && cards.hasText();
+      ScreenPart current = position.now().parts().get(part);
+      if (unread && current instanceof ScreenPart.Typing && cards.hasUnreadTextBefore(part)) {
+        pause();
         return;
       }
-      position.nextPart();
+      if (show(context, current)) {
+        return;
+      }
     }
     atTheEndOfTheScreen(context);
+    if (!unread && !stopsAtInsertedCard(context) && context.showsCards()) {
+      begin(context, position.screen() + 1);
+    }
+  }
+
+  private void pause() {
+    position.setPaused(true);
+    checks.markEnd();
+  }
+
+  /**
+   * Shows a verdict or a summary that waits for the reader. Without cards it passes them all,
+   * because the prompt has printed them.
+   */
+  boolean stopsAtInsertedCard(CommandContext context) throws InterruptedException {
+    if (context.showsCards()) {
+      checks.awaitResults();
+    }
+    for (var next = checks.verdicts().take(); next.isPresent(); next = checks.verdicts().take()) {
+      cards.showVerdict(next.get().card());
+      if (context.showsCards()) {
+        texts.print(context, next.get().reply());
+        return true;
+      }
+    }
+    return cards.showSummary() && context.showsCards();
   }
 
   /** Returns true if the learner must act now. */
   private boolean show(CommandContext context, ScreenPart current) throws InterruptedException {
     if (current instanceof ScreenPart.Typing typing) {
       type(context, typing);
+      cards.reach(position.part());
       return false;
     }
     if (current instanceof ScreenPart.Task task && task.byLearner()) {
+      folder.clock().beginTask(task);
       Checkpoints.take(lab, position.place());
       values.keepTask(position.screen(), task.id());
     }
-    ScreenPart read = values.show(position.screen(), position.part(), checks::value);
-    texts.print(context, texts.part(read, watchable()));
+    ScreenPart read = cards.reach(position.part());
+    texts.printCard(context, texts.part(read, watchable()));
     if (current instanceof ScreenPart.Question question) {
       checks.report(context, checks.evaluator().reach(question, lab.view()));
       return true;
@@ -75,7 +136,7 @@ record LessonPlayer(
     checks.report(context, evaluator.reach(task, lab.view()));
     if (task.byLearner()) {
       if (position.lesson().isPuzzle()) {
-        texts.print(context, texts.statuses(evaluator.statuses(task.id()), help(task)));
+        texts.printCard(context, texts.statuses(evaluator.statuses(task.id()), help(task)));
       }
       return false;
     }
@@ -83,10 +144,15 @@ record LessonPlayer(
       folder.clock().resumeUnlessSubject();
     }
     Duration timeout = position.lesson().setup().atPace(task.within()).multipliedBy(2);
-    boolean done = evaluator.await(() -> evaluator.done(task.id()), timeout);
+    boolean done;
+    LessonClock.Guard guard = folder.clock().keepRunning();
+    try (guard) {
+      done = evaluator.await(() -> evaluator.done(task.id()), timeout);
+    }
     checks.awaitTicks();
+    cards.reach(position.part());
     if (!done) {
-      texts.print(context, texts.notYet(evaluator.statuses(task.id())));
+      texts.printCard(context, texts.notYet(evaluator.statuses(task.id())));
     }
     return done;
   }
@@ -142,7 +208,7 @@ record LessonPlayer(
     }
   }
 
-  /** Undoes the faults that the learner added after the end of a screen. */
+  /** Undoes the faults that the learner added while the lesson waited at a text. */
   void removeLaterObstacles(CommandContext context) throws InterruptedException {
     if (position.lesson().format() >= 3 && lab.cluster().isPresent()) {
       ObstacleWatch watch = new ObstacleWatch(checks.viewAtEnd());
@@ -224,36 +290,46 @@ record LessonPlayer(
       }
     }
     if (typing.lines().stream().anyMatch(TypedLine::isShown)) {
-      texts.print(context, List.of("")); // between the replies and the next text
+      texts.printCard(context, List.of("")); // between the replies and the next text
     }
   }
 
-  private void atTheEndOfTheScreen(CommandContext context) {
+  private void atTheEndOfTheScreen(CommandContext context) throws InterruptedException {
+    if (context.showsCards()) {
+      checks.awaitResults(); // the summary counts the predictions
+    }
     Lesson lesson = position.lesson();
     if (position.beforeTheUnaidedScreen()) {
       checks.finish();
       progress.finished(lesson.id(), hints.hints(), LocalDate.now(Clock.systemDefaultZone()));
-      texts.print(context, texts.beforeUnaided(lesson, progress));
+      texts.printCard(context, texts.beforeUnaided(lesson, progress));
+      cards.endWith(Card.Kind.TEXT, lesson.title(), LessonText.beforeUnaidedCard(lesson, progress));
       return;
     }
     if (!position.onTheLastScreen()) {
       checks.markEnd();
       int next = position.screen() + 1;
       progress.at(lesson.id(), next);
-      texts.print(context, texts.more(lesson.screens().get(next).title()));
+      texts.printCard(context, texts.more(lesson.screens().get(next).title()));
       return;
     }
     position.finish();
     checks.finish();
     progress.finished(lesson.id(), hints.hints(), LocalDate.now(Clock.systemDefaultZone()));
-    texts.print(context, texts.end(lesson, progress));
+    texts.printCard(context, texts.end(lesson, progress));
+    cards.endWith(Card.Kind.END, "Done: " + lesson.title(), LessonText.endCard(lesson, progress));
   }
 
   /** Continues at a part whose state was restored. A learner's task is not shown again. */
   void resume(CommandContext context) throws InterruptedException {
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(ScreenPart.Task::byLearner);
+    cards.begin(position.screen(), position.now().cardOf(position.part()).first());
+    cards.open(position.part());
     if (task.isPresent()) {
+      cards.reach(position.part());
+      cards.toLastCard();
+      folder.clock().beginTask(task.get());
       Checkpoints.take(lab, position.place());
       checks.report(context, checks.evaluator().reach(task.get(), lab.view()));
     } else {

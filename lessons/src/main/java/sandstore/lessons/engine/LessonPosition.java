@@ -1,7 +1,7 @@
 package sandstore.lessons.engine;
 
 import java.util.Optional;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 
@@ -26,6 +26,9 @@ final class LessonPosition {
 
   private volatile boolean stopped;
   private volatile boolean preparing;
+  private volatile boolean playing;
+  private volatile boolean paused;
+  private int moves;
 
   LessonPosition(Lesson lesson, int screen) {
     this.lesson = lesson;
@@ -40,6 +43,9 @@ final class LessonPosition {
     copy.over = over;
     copy.stopped = stopped;
     copy.preparing = preparing;
+    copy.playing = playing;
+    copy.paused = paused;
+    copy.moves = moves;
     return copy;
   }
 
@@ -88,7 +94,7 @@ final class LessonPosition {
   /** The part that the learner has reached, if it is of that type. */
   <T extends ScreenPart> Optional<T> current(Class<T> kind) {
     int at = part;
-    return over || at >= now().parts().size()
+    return over || paused || at >= now().parts().size()
         ? Optional.empty()
         : Optional.of(now().parts().get(at)).filter(kind::isInstance).map(kind::cast);
   }
@@ -100,6 +106,7 @@ final class LessonPosition {
     screen = which;
     over = false;
     stopped = false;
+    paused = false;
     back = 0;
   }
 
@@ -138,12 +145,45 @@ final class LessonPosition {
   /** {@code elections 2/4}, with {@code ?} if a question is open. */
   String words(boolean asked) {
     String mark = over ? "done" : lesson.number(screen);
-    return lesson.id() + " " + mark + (preparing ? SidePanel.PREPARING : asked ? " ?" : "");
+    return lesson.id() + " " + mark + (preparing ? Card.PREPARING : asked ? " ?" : "");
   }
 
   /** Marks the time in which the lesson brings its cluster to this position. */
   void setPreparing(boolean now) {
     preparing = now;
+  }
+
+  /** The time in which a command moves the lesson. */
+  interface Move extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /** The position is busy until the result is closed. */
+  synchronized Move move() {
+    moves++;
+    playing = true;
+    return () -> playing = false;
+  }
+
+  /** How many moves have begun. */
+  synchronized int moves() {
+    return moves;
+  }
+
+  boolean isBusy() {
+    return playing || preparing;
+  }
+
+  void setPaused(boolean now) {
+    paused = now;
+  }
+
+  /**
+   * Whether the lesson waits for the reader before it plays {@link #part}. No part is current then.
+   */
+  boolean paused() {
+    return paused;
   }
 
   /** Moves to the beginning of a part of the present screen. */

@@ -12,7 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
@@ -37,6 +37,7 @@ public final class LessonSession implements SessionExtension {
   private final LessonInput input;
   private final Audience audience;
   private final ScreenChecks checks;
+  private final LessonCards cards;
   private final LessonPlayer player;
 
   private LessonSession(LessonCluster cluster, int screen, Audience audience) throws IOException {
@@ -51,7 +52,9 @@ public final class LessonSession implements SessionExtension {
     this.values = new RunValues(lesson, progress);
     this.checks = new ScreenChecks(folder, progress, texts, values, !audience.isPresent(), hints);
     this.input = new LessonInput(position, checks, values, audience, new ForgottenOption());
-    this.player = new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints);
+    this.cards = new LessonCards(lab, lesson, values, checks);
+    this.player =
+        new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints, cards);
   }
 
   /**
@@ -116,13 +119,17 @@ public final class LessonSession implements SessionExtension {
     cluster.refuseOthersClusters();
     int screen = fromTheBeginning ? 0 : progress.screen(lesson.id());
     LessonSession session = new LessonSession(cluster, screen, new Audience(presented));
-    context.result("lesson", Map.of("lesson", lesson.id()), LessonText.title(lesson));
+    context.result(
+        "lesson",
+        Map.of("lesson", lesson.id(), Card.ON_CARD, !lesson.isPuzzle()),
+        LessonText.title(lesson));
     List<String> missing = Course.missing(lesson, progress);
     if (!missing.isEmpty()) {
       context.note("this " + lesson.kind() + " builds on " + String.join(", ", missing));
     }
+    LessonPosition.Move move = session.position.move();
     lab.extension().install(session);
-    try {
+    try (move) {
       int task =
           resumes && !lesson.ways().isEmpty()
               ? session.values.reachedTask(session.position.screen())
@@ -148,35 +155,40 @@ public final class LessonSession implements SessionExtension {
 
   /** Returns to a task that the learner has reached before, and shows only that task. */
   private void resumeAt(CommandContext context, int part) throws InterruptedException, IOException {
+    cards.begin(position.screen(), 0);
     cluster.clear();
     position.beginPart(part);
     new TaskRestore(player, cluster).run(context);
     player.resume(context);
-    texts.print(context, texts.heading(lesson, position.screen()));
+    texts.printCard(context, texts.heading(lesson, position.screen()));
     context.note("you are back at your task; lesson reset shows this screen from its start");
     task(context);
   }
 
   /** Restores the start of the present task. It keeps the answers, and shows no text again. */
   public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
-    refuseIfAsked("answer first, or skip");
-    if (position.over() || position.atTheEndOfTheScreen()) {
-      throw new UsageException(
-          "there is no task to try again", lesson.kind() + " reset starts again");
+    LessonPosition.Move move = position.move();
+    try (move) {
+      refuseIfAsked("answer first, or skip");
+      if (position.over() || position.paused() || position.atTheEndOfTheScreen()) {
+        throw new UsageException(
+            "there is no task to try again", lesson.kind() + " reset starts again");
+      }
+      position.beginPart(position.part());
+      audience.forgetShownLines();
+      boolean newCluster = new TaskRestore(player, cluster).run(context);
+      context.result(
+          "retry",
+          Map.of("newCluster", newCluster),
+          "you are back at the start of this task"
+              + (newCluster ? ", on a new cluster" : "")
+              + "; task shows it again");
+      player.resume(context);
     }
-    position.beginPart(position.part());
-    audience.forgetShownLines();
-    boolean newCluster = new TaskRestore(player, cluster).run(context);
-    context.result(
-        "retry",
-        Map.of("newCluster", newCluster),
-        "you are back at the start of this task"
-            + (newCluster ? ", on a new cluster" : "")
-            + "; task shows it again");
-    player.resume(context);
   }
 
   private void begin(CommandContext context, int screen) throws InterruptedException, IOException {
+    cards.begin(screen, 0);
     checks.stop();
     position.begin(screen);
     position.setPreparing(true);
@@ -193,8 +205,30 @@ public final class LessonSession implements SessionExtension {
 
   /** Goes on, unless a question or task is open. */
   public synchronized void next(CommandContext context) throws InterruptedException, IOException {
+    LessonPosition.Move move = position.move();
+    try (move) {
+      advance(context);
+    }
+  }
+
+  private void advance(CommandContext context) throws InterruptedException, IOException {
+    if (context.showsCards() && turnCard(context)) {
+      return;
+    }
     if (position.back() > 0) {
       forward(context);
+      return;
+    }
+    cards.toLastCard();
+    if (position.atTheEndOfTheScreen() && player.stopsAtInsertedCard(context)) {
+      return;
+    }
+    if (cards.card().practice() == Card.Practice.CLOCK_RUN) {
+      folder.clock().resumeUnlessSubject();
+    }
+    if (position.paused()) {
+      player.removeLaterObstacles(context);
+      player.playToNextInput(context);
       return;
     }
     if (position.over()) {
@@ -219,6 +253,9 @@ public final class LessonSession implements SessionExtension {
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
     if (task.isEmpty()) {
+      if (player.stopsAtInsertedCard(context)) {
+        return; // the task stays current, so that retry can test the prediction again
+      }
       Optional<ScreenPart.Task> done = position.current(ScreenPart.Task.class);
       if (done.isPresent()) {
         player.removeObstacles(context, done.get());
@@ -231,6 +268,19 @@ public final class LessonSession implements SessionExtension {
     } else {
       player.playToNextInput(context); // checks again
     }
+  }
+
+  /** Moves to the next card that exists already; false if there is none. */
+  private boolean turnCard(CommandContext context) throws InterruptedException {
+    position.returnToPresent();
+    boolean wasRead = cards.isEarlier();
+    if (!cards.forward()) {
+      return false;
+    }
+    if (!wasRead && position.paused() && cards.isOpen(position.part())) {
+      player.playToNextInput(context); // a block waits for the end of a long text
+    }
+    return true;
   }
 
   private String inTheWay(ScreenPart.Task task) {
@@ -266,7 +316,8 @@ public final class LessonSession implements SessionExtension {
   /** Leaves the present part. After the last part, the next screen begins. */
   private void goOn(CommandContext context) throws InterruptedException {
     position.nextPart();
-    if (position.atTheEndOfTheScreen()
+    if (!context.showsCards()
+        && position.atTheEndOfTheScreen()
         && !position.onTheLastScreen()
         && !position.beforeTheUnaidedScreen()) {
       progress.at(lesson.id(), position.screen() + 1);
@@ -291,8 +342,14 @@ public final class LessonSession implements SessionExtension {
     return String.join(", ", question.choices().keySet());
   }
 
-  /** Shows the previous screen again. Nothing runs. */
+  /** Shows the previous card again, or without cards the previous screen. Nothing runs. */
   public synchronized void back(CommandContext context) {
+    if (context.showsCards()) {
+      if (!cards.back()) {
+        throw new UsageException("this is the first card", "next goes on");
+      }
+      return;
+    }
     if (position.back() == position.screen()) {
       throw new UsageException("this is the first screen", "next goes on");
     }
@@ -302,21 +359,25 @@ public final class LessonSession implements SessionExtension {
 
   private void repeatTask(CommandContext context) {
     int screen = position.screen() - position.back();
-    texts.print(context, texts.again(lesson, screen, values.shown(screen)));
+    cards.backToScreen(screen);
+    texts.printCard(context, texts.again(lesson, screen, values.shown(screen)));
   }
 
   /** Shows the present task or question again. */
   public synchronized void task(CommandContext context) {
     position.returnToPresent();
-    if (position.over()) {
-      texts.print(context, texts.end(lesson, progress));
+    cards.toLastCard();
+    if (position.paused()) {
+      texts.printCard(context, texts.card(cards.card()));
+    } else if (position.over()) {
+      texts.printCard(context, texts.end(lesson, progress));
     } else if (position.atTheEndOfTheScreen()) {
-      texts.print(context, texts.more(lesson.screens().get(position.screen() + 1).title()));
+      texts.printCard(context, texts.more(lesson.screens().get(position.screen() + 1).title()));
     } else {
       ScreenPart current = values.shown(position.screen(), position.part());
-      texts.print(context, texts.part(current, player.watchable()));
+      texts.printCard(context, texts.part(current, player.watchable()));
       if (current instanceof ScreenPart.Task task) {
-        texts.print(
+        texts.printCard(
             context, texts.statuses(checks.evaluator().statuses(task.id()), player.help(task)));
       }
     }
@@ -365,27 +426,30 @@ public final class LessonSession implements SessionExtension {
 
   /** Goes on without an answer, or without doing the task. */
   public synchronized void skip(CommandContext context) throws InterruptedException {
-    if (lesson.isPuzzle()) {
-      throw new UsageException(
-          "a puzzle has nothing to skip", "solution shows one way; puzzle quit ends it");
+    LessonPosition.Move move = position.move();
+    try (move) {
+      if (lesson.isPuzzle()) {
+        throw new UsageException(
+            "a puzzle has nothing to skip", "solution shows one way; puzzle quit ends it");
+      }
+      if (position.over() || position.paused() || position.atTheEndOfTheScreen()) {
+        throw new UsageException(
+            "there is nothing to skip", position.over() ? "lesson list" : "next goes on");
+      }
+      Optional<ScreenPart.Question> question = position.current(ScreenPart.Question.class);
+      if (question.isPresent()) {
+        checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
+      }
+      if (position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t)).isPresent()) {
+        Checkpoints.leavePlan(lab);
+        texts.print(
+            context,
+            List.of(
+                "You skipped the task. The text below describes a run in which it was done.", ""));
+      }
+      position.current(ScreenPart.Task.class).ifPresent(t -> hints.skip(t.id()));
+      goOn(context);
     }
-    if (position.over() || position.atTheEndOfTheScreen()) {
-      throw new UsageException(
-          "there is nothing to skip", position.over() ? "lesson list" : "next goes on");
-    }
-    Optional<ScreenPart.Question> question = position.current(ScreenPart.Question.class);
-    if (question.isPresent()) {
-      checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
-    }
-    if (position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t)).isPresent()) {
-      Checkpoints.leavePlan(lab);
-      texts.print(
-          context,
-          List.of(
-              "You skipped the task. The text below describes a run in which it was done.", ""));
-    }
-    position.current(ScreenPart.Task.class).ifPresent(t -> hints.skip(t.id()));
-    goOn(context);
   }
 
   /**
@@ -413,28 +477,44 @@ public final class LessonSession implements SessionExtension {
    */
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
-    ScreenPart.Question question = here(input.openQuestion(), "there is no question here");
-    String choice = audience.readAnswer(input.shown(question), typed);
-    values.keepAnswer(position.screen(), question.id(), choice);
-    List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
-    if (question.when().isPresent()) {
-      texts.print(context, texts.noted(input.shown(question), choice));
+    LessonPosition.Move move = position.move();
+    try (move) {
+      ScreenPart.Question question = here(input.openQuestion(), "there is no question here");
+      if (context.showsCards() && cards.isEarlier()) {
+        throw new UsageException(
+            "this is an earlier card, so nothing was answered",
+            "task returns to the open question");
+      }
+      String choice = audience.readAnswer(input.shown(question), typed);
+      values.keepAnswer(position.screen(), question.id(), choice);
+      List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
+      if (question.when().isPresent()) {
+        List<String> noted = texts.noted(input.shown(question), choice);
+        if (audience.isPresent()) {
+          texts.printCard(context, noted); // the verdict shows the votes
+        } else {
+          texts.print(context, noted);
+        }
+      }
+      checks.report(context, results);
+      if (!results.isEmpty()) {
+        texts.printCard(context, List.of("")); // between the verdict and the next part
+      }
+      position.returnToPresent();
+      position.nextPart();
+      player.playToNextInput(context);
     }
-    checks.report(context, results);
-    if (!results.isEmpty()) {
-      texts.print(context, List.of("")); // between the verdict and the next part
-    }
-    position.returnToPresent();
-    position.nextPart();
-    player.playToNextInput(context);
   }
 
   /** Starts this screen again, on a new cluster in the state in which the screen begins. */
   public synchronized void reset(CommandContext context) throws InterruptedException, IOException {
-    int screen = position.over() ? 0 : position.screen();
-    hints.reset();
-    audience.reset();
-    begin(context, screen);
+    LessonPosition.Move move = position.move();
+    try (move) {
+      int screen = position.over() ? 0 : position.screen();
+      hints.reset();
+      audience.reset();
+      begin(context, screen);
+    }
   }
 
   /** Ends the lesson and removes its cluster. The progress is kept. */
@@ -488,9 +568,14 @@ public final class LessonSession implements SessionExtension {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    LessonPosition at = position.copy();
-    return new SidePanelWriter(player, at).write(words(at));
+  public Card card() {
+    while (true) {
+      LessonPosition at = position.copy();
+      Card card = new CardControls(player, at).addTo(cards.card(), words(at));
+      if (at.isBusy() || at.moves() == position.moves()) {
+        return card;
+      } // otherwise a command has changed the card meanwhile
+    }
   }
 
   @Override

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.card.CardLines;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.Lesson;
@@ -33,6 +35,25 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
     if (!text.isEmpty()) {
       context.result("lesson", Map.of("text", plain(text)), text);
     }
+  }
+
+  /** Prints lines that a card shows, too. */
+  void printCard(CommandContext context, List<String> text) {
+    if (!text.isEmpty()) {
+      context.result("lesson", cardFields(text), text);
+    }
+  }
+
+  static Map<String, Object> cardFields(List<String> text) {
+    return Map.of("text", plain(text), Card.ON_CARD, true);
+  }
+
+  /** The card at which the lesson waits, for a reader who has left the picture. */
+  List<String> card(Card card) {
+    List<String> lines = new ArrayList<>();
+    CardLines.of(card, columns.getAsInt() - 1).forEach(row -> lines.add(row.styled()));
+    lines.add(Style.DIM.of("  type next to go on"));
+    return lines;
   }
 
   static List<String> plain(List<String> text) {
@@ -76,6 +97,22 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
     return lines;
   }
 
+  /** The same as the Markdown of a card. */
+  static String beforeUnaidedCard(Lesson lesson, LearnerProgress progress) {
+    return "**The lesson counts as done.** "
+        + score(lesson, progress).map(score -> score + ".").orElse("")
+        + "\n\nOne task is left"
+        + (lesson.setup().up().isPresent() ? ", on a new cluster" : "")
+        + ". This time, you find the commands yourself.";
+  }
+
+  /** The {@link #summary} as the Markdown of a card. */
+  static String endCard(Lesson lesson, LearnerProgress progress) {
+    return summary(lesson, progress).stream()
+        .map(item -> "- " + item)
+        .collect(Collectors.joining("\n"));
+  }
+
   private static Optional<String> score(Lesson lesson, LearnerProgress progress) {
     List<LearnerProgress.Prediction> all = progress.predictions(lesson.id());
     long right = all.stream().filter(LearnerProgress.Prediction::right).count();
@@ -114,7 +151,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
       lines.add("");
     } else if (part instanceof ScreenPart.Look look) {
       lines.addAll(barred(Style.NODE, "look", page(look.text(), 2)));
-      String live = SidePanel.PROMPT_ONLY + "watch " + look.view() + " (q returns)";
+      String live = "  to see it live: watch " + look.view() + " (q returns)";
       lines.add(Style.DIM.of(watch ? live : "  status, votes, log and events show it as text"));
       lines.add("");
     } else if (part instanceof ScreenPart.Question question) {
@@ -230,7 +267,7 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
           ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   type next to go on"))
           : List.of();
     }
-    return graded((CheckEvent.Graded) event);
+    return graded((CheckEvent.Graded) event, "");
   }
 
   List<String> obstacle(Obstacle obstacle) {
@@ -261,10 +298,12 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
         + was;
   }
 
-  private List<String> graded(CheckEvent.Graded graded) {
+  /** The verdict, the evidence in Markdown, and the explanation. */
+  List<String> graded(CheckEvent.Graded graded, String evidence) {
     String right = graded.right();
     Style style = graded.answer().filter(right::equals).isPresent() ? Style.GOOD : Style.WARN;
     List<String> text = new ArrayList<>(page(verdict(graded), 2));
+    text.addAll(page(evidence.isEmpty() ? "" : "Seen: " + evidence, 2));
     text.addAll(page(graded.question().because(), 2));
     boolean predicted = graded.question().when().isPresent();
     return barred(style, predicted ? "your prediction" : "your answer", text);

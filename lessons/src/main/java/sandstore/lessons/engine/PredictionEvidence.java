@@ -32,48 +32,87 @@ import sandstore.wire.NodeId;
  *
  * @param before the view when the question was asked
  * @param after the view that decided it
- * @param deciding the events that the question's conditions have matched
+ * @param deciding the events that the question's conditions have matched: first those of the right
+ *     choice, and the latest first
  */
 public record PredictionEvidence(ClusterView before, ClusterView after, List<Event> deciding) {
-  private static final int MAX_SENTENCES = 4;
+
   private static final int WIDTH = 72;
 
   /**
-   * The evidence as Markdown; empty if there is none. It may wait for the latest events of the
-   * nodes.
+   * The one observation that decided, in Markdown; empty if there is none. It may wait for the
+   * latest events of the nodes.
    */
-  String markdown(ScreenPart.Question question, LessonFolder folder) {
+  String sentence(ScreenPart.Question question, Lab lab) {
+    boolean votes = question.evidence().contains("votes");
+    List<Event> reasons =
+        votes || question.evidence().contains("reasons") ? reasons(lab, votes) : List.of();
+    Stream<Event> results = deciding.stream().filter(PredictionEvidence::isResult);
+    List<String> sentences =
+        Stream.concat(reasons.stream(), results)
+            .map(event -> Markup.markdown(sentence(event)))
+            .toList();
+    if (sentences.isEmpty()) {
+      return question.when().isEmpty()
+              || question.evidence().stream().anyMatch(kind -> kind.startsWith("check"))
+          ? ""
+          : nodesInWords(question.evidence());
+    }
+    return sentences.get(0);
+  }
+
+  /** What the picture shows, for a prompt that has none; Markdown, or empty. */
+  String tables(ScreenPart.Question question) {
     List<String> parts = new ArrayList<>();
-    List<Event> events = new ArrayList<>(deciding);
-    if (question.evidence().contains("reasons") || question.evidence().contains("votes")) {
-      List<Event> reasons = reasons(folder.lab(), question.evidence().contains("votes"));
-      events.removeIf(
-          event ->
-              !reasons.isEmpty()
-                  && (event.hasRpcAnswered()
-                      || event.hasLeaderStepped()
-                      || event.hasSnapshotInstalled()
-                      || event.hasTermAdvanced()));
-      events.addAll(reasons);
+    if (question.evidence().contains("logs")) {
+      parts.add(block(logs("before", before)));
+      parts.add(block(logs("after", after)));
     }
-    parts.add(
-        events.stream()
-            .filter(PredictionEvidence::isResult)
-            .sorted(Comparator.comparingLong(Event::getNanos))
-            .map(event -> "- " + Markup.markdown(sentence(event)))
-            .distinct()
-            .collect(Collectors.joining("\n")));
-    for (String kind : question.evidence()) {
-      switch (kind) {
-        case "votes", "reasons" -> {}
-        case "logs" ->
-            parts.add(block(logs("before", before)) + "\n\n" + block(logs("after", after)));
-        case "nodes" -> parts.add(nodes());
-        default -> parts.add(checked(kind, folder));
-      }
+    if (question.evidence().contains("nodes")) {
+      parts.add(nodes());
     }
-    parts.removeIf(String::isEmpty);
-    return parts.isEmpty() && question.when().isPresent() ? nodes() : String.join("\n\n", parts);
+    return String.join("\n\n", parts);
+  }
+
+  /**
+   * The picture of the linearizability checker, if the question asks for it; Markdown, or empty.
+   */
+  static String checkerPicture(ScreenPart.Question question, LessonFolder folder) {
+    return question.evidence().stream()
+        .filter(kind -> kind.startsWith("check"))
+        .map(line -> checked(line, folder))
+        .collect(Collectors.joining("\n\n"));
+  }
+
+  /** Nodes in the same state share a clause. */
+  private String nodesInWords(List<String> kinds) {
+    Map<String, List<String>> byState = new LinkedHashMap<>();
+    for (NodeView node : after.nodes().values()) {
+      String state =
+          !node.alive() || kinds.contains("nodes") || after.nodes().size() == 1
+              ? describe(node)
+              : kinds.contains("logs")
+                  ? "log up to entry "
+                      + node.lastIndex()
+                      + ", committed up to "
+                      + node.commitIndex()
+                  : NodeView.roleWord(node.role());
+      byState.computeIfAbsent(state, unused -> new ArrayList<>()).add(node.id().name());
+    }
+    return byState.entrySet().stream()
+        .map(same -> String.join(", ", same.getValue()) + ": " + same.getKey())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** A win decides an election, and otherwise a refusal does. A leader's lease only delays. */
+  private static int rank(Event event) {
+    if (Decisions.applies(event, RaftRule.MAJORITY_OF_VOTES)) {
+      return 0;
+    }
+    if (Decisions.applies(event, RaftRule.LEADER_LEASE)) {
+      return 3;
+    }
+    return isReason(event) && !event.getRuleApplied().getStepsDown() ? 1 : 2;
   }
 
   /** The learner has caused the other events, and knows them. */
@@ -133,8 +172,9 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
       }
     }
     return latest.values().stream()
-        .sorted(Comparator.comparingLong(Event::getNanos).reversed())
-        .limit(MAX_SENTENCES)
+        .sorted(
+            Comparator.comparingInt(PredictionEvidence::rank)
+                .thenComparing(Comparator.comparingLong(Event::getNanos).reversed()))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package sandstore.lessons.engine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +103,13 @@ final class QuestionWatch {
     }
     graded = Optional.of(rightChoices.get(0));
     List<Event> deciding =
-        Stream.concat(when.stream(), right.values().stream())
-            .flatMap(watch -> watch.matchedEvents().stream())
+        Stream.concat(
+                Stream.ofNullable(right.get(rightChoices.get(0))),
+                Stream.concat(when.stream(), right.values().stream()))
+            .flatMap(
+                watch ->
+                    watch.matchedEvents().stream()
+                        .sorted(Comparator.comparingLong(Event::getNanos).reversed()))
             .toList();
     return List.of(
         new CheckEvent.Graded(

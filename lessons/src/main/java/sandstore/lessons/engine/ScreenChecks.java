@@ -2,7 +2,6 @@ package sandstore.lessons.engine;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PassRecorder;
@@ -33,8 +33,16 @@ final class ScreenChecks {
   private final Lesson lesson;
   private final LessonFolder folder;
 
-  /** For each graded question, what the lab saw, as Markdown. */
-  private final Map<String, String> evidence = new ConcurrentHashMap<>();
+  private final LessonVerdicts verdicts;
+
+  /**
+   * For the cards of this screen, the order of the first event that met the condition of their
+   * moment.
+   */
+  private final Map<CardSpan, Long> moments = new ConcurrentHashMap<>();
+
+  /** The order of the last event whose results were handled. Guarded by this object. */
+  private long handled;
 
   private final LearnerProgress progress;
   private final LessonText texts;
@@ -75,6 +83,7 @@ final class ScreenChecks {
     this.lesson = folder.lesson();
     this.progress = progress;
     this.texts = texts;
+    this.verdicts = new LessonVerdicts(folder, texts);
     this.values = values;
     this.passes = StoredPasses.in(lab.home());
     this.savesWork = savesWork;
@@ -88,6 +97,7 @@ final class ScreenChecks {
   void begin(int number) {
     stop();
     graded.clear();
+    verdicts.forgetFrom(number);
     muted = false;
     listen(number);
   }
@@ -95,6 +105,7 @@ final class ScreenChecks {
   /** Starts the checks again. They print nothing until {@link #unmute}, and repeat no verdict. */
   void beginAgain(int number) {
     stop();
+    verdicts.forgetOffPlan();
     muted = true;
     listen(number);
   }
@@ -106,10 +117,12 @@ final class ScreenChecks {
 
   private void listen(int number) {
     screen = number;
+    moments.clear();
     try {
       Lesson.Screen begun = lesson.screens().get(number);
       listener =
-          CheckListener.at(lab, begun, this::writer, (all, view) -> onResults(number, all, view));
+          CheckListener.at(lab, begun, this::writer, (all, view) -> onEvent(number, all, view));
+      onHandled(lab.view().order());
     } catch (ConditionException e) {
       throw new UsageException(
           lesson.file() + ": " + e.getMessage(), "lesson lint " + lesson.id() + " says where");
@@ -193,45 +206,66 @@ final class ScreenChecks {
     var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);
   }
 
-  List<CheckEvent.Graded> graded() {
-    return graded;
+  /** The order of the event that a card's moment names; 0 if there is none yet. */
+  long moment(CardSpan card) {
+    return moments.getOrDefault(card, 0L);
+  }
+
+  LessonVerdicts verdicts() {
+    return verdicts;
+  }
+
+  /** Waits up to three seconds for the verdicts and moments of the events so far. */
+  synchronized void awaitResults() throws InterruptedException {
+    long wanted = lab.view().order();
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+    while (listener != null && handled < wanted && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    }
+  }
+
+  private synchronized void onHandled(long order) {
+    handled = order;
+    notifyAll();
+  }
+
+  private void onEvent(int number, List<CheckEvent> results, ClusterView view) {
+    for (CardSpan card : lesson.screens().get(number).cards()) {
+      if (number == screen && !moments.containsKey(card)) {
+        card.momentExpression()
+            .flatMap(expression -> present().flatMap(now -> now.value(expression, view)))
+            .ifPresent(met -> moments.put(card, view.order()));
+      }
+    }
+    onResults(number, results, view);
+    if (number == screen) {
+      onHandled(view.order());
+    }
   }
 
   /** Prints results as the reply to a command. */
   void report(CommandContext context, List<CheckEvent> results) {
-    results.forEach(result -> texts.print(context, accept(screen, result)));
+    results.forEach(result -> texts.printCard(context, accept(screen, result)));
   }
 
   /** Keeps a result, and returns its text. A verdict that the learner has read before has none. */
   private List<String> accept(int number, CheckEvent result) {
     CheckEvent event = read(number, result);
-    List<String> text = new ArrayList<>();
-    if (event instanceof CheckEvent.Graded verdict) {
-      if (graded.stream()
-          .anyMatch(
-              old ->
-                  old.question().id().equals(verdict.question().id())
-                      && old.right().equals(verdict.right()))) {
-        return text;
-      }
-      if (verdict.offPlan()) {
-        return texts.aside(
-            "your prediction",
-            "This run differed from the question, so it does not test your prediction; `retry` tests it again. In the planned run: "
-                + verdict.question().because());
-      }
-      String seen = verdict.evidence().markdown(verdict.question(), folder);
-      evidence.put(verdict.question().id(), seen);
-      text.addAll(seen.isEmpty() ? List.of() : texts.aside("what the lab saw", seen));
+    if (!(event instanceof CheckEvent.Graded verdict)) {
+      keep(number, event);
+      return texts.result(event);
     }
-    keep(number, event);
-    text.addAll(texts.result(event));
-    return text;
-  }
-
-  /** What the lab saw for a graded question, as Markdown. */
-  String evidence(ScreenPart.Question question) {
-    return evidence.getOrDefault(question.id(), "");
+    if (graded.stream()
+        .anyMatch(
+            old ->
+                old.question().id().equals(verdict.question().id())
+                    && old.right().equals(verdict.right()))) {
+      return List.of();
+    }
+    if (!verdict.offPlan()) {
+      keep(number, event);
+    }
+    return verdicts.add(number, verdict);
   }
 
   /**
@@ -244,7 +278,7 @@ final class ScreenChecks {
     }
     for (CheckEvent event : results) {
       List<String> text = accept(number, event);
-      lab.broadcast(new Reply.Result("lesson", Map.of("text", LessonText.plain(text)), text));
+      lab.broadcast(new Reply.Result("lesson", LessonText.cardFields(text), text));
       if (event instanceof CheckEvent.Done done && !done.task().byLearner()) {
         printed.release();
       }

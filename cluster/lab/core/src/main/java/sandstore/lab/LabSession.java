@@ -72,11 +72,13 @@ public interface LabSession extends AutoCloseable {
 
   /** The position in the active lesson, for the prompt; empty without a lesson. */
   default String position() {
-    return sidePanel().position();
+    return card().position();
   }
 
   /** What a lesson shows beside this prompt; {@link SidePanel#NONE} if none is played. */
-  SidePanel sidePanel();
+  default SidePanel sidePanel() {
+    return SidePanel.NONE;
+  }
 
   /** The card of the lesson, puzzle or quiz in front; {@link Card#NONE} if there is none. */
   default Card card() {

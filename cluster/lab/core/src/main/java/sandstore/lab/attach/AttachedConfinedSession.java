@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -19,18 +19,16 @@ import sandstore.proto.WatchResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
-/**
- * A short confined session with the lab of another process. Its side panel is that of its start.
- */
+/** A short confined session with the lab of another process. Its card is that of its start. */
 public final class AttachedConfinedSession implements ConfinedSession {
   private static final long PEEK_SECONDS = 10;
 
   private final Channels channels;
-  private final SidePanel sidePanel;
+  private final Card card;
 
   private AttachedConfinedSession(Channels channels) {
     this.channels = channels;
-    sidePanel = SidePanelCodec.of(peek(channels).getSheet());
+    card = CardCodec.card(peek(channels).getSheet());
   }
 
   /**
@@ -86,8 +84,8 @@ public final class AttachedConfinedSession implements ConfinedSession {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    return sidePanel;
+  public Card card() {
+    return card;
   }
 
   @Override

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CurrentFolder;
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.process.LabHome;
@@ -155,8 +155,8 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    return remoteView.sidePanel();
+  public Card card() {
+    return remoteView.card();
   }
 
   @Override

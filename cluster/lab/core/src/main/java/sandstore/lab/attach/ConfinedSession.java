@@ -2,7 +2,7 @@
 package sandstore.lab.attach;
 
 import java.util.function.Consumer;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
@@ -23,7 +23,7 @@ public interface ConfinedSession extends AutoCloseable {
   long lastEvent();
 
   /** What the lesson shows to the learner. */
-  SidePanel sidePanel();
+  Card card();
 
   /** Leaves the lab running. */
   @Override

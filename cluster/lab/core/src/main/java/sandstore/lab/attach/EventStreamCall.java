@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
@@ -34,7 +34,7 @@ final class EventStreamCall {
   /** The number of the newest event that the terminal has. */
   private long last;
 
-  private SidePanel sidePanel = SidePanel.NONE;
+  private Card card = Card.NONE;
   private boolean up;
   private boolean lost;
   private SurveyStamp sentSurvey = SurveyStamp.getDefaultInstance();
@@ -96,15 +96,15 @@ final class EventStreamCall {
       } else if (up != lab.cluster().isPresent()) {
         send(response());
       }
-      sendSidePanel();
+      sendCard();
     }
   }
 
-  private void sendSidePanel() {
-    SidePanel now = lab.sidePanel();
-    if (!now.equals(sidePanel)) {
-      sidePanel = now;
-      send(response().setSheet(SidePanelCodec.of(now)));
+  private void sendCard() {
+    Card now = lab.card();
+    if (!now.equals(card)) {
+      card = now;
+      send(response().setSheet(CardCodec.of(now)));
     }
   }
 

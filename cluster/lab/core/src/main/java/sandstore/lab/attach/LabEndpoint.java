@@ -38,7 +38,7 @@ final class LabEndpoint extends LabServiceImplBase implements AutoCloseable {
         WatchResponse.newBuilder()
             .setUp(lab.cluster().isPresent())
             .setOrder(lab.view().order())
-            .setSheet(SidePanelCodec.of(lab.sidePanel()))
+            .setSheet(CardCodec.of(lab.card()))
             .build());
     response.onCompleted();
   }

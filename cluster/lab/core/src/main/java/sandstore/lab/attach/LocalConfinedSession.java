@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import sandstore.lab.CommandSource;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.Lab;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
@@ -23,8 +23,8 @@ public record LocalConfinedSession(Lab lab) implements ConfinedSession {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    return lab.sidePanel();
+  public Card card() {
+    return lab.card();
   }
 
   @Override

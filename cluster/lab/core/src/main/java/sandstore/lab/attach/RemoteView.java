@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -42,7 +42,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   private volatile ClusterView shown = ClusterView.EMPTY;
   private volatile @Nullable String end;
   private final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
-  private volatile SidePanel sidePanel = SidePanel.NONE;
+  private volatile Card card = Card.NONE;
   private volatile boolean closed;
 
   void start(LabServiceStub lab) {
@@ -62,8 +62,8 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     return shown.topology().isEmpty() ? Optional.empty() : Optional.of(events);
   }
 
-  SidePanel sidePanel() {
-    return sidePanel;
+  Card card() {
+    return card;
   }
 
   AutoCloseable addReplyListener(Consumer<Reply> listener) {
@@ -83,7 +83,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   @Override
   public void onNext(WatchResponse response) {
     if (response.hasSheet()) {
-      sidePanel = SidePanelCodec.of(response.getSheet());
+      card = CardCodec.card(response.getSheet());
     }
     if (response.hasSaid()) {
       ReplyCodec.reply(response.getSaid()).ifPresent(r -> replyListeners.forEach(h -> h.accept(r)));

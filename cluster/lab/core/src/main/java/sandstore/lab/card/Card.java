@@ -65,7 +65,10 @@ public record Card(
     QUESTION,
     /** Acts until the checklist is complete. */
     TASK,
-    /** Reads the grade of an answer. The text is the explanation. */
+    /**
+     * Reads the grade of an answer. The text is the explanation; a long one continues on cards
+     * without a verdict.
+     */
     VERDICT,
     /** Reads the summary. No card follows. */
     END

@@ -15,6 +15,9 @@ public record CardPiece(String kind, String text) {
   /** The pieces of a card, from top to bottom. */
   public static List<CardPiece> of(Card card) {
     List<CardPiece> pieces = new ArrayList<>();
+    card.picture()
+        .sketch()
+        .ifPresent(sketch -> pieces.add(new CardPiece("PROSE", sketch.description())));
     StringBuilder text = new StringBuilder();
     card.verdict()
         .ifPresent(

@@ -7,29 +7,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import sandstore.lab.InterfaceText;
-import sandstore.lab.SidePanel;
-import sandstore.lab.SidePanel.Kind;
-import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.attach.ConfinedSession;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPiece;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 
 /**
- * The tool {@code lesson}: the screen up to the learner's place. It reads the side panel, and never
- * the lesson's file.
+ * The tool {@code lesson}: what the learner sees now. It reads the card, and never the lesson's
+ * file.
  */
 final class LessonScreen implements McpTool {
   /** No hints and no verdicts. A new kind stays hidden until it is listed here. */
-  private static final Set<Kind> SHOWN =
-      Set.of(
-          Kind.PROSE,
-          Kind.TYPED,
-          Kind.LOOK,
-          Kind.QUESTION,
-          Kind.TASK,
-          Kind.TICKED,
-          Kind.OPEN,
-          Kind.BROKEN);
+  private static final Set<String> SHOWN =
+      Set.of("PROSE", "QUESTION", "TASK", "TICKED", "OPEN", "BROKEN");
 
   @Override
   public String name() {
@@ -54,27 +45,27 @@ final class LessonScreen implements McpTool {
   @Override
   public Function<ConfinedSession, ToolAnswer> prepare(Map<String, Object> arguments) {
     return session ->
-        ToolAnswer.of(CommandResult.OK, false, fields(session.sidePanel()), session.lastEvent());
+        ToolAnswer.of(CommandResult.OK, false, fields(session.card()), session.lastEvent());
   }
 
-  private static Map<String, Object> fields(SidePanel panel) {
-    if (panel.isEmpty()) {
+  private static Map<String, Object> fields(Card card) {
+    if (card.isEmpty()) {
       return Map.of("active", false);
     }
-    Set<Kind> shown = panel.earlier() ? Set.of(Kind.ONWARD) : SHOWN;
-    List<Piece> pieces =
-        panel.pieces().stream().filter(piece -> shown.contains(piece.kind())).toList();
+    Set<String> shown = card.earlier() ? Set.of("ONWARD") : SHOWN;
+    List<CardPiece> pieces =
+        CardPiece.of(card).stream().filter(piece -> shown.contains(piece.kind())).toList();
     var parts =
         pieces.stream()
             .map(
                 p ->
                     Map.of(
                         "kind",
-                        p.kind().name().toLowerCase(Locale.ROOT),
+                        p.kind().toLowerCase(Locale.ROOT),
                         "text",
                         Style.strip(InterfaceText.forTerminal(p.text()))))
             .toList();
     return Map.of(
-        "active", true, "position", panel.position(), "title", panel.title(), "parts", parts);
+        "active", true, "position", card.position(), "title", card.title(), "parts", parts);
   }
 }

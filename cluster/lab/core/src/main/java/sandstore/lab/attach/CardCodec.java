@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.attach;
+
+import com.google.common.base.Enums;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardMark;
+import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPiece;
+import sandstore.proto.SheetCard;
+import sandstore.proto.SheetPicture;
+import sandstore.proto.SheetPiece;
+
+/**
+ * Converts a card to a message and back. It leaves out the votes of a class, which only the lab's
+ * own page draws. Pure.
+ */
+final class CardCodec {
+  private CardCodec() {}
+
+  static SheetPicture of(Card card) {
+    SheetPicture.Builder sheet =
+        SheetPicture.newBuilder()
+            .setWhere(card.position())
+            .setTitle(card.title())
+            .setEarlier(card.earlier())
+            .setFocus(card.picture().focus().map(CardPicture.Part::word).orElse("none"))
+            .setView(card.picture().view())
+            .setSuggests(card.suggestion());
+    CardPiece.of(card).forEach(piece -> sheet.addPieces(piece(piece.kind(), piece.text())));
+    return (card.isEmpty() ? sheet : sheet.setCard(details(card))).build();
+  }
+
+  private static SheetCard details(Card card) {
+    SheetCard.Builder sent =
+        SheetCard.newBuilder()
+            .setKind(card.kind().name())
+            .setNumber(card.number())
+            .setCount(card.count())
+            .setText(card.text())
+            .setNotice(card.notice())
+            .setMoment(card.picture().moment())
+            .setPractice(card.practice().name())
+            .setBack(card.back())
+            .setOnward(card.onward())
+            .addAllActions(card.actions())
+            .setPresented(card.presented());
+    card.choices().forEach(choice -> sent.addChoices(piece(choice.letter(), choice.text())));
+    card.choices().stream()
+        .filter(Card.Option::chosen)
+        .forEach(choice -> sent.setChosen(choice.letter()));
+    card.checklist().forEach(tick -> sent.addChecklist(piece(tick.state().name(), tick.label())));
+    card.verdict()
+        .ifPresent(
+            verdict ->
+                sent.setVerdict(piece(verdict.ruling().name(), verdict.headline()))
+                    .setEvidence(verdict.evidence()));
+    card.picture().parts().forEach(part -> sent.addParts(part.word()));
+    card.picture().marks().forEach(mark -> sent.addMarks(mark.words()));
+    card.picture().sketch().ifPresent(sketch -> sent.setSketch(SketchCodec.encode(sketch)));
+    return sent.build();
+  }
+
+  private static SheetPiece piece(String kind, String text) {
+    return SheetPiece.newBuilder().setKind(kind).setText(text).build();
+  }
+
+  /** A name that only a later version knows gets a neutral value. */
+  static Card card(SheetPicture sheet) {
+    SheetCard sent = sheet.hasCard() ? sheet.getCard() : ofOlderLab(sheet);
+    Card.Builder card =
+        Card.builder(named(sent.getKind(), Card.Kind.TEXT), sheet.getWhere())
+            .title(sheet.getTitle())
+            .place(sent.getNumber(), sent.getCount())
+            .text(sent.getText())
+            .choices(
+                sent.getChoicesList().stream()
+                    .map(
+                        choice ->
+                            new Card.Option(
+                                choice.getKind(),
+                                choice.getText(),
+                                choice.getKind().equals(sent.getChosen())))
+                    .toList())
+            .checklist(
+                sent.getChecklistList().stream()
+                    .map(
+                        tick ->
+                            new Card.Tick(
+                                named(tick.getKind(), Card.TickState.OPEN), tick.getText()))
+                    .toList())
+            .notice(sent.getNotice())
+            .suggestion(sheet.getSuggests())
+            .picture(picture(sheet, sent))
+            .practice(named(sent.getPractice(), Card.Practice.NONE))
+            .earlier(
+                sheet.hasEarlier()
+                    ? sheet.getEarlier()
+                    : sheet.getPiecesList().stream().anyMatch(CardCodec::isOldMark))
+            .back(sent.getBack())
+            .onward(sent.getOnward())
+            .actions(sent.getActionsList())
+            .presented(sent.getPresented());
+    if (sent.hasVerdict()) {
+      card.verdict(
+          new Card.Judgement(
+              named(sent.getVerdict().getKind(), Card.Ruling.UNGRADED),
+              sent.getVerdict().getText(),
+              sent.getEvidence()));
+    }
+    return card.build();
+  }
+
+  private static CardPicture picture(SheetPicture sheet, SheetCard sent) {
+    return new CardPicture(
+        sheet.getView(),
+        sent.getPartsList().stream()
+            .flatMap(word -> CardPicture.Part.named(word).stream())
+            .collect(Collectors.toSet()),
+        CardPicture.Part.named(sheet.getFocus()),
+        sent.getMarksList().stream().flatMap(words -> CardMark.parse(words).stream()).toList(),
+        sent.getMoment(),
+        sent.hasSketch() ? Optional.of(SketchCodec.decode(sent.getSketch())) : Optional.empty());
+  }
+
+  /** An older lab sends the whole screen. Its last text, with the checks below it, is the card. */
+  private static SheetCard ofOlderLab(SheetPicture sheet) {
+    SheetCard.Builder card = SheetCard.newBuilder();
+    for (SheetPiece piece : sheet.getPiecesList()) {
+      switch (piece.getKind()) {
+        case "TICKED", "OPEN", "BROKEN" -> card.addChecklist(piece);
+        case "PROSE", "LOOK", "QUESTION", "TASK" ->
+            card.clearChecklist().setKind(piece.getKind()).setText(piece.getText());
+        default -> {}
+      }
+    }
+    return card.setOnward(sheet.getSuggests().equals("next") ? "next" : "").build();
+  }
+
+  /** An older lab marks an earlier screen only by this text. */
+  private static boolean isOldMark(SheetPiece piece) {
+    return piece.getKind().equals("ONWARD") && piece.getText().startsWith("an earlier screen");
+  }
+
+  private static <E extends Enum<E>> E named(String name, E neutral) {
+    return Enums.getIfPresent(neutral.getDeclaringClass(), name).or(neutral);
+  }
+}
