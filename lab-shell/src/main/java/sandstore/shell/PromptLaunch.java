@@ -16,6 +16,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.course.CourseMap;
 import sandstore.lessons.engine.LearnerProgress;
 import sandstore.shell.line.Invitation;
 import sandstore.shell.line.Prompt;
@@ -53,7 +54,9 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
           && !joined) { // a lesson needs a home without a cluster
         prompt.invite(FIRST_HOUR);
       }
-      unfinishedLesson().filter(line -> !joined).ifPresent(prompt::showReminder);
+      if (!joined && lab instanceof Lab own) {
+        nextInCourse(own).ifPresent(prompt::showReminder);
+      }
       if (lab instanceof Lab own) {
         FirstWrite.prepareIn(own);
       }
@@ -86,12 +89,26 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
     }
   }
 
-  private Optional<String> unfinishedLesson() {
+  /** Empty for a user who has played no lesson, or whose own cluster is in the way of one. */
+  private Optional<Invitation> nextInCourse(Lab own) {
     try {
       LearnerProgress progress = LearnerProgress.in(home);
-      String line = Style.STRONG.of("lesson start %s") + " continues your lesson at screen %s";
-      return progress.unfinished().map(id -> line.formatted(id, progress.screen(id) + 1));
-    } catch (UncheckedIOException unreadable) { // the command lesson reports it
+      Optional<String> cluster = own.lifecycle().storedId();
+      if (progress.lastPlayed().isEmpty()
+          || (cluster.isPresent() && !cluster.equals(progress.cluster()))) {
+        return Optional.empty();
+      }
+      CourseMap.Item next = CourseMap.of(home, workingFolder).selectedItem();
+      return Optional.of(
+          new Invitation(
+              "Next: %s (%s).\nPress %s to continue, or type %s for the course map."
+                  .formatted(
+                      next.title(),
+                      next.progress(),
+                      Style.STRONG.of("Enter"),
+                      Style.STRONG.of("course")),
+              next.line()));
+    } catch (UsageException | UncheckedIOException unreadable) { // the command course reports it
       return Optional.empty();
     }
   }

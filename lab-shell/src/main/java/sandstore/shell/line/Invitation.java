@@ -1,10 +1,9 @@
 package sandstore.shell.line;
 
 /**
- * A question for a new user, before the first prompt.
+ * An offer before the first prompt. Enter accepts it, and other text is run as a command.
  *
- * @param question one line. Enter means yes, {@code n} means no, and other text is run as a
- *     command.
- * @param line runs after a yes
+ * @param question the text of the offer, with styles
+ * @param line runs if the user accepts
  */
 public record Invitation(String question, String line) {}

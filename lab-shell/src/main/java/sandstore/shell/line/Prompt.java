@@ -53,7 +53,7 @@ public final class Prompt {
   private final FailureReporter failures = new FailureReporter();
   private Optional<Invitation> invitation = Optional.empty();
   private Optional<String> stored = Optional.empty();
-  private Optional<String> reminder = Optional.empty();
+  private Optional<Invitation> reminder = Optional.empty();
 
   /**
    * @param home holds the history of typed lines
@@ -132,12 +132,11 @@ public final class Prompt {
   }
 
   /**
-   * Shows this line before the first prompt, unless the user is new.
-   *
-   * @param line with styles
+   * Shows this text before the first prompt, unless the user is new. If the first line is empty,
+   * its command runs.
    */
-  public void showReminder(String line) {
-    reminder = Optional.of(line);
+  public void showReminder(Invitation next) {
+    reminder = Optional.of(next).filter(text -> !isNew());
   }
 
   private boolean isNew() {
@@ -259,7 +258,8 @@ public final class Prompt {
       while (entered.isPresent()
           && runEntered(text, entered.get(), running)
           && lab.endReason().isEmpty()) {
-        entered = lines.next(this::prompt);
+        entered = lines.nextOr(this::prompt, reminder.map(Invitation::line).orElse(""));
+        reminder = Optional.empty();
       }
     }
     // The user leaves, so the end of the nodes is no news.
@@ -443,7 +443,7 @@ public final class Prompt {
     } else if (isNew()) {
       Welcome.lines(stored).forEach(output::printAbove);
     } else {
-      reminder.ifPresent(output::printAbove);
+      reminder.ifPresent(next -> next.question().lines().forEach(output::printAbove));
     }
   }
 

@@ -46,6 +46,11 @@ final class TypedLines {
     return next(prompt, "");
   }
 
+  /** Like {@link #next(Supplier)}, but Enter alone gives {@code ifEmpty}. Ctrl-C does not. */
+  Optional<String> nextOr(Supplier<String> prompt, String ifEmpty) {
+    return next(prompt, " ").map(typed -> typed.isEmpty() ? ifEmpty : typed.strip());
+  }
+
   private Optional<String> next(Supplier<String> prompt, String whenCleared) {
     if (failures >= MOST_FAILURES) {
       return unedited(prompt.get());
@@ -61,7 +66,7 @@ final class TypedLines {
     } catch (RuntimeException | Error e) {
       LOG.error("the line editor", e);
       failures = System.nanoTime() - began < AT_ONCE_NANOS ? failures + 1 : 1;
-      return reported() ? Optional.of("") : Optional.empty();
+      return reported() ? Optional.of(whenCleared) : Optional.empty();
     }
   }
 

@@ -10,6 +10,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.course.Review;
 import sandstore.lessons.drill.Quiz;
 import sandstore.lessons.engine.LessonSession;
 
@@ -39,7 +40,10 @@ public final class AnswerCommand implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     Optional<Quiz> quiz = Quiz.in(context.lab());
-    if (quiz.isPresent()) {
+    Optional<Review> review = Review.in(context.lab());
+    if (review.isPresent()) {
+      review.get().answer(context, words);
+    } else if (quiz.isPresent()) {
       quiz.get().answer(context, words);
     } else {
       LessonSession.in(context.lab()).answer(context, words);

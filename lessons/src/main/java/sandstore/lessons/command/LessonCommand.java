@@ -98,6 +98,14 @@ public final class LessonCommand implements ImmediateCommand {
     }
   }
 
+  /** For completion. */
+  static final class Ids implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return LessonCatalog.lessons().stream().map(Lesson::id).iterator();
+    }
+  }
+
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -109,6 +117,7 @@ public final class LessonCommand implements ImmediateCommand {
   @Parameters(
       index = "1..*",
       paramLabel = "LESSON",
+      completionCandidates = Ids.class,
       description = "an id that lesson list shows, or a file whose name ends in .md")
   private List<String> lessons = List.of();
 

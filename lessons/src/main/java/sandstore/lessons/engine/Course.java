@@ -91,11 +91,12 @@ public final class Course {
   }
 
   /** Prerequisites that are not done. */
-  static List<String> missing(Lesson lesson, LearnerProgress progress) {
+  public static List<String> missing(Lesson lesson, LearnerProgress progress) {
     return lesson.prerequisites().stream().filter(p -> !progress.done(p)).toList();
   }
 
-  private static String state(Lesson lesson, LearnerProgress progress) {
+  /** A few words: {@code 12 min}, {@code at 2 of 4} or {@code done}. */
+  public static String state(Lesson lesson, LearnerProgress progress) {
     String id = lesson.id();
     if (progress.done(id)) {
       return "done" + (progress.hints(id) > 0 ? ", hints " + progress.hints(id) : "");
@@ -105,6 +106,9 @@ public final class Course {
 
   /** {@code at 2 of 4}: the screen at which the lesson goes on. */
   static String position(Lesson lesson, LearnerProgress progress) {
+    if (progress.screen(lesson.id()) >= lesson.guidedScreens()) {
+      return lesson.isPuzzle() ? "begun" : "at the last task";
+    }
     return "at " + (progress.screen(lesson.id()) + 1) + " of " + lesson.guidedScreens();
   }
 

@@ -43,7 +43,8 @@ public final class LearnerProgress {
       return said.equals(was);
     }
 
-    String question() {
+    /** The id of the question alone. */
+    public String question() {
       return of.substring(of.indexOf('/') + 1);
     }
   }
@@ -96,12 +97,12 @@ public final class LearnerProgress {
     return lines.containsKey("at " + lesson);
   }
 
-  /** The first lesson that was started and not finished. */
-  public synchronized Optional<String> unfinished() {
+  /** The lesson or puzzle that the learner has played last. Its line is the last of its kind. */
+  public synchronized Optional<String> lastPlayed() {
     return lines.keySet().stream()
-        .filter(key -> key.startsWith("at "))
-        .map(key -> key.substring("at ".length()))
-        .findFirst();
+        .filter(key -> key.startsWith("at ") || key.startsWith("done "))
+        .reduce((earlier, later) -> later)
+        .map(key -> key.substring(key.indexOf(' ') + 1));
   }
 
   public synchronized boolean done(String lesson) {
@@ -206,6 +207,7 @@ public final class LearnerProgress {
   }
 
   private void put(String line) {
+    lines.remove(key(line)); // a changed line moves to the end
     lines.put(key(line), line);
     write();
   }

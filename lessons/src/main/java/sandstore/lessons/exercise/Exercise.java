@@ -14,7 +14,9 @@ import sandstore.lab.catalog.ServiceCatalog;
  * with {@code @AutoService}.
  */
 public abstract class Exercise extends CatalogEntry {
-  static final ServiceCatalog<Exercise> CATALOG = new ServiceCatalog<>(Exercise.class, "exercise");
+  /** All exercises on rules of the node. */
+  public static final ServiceCatalog<Exercise> CATALOG =
+      new ServiceCatalog<>(Exercise.class, "exercise");
 
   /**
    * Lines for a new cluster. Each must succeed, so a rule that refuses everything fails. A line
@@ -44,11 +46,12 @@ public abstract class Exercise extends CatalogEntry {
   abstract List<Scenario> scenarios();
 
   /** The id of the lesson that explains the rule. */
-  final String lesson() {
+  public final String lesson() {
     return lesson;
   }
 
-  final String fileName() {
+  /** The name of the learner's file in the working folder. */
+  public final String fileName() {
     return rule + ".java";
   }
 

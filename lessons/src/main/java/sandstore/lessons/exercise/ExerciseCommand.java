@@ -33,6 +33,7 @@ import sandstore.lessons.ownraft.RaftExercise;
 import sandstore.lessons.ownraft.RaftFolder;
 import sandstore.lessons.ownraft.RaftOptions;
 import sandstore.lessons.ownraft.SaveWatcher;
+import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
 
 /** It runs local code, so neither a lesson nor a network interface can use it. */
@@ -270,6 +271,7 @@ public final class ExerciseCommand implements ImmediateCommand {
       Optional<String> problem =
           new ExerciseRun(context, exercise).judge(TextFile.read(file, MAX_BYTES).text());
       if (problem.isEmpty()) {
+        new PracticeProgress(context.lab().home()).finish(exercise.name());
         context.result(
             "exercise",
             Map.of("name", exercise.name(), "passed", true),

@@ -3,6 +3,7 @@ package sandstore.lessons.ownraft;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.ownraft.puzzle.PuzzleGame;
 import sandstore.ownraft.report.StepSentences;
@@ -21,20 +23,24 @@ import sandstore.ownraft.search.RaftMove;
  */
 public record MissingRuleExercise(CommandContext context, MissingRule rule) {
   /** Runs {@code hint} or {@code solution}; any other action plays the puzzle. */
-  public void run(String action, RaftOptions options) {
+  public void run(String action, RaftOptions options) throws IOException {
     switch (action) {
       case "hint" -> context.result("exercise", Map.of("hint", rule.hint()), rule.hint());
       case "solution" -> play(rule.solution().stream().map(String::valueOf).toList());
-      default ->
-          play(
-              Splitter.on(',')
-                  .trimResults()
-                  .omitEmptyStrings()
-                  .splitToList(Strings.nullToEmpty(options.moves)));
+      default -> {
+        if (play(
+            Splitter.on(',')
+                .trimResults()
+                .omitEmptyStrings()
+                .splitToList(Strings.nullToEmpty(options.moves)))) {
+          new PracticeProgress(context.lab().home()).finish(rule.toString());
+        }
+      }
     }
   }
 
-  private void play(List<String> moves) {
+  /** Prints the game after these moves, and returns whether they solve the puzzle. */
+  private boolean play(List<String> moves) {
     PuzzleGame game = new PuzzleGame(rule);
     for (String move : moves) {
       PuzzleGame before = game;
@@ -81,6 +87,7 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
             "solved",
             game.verdict().isPresent()),
         lines);
+    return game.verdict().isPresent();
   }
 
   private static String choices(PuzzleGame game) {

@@ -35,6 +35,11 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
   /** The actions that no other exercise has. */
   public static final List<String> OWN_ACTIONS = List.of("task", "walk", "replay", "grade");
 
+  /** The name of a passed stage in {@link sandstore.lessons.work.PracticeProgress}. */
+  public static String progressName(RaftStage stage) {
+    return NAME + "/" + stage;
+  }
+
   private RaftFolder folder() {
     return new RaftFolder(context.local(".").toAbsolutePath());
   }

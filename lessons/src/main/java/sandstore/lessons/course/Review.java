@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.course;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
+import sandstore.lab.SessionExtension;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.card.CardLines;
+import sandstore.lessons.engine.Audience;
+import sandstore.lessons.engine.LearnerProgress;
+import sandstore.lessons.engine.TypedAnswer;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.work.PracticeProgress;
+
+/**
+ * Asks the missed predictions again. Each has three cards: its situation, its question, and the
+ * verdict. It needs no cluster, because the learner's own run has decided the answer. It changes no
+ * grade.
+ */
+public final class Review implements SessionExtension {
+  private final Lab lab;
+  private final List<MissedPrediction> missed;
+  private volatile int index;
+  private volatile Card card = Card.NONE;
+
+  /** {@code missed} must not be empty. */
+  Review(Lab lab, List<MissedPrediction> missed) {
+    this.lab = lab;
+    this.missed = missed;
+  }
+
+  /** The review that is in front in this lab. */
+  public static Optional<Review> in(Lab lab) {
+    return lab.extension().front().filter(Review.class::isInstance).map(Review.class::cast);
+  }
+
+  /** Puts the review in front, and shows the situation of the present prediction. */
+  synchronized void showSituation(CommandContext context) {
+    lab.extension().setQuiz(this);
+    show(
+        context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("review next"));
+    if (!context.showsCards()) {
+      next(context);
+    }
+  }
+
+  /** Shows the next card. An open question stays for a later review. */
+  public synchronized void next(CommandContext context) {
+    if (card.kind() == Card.Kind.TEXT) {
+      List<Card.Option> choices =
+          question().choices().entrySet().stream()
+              .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
+              .toList();
+      show(
+          context,
+          builder(Card.Kind.QUESTION).text(question().text()).choices(choices).back("review back"));
+    } else if (index + 1 < missed.size()) {
+      index++;
+      showSituation(context);
+    } else {
+      close();
+      new CourseCommand().run(context);
+    }
+  }
+
+  /**
+   * Takes a letter or the words of a choice. A right answer removes the prediction from later
+   * reviews.
+   *
+   * @throws UsageException if no question is open, or the words are no answer
+   */
+  public synchronized void answer(CommandContext context, List<String> words) throws IOException {
+    if (!card.asks()) {
+      throw new UsageException("no question is open", "review next goes on");
+    }
+    ScreenPart.Question question = question();
+    String letter = new Audience(false).readAnswer(question, words);
+    LearnerProgress.Prediction graded = missed.get(index).graded();
+    boolean right = letter.equals(graded.was());
+    if (right) {
+      new PracticeProgress(lab.home()).finish(missed.get(index).progressName());
+    }
+    var verdict =
+        new Card.Judgement(
+            right ? Card.Ruling.RIGHT : Card.Ruling.WRONG,
+            (right ? "**Right.** You said " : "**Not quite.** You said " + letter + ". It was ")
+                + question.choice(graded.was()),
+            "In the lesson you said "
+                + Markup.markdown(graded.said())
+                + ". That answer stays the graded one.");
+    show(
+        context,
+        builder(Card.Kind.VERDICT)
+            .verdict(verdict)
+            .text(question.because())
+            .onward("review next")
+            .suggestion(context.showsCards() ? "" : "next"));
+  }
+
+  private ScreenPart.Question question() {
+    return missed.get(index).question();
+  }
+
+  private Card.Builder builder(Card.Kind kind) {
+    return Card.builder(
+            kind,
+            "review "
+                + (index + 1)
+                + "/"
+                + missed.size()
+                + (kind == Card.Kind.QUESTION ? " ?" : ""))
+        .title("Review: " + missed.get(index).lesson().title())
+        .place(index + 1, missed.size())
+        .actions(List.of("review quit"));
+  }
+
+  private void show(CommandContext context, Card.Builder next) {
+    card = next.build();
+    List<String> text =
+        CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled).toList();
+    context.result(
+        "review",
+        Map.of("text", text.stream().map(Style::strip).toList(), Card.ON_CARD, true),
+        text);
+  }
+
+  @Override
+  public Card card() {
+    return card;
+  }
+
+  @Override
+  public String position() {
+    return card.position();
+  }
+
+  @Override
+  public Optional<String> rewrite(String typed) {
+    return typed.strip().matches("quit|q")
+        ? Optional.of("review quit")
+        : TypedAnswer.command(typed, question().choices(), false);
+  }
+
+  @Override
+  public Optional<String> answerIn(String line) {
+    return TypedAnswer.wholeChoice(line, question().choices());
+  }
+
+  @Override
+  public Optional<UsageException> veto(CommandSpec command) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    lab.extension().setQuiz(null);
+  }
+}
