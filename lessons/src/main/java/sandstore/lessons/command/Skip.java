@@ -1,6 +1,7 @@
 package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
@@ -13,11 +14,11 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "skip",
     headerHeading = "Lessons",
-    description = "In a lesson: skips the question or task.",
+    description = "In a lesson: skips the question, or lets the lab do the task.",
     footer = {"  skip"})
 public final class Skip implements ImmediateCommand {
   @Override
-  public void run(CommandContext context) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     LessonSession.in(context.lab()).skip(context);
   }
 }

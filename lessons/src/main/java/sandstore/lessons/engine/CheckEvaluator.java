@@ -121,7 +121,7 @@ public final class CheckEvaluator {
     order = event.order();
     writer.onEvent(event, after);
     values.values().forEach(v -> v.observe(event.event()));
-    tasks.values().forEach(t -> t.onEvent(event.event()));
+    tasks.values().forEach(t -> t.onEvent(event.event(), order));
     questions.values().forEach(q -> q.onEvent(event.event()));
     latest = after;
     List<CheckEvent> results = new ArrayList<>();
@@ -194,7 +194,7 @@ public final class CheckEvaluator {
     writer.skipped(task);
   }
 
-  /** Whether the learner has met a check of the task, or has left its plan. */
+  /** Whether the learner may have changed the cluster since the task was reached. */
   synchronized boolean isBegun(String task) {
     return task(task).isBegun();
   }

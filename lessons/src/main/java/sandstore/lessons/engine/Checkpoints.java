@@ -35,6 +35,11 @@ final class Checkpoints implements AutoCloseable {
     lab.cluster().ifPresent(cluster -> of(cluster).offPlan = true);
   }
 
+  /** Whether a cluster is up, and no earlier task has left it in an unexpected state. */
+  static boolean isOnPlan(Lab lab) {
+    return lab.cluster().filter(cluster -> !of(cluster).offPlan).isPresent();
+  }
+
   /** The checkpoints up to this place, newest first. */
   List<Checkpoint> upTo(LessonPlace place) {
     return List.copyOf(byPlace.headMap(place, true).descendingMap().values());

@@ -3,11 +3,8 @@ package sandstore.lessons.engine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
@@ -179,63 +176,15 @@ record LessonPlayer(
           "there is no hint for this", "task shows it again; skip continues without it");
     }
     int step = hints.next(task.id(), useful);
-    List<String> read =
-        values.hints(
-            position.screen(),
-            task.id(),
-            List.of(offered.get(useful.indexOf(step)).markdown()),
-            checks::value);
+    String read = values.hint(offered.get(useful.indexOf(step)).markdown(), checks::value);
     texts.print(
         context,
         texts.hint(
-            read.get(0),
-            step,
-            position.lesson().hintSteps(task.id()).size(),
-            task.guidance().unaided()));
+            read, step, position.lesson().hintSteps(task.id()).size(), task.guidance().unaided()));
   }
 
   TaskHelp help(ScreenPart.Task task) {
     return new TaskHelp(lab, position, task, checks.evaluator());
-  }
-
-  /**
-   * Undoes the faults that the learner added to a finished task, because the next texts do not
-   * expect them.
-   */
-  void removeObstacles(CommandContext context, ScreenPart.Task task) throws InterruptedException {
-    if (!task.guidance().unaided()) {
-      removeObstacles(context, () -> checks.evaluator().advice(task.id(), false).obstacle());
-    }
-  }
-
-  /** Undoes the faults that the learner added while the lesson waited at a text. */
-  void removeLaterObstacles(CommandContext context) throws InterruptedException {
-    if (position.lesson().format() >= 3 && lab.cluster().isPresent()) {
-      ObstacleWatch watch = new ObstacleWatch(checks.viewAtEnd());
-      removeObstacles(context, () -> watch.observe(lab.view()));
-    }
-  }
-
-  private void removeObstacles(CommandContext context, Supplier<Optional<Obstacle>> obstacles)
-      throws InterruptedException {
-    Set<String> typed = new HashSet<>();
-    while (true) {
-      checks.evaluator().catchUp(lab.view().order());
-      Optional<Obstacle> left = obstacles.get();
-      if (left.filter(Obstacle::isDeadEnd).isPresent()) {
-        Checkpoints.leavePlan(lab);
-        texts.print(
-            context,
-            texts.aside(
-                "not as planned",
-                "This run differs from the lesson's plan, so the next screens may not match what you see. If so, type `retry` at the next task."));
-        return;
-      }
-      if (left.isEmpty() || !typed.add(left.get().remedy())) {
-        return;
-      }
-      var unused = type(context, new TypedLine(left.get().remedy(), false, 0));
-    }
   }
 
   /**
@@ -324,11 +273,17 @@ record LessonPlayer(
   void resume(CommandContext context) throws InterruptedException {
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(ScreenPart.Task::byLearner);
-    cards.begin(position.screen(), position.now().cardOf(position.part()).first());
+    int first = position.now().cardOf(position.part()).first();
+    values.forgetFrom(position.screen(), first);
+    for (int part = first; part < position.part(); part++) {
+      values.show(position.screen(), part, checks::value);
+    }
+    cards.begin(position.screen(), first);
     cards.open(position.part());
     if (task.isPresent()) {
       cards.reach(position.part());
       cards.toLastCard();
+      values.keepSkipped(position.screen(), task.get().id(), false);
       folder.clock().beginTask(task.get());
       Checkpoints.take(lab, position.place());
       checks.report(context, checks.evaluator().reach(task.get(), lab.view()));

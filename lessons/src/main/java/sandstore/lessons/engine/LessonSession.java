@@ -170,7 +170,14 @@ public final class LessonSession implements SessionExtension {
     LessonPosition.Move move = position.move();
     try (move) {
       refuseIfAsked("answer first, or skip");
-      if (position.over() || position.paused() || position.atTheEndOfTheScreen()) {
+      boolean atText = position.paused() || position.atTheEndOfTheScreen();
+      if (atText
+          && !position.over()
+          && checks.at(position).isEmpty()) { // a restore was interrupted
+        begin(context, position.screen());
+        return;
+      }
+      if (position.over() || atText) {
         throw new UsageException(
             "there is no task to try again", lesson.kind() + " reset starts again");
       }
@@ -227,7 +234,7 @@ public final class LessonSession implements SessionExtension {
       folder.clock().resumeUnlessSubject();
     }
     if (position.paused()) {
-      player.removeLaterObstacles(context);
+      new ObstacleRemoval(player, cluster).afterText(context);
       player.playToNextInput(context);
       return;
     }
@@ -240,7 +247,7 @@ public final class LessonSession implements SessionExtension {
       return;
     }
     if (position.atTheEndOfTheScreen()) {
-      player.removeLaterObstacles(context);
+      new ObstacleRemoval(player, cluster).afterText(context);
       player.begin(context, position.screen() + 1);
       return;
     }
@@ -257,8 +264,9 @@ public final class LessonSession implements SessionExtension {
         return; // the task stays current, so that retry can test the prediction again
       }
       Optional<ScreenPart.Task> done = position.current(ScreenPart.Task.class);
+      position.nextPart();
       if (done.isPresent()) {
-        player.removeObstacles(context, done.get());
+        new ObstacleRemoval(player, cluster).afterTask(context, done.get());
       }
       goOn(context);
     } else if (task.get().byLearner()) {
@@ -313,9 +321,8 @@ public final class LessonSession implements SessionExtension {
     }
   }
 
-  /** Leaves the present part. After the last part, the next screen begins. */
+  /** Continues after a part. After the last part, the next screen begins. */
   private void goOn(CommandContext context) throws InterruptedException {
-    position.nextPart();
     if (!context.showsCards()
         && position.atTheEndOfTheScreen()
         && !position.onTheLastScreen()
@@ -424,13 +431,19 @@ public final class LessonSession implements SessionExtension {
     context.result("solution", Map.of("text", LessonText.plain(text)), text);
   }
 
-  /** Goes on without an answer, or without doing the task. */
-  public synchronized void skip(CommandContext context) throws InterruptedException {
+  /** Goes on without an answer, or lets the lab do the task. */
+  public synchronized void skip(CommandContext context) throws InterruptedException, IOException {
     LessonPosition.Move move = position.move();
     try (move) {
       if (lesson.isPuzzle()) {
         throw new UsageException(
             "a puzzle has nothing to skip", "solution shows one way; puzzle quit ends it");
+      }
+      if (context.showsCards()
+          && !position.over()
+          && (position.paused() || position.atTheEndOfTheScreen())) {
+        advance(context);
+        return;
       }
       if (position.over() || position.paused() || position.atTheEndOfTheScreen()) {
         throw new UsageException(
@@ -440,14 +453,13 @@ public final class LessonSession implements SessionExtension {
       if (question.isPresent()) {
         checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
       }
-      if (position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t)).isPresent()) {
-        Checkpoints.leavePlan(lab);
-        texts.print(
-            context,
-            List.of(
-                "You skipped the task. The text below describes a run in which it was done.", ""));
+      Optional<ScreenPart.Task> task =
+          position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
+      if (task.isPresent()) {
+        new TaskSkip(player, cluster).run(context, task.get());
+        hints.skip(task.get().id());
       }
-      position.current(ScreenPart.Task.class).ifPresent(t -> hints.skip(t.id()));
+      position.nextPart();
       goOn(context);
     }
   }

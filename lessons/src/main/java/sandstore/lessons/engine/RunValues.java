@@ -16,8 +16,8 @@ import sandstore.lessons.script.ScreenPart;
 
 /**
  * The values of this run in a lesson's prose. Each value is computed when its part is first shown,
- * and then it stays the same: for {@code task}, for {@code back}, and after a resume. Threads may
- * share it.
+ * and then it stays the same: for {@code task} and for {@code back}. A restored task takes new
+ * values. Threads may share it.
  */
 final class RunValues {
   /** Computes nothing: a text that was shown without a value stays without it. */
@@ -39,8 +39,26 @@ final class RunValues {
 
   /** Forgets the values of a screen that starts again, since its cluster may be another one. */
   void begin(int screen) {
-    values.keySet().removeIf(key -> key.startsWith(place(screen)));
-    progress.forgetValues(lesson.id(), place(screen));
+    forget(place(screen));
+  }
+
+  /** Forgets the values of a screen from this part on, because its cluster was restored. */
+  void forgetFrom(int screen, int first) {
+    List<ScreenPart> parts = lesson.screens().get(screen).parts();
+    for (int part = 0; part < parts.size(); part++) {
+      if (part >= first) {
+        forget(place(screen) + part + "{");
+      }
+      if (parts.get(part) instanceof ScreenPart.Question question && question.when().isPresent()) {
+        forget(place(screen) + question.id() + "{");
+      }
+    }
+  }
+
+  private void forget(String prefix) {
+    if (values.keySet().removeIf(key -> key.startsWith(prefix))) {
+      progress.forgetValues(lesson.id(), prefix);
+    }
   }
 
   /** The part with its values; those that it has not shown before are computed by {@code now}. */
@@ -74,14 +92,14 @@ final class RunValues {
     return LessonTexts.mapReason(question, filled(place(screen) + question.id(), now));
   }
 
-  /** Hints with their values; those that they have not shown before are computed by {@code now}. */
-  List<String> hints(
-      int screen, String task, List<String> steps, Function<String, Optional<String>> now) {
-    return steps.stream().map(filled(place(screen) + task, now)).toList();
-  }
-
-  List<String> hints(int screen, String task, List<String> steps) {
-    return hints(screen, task, steps, KEPT);
+  /**
+   * A hint with the present values. They are not kept, because the cluster changes between hints.
+   */
+  String hint(String markdown, Function<String, Optional<String>> now) {
+    return lesson.takesValues()
+        ? Placeholders.fill(
+            markdown, brace -> now.apply(brace.expression()).map(RunValues::oneLine))
+        : markdown;
   }
 
   /** Screens count from 1, as learners see them. */
@@ -126,7 +144,18 @@ final class RunValues {
     keep(place(screen) + "task", task);
   }
 
-  /** The index of that task among the screen's parts; -1 if the learner has reached none. */
+  /** Keeps whether the lab has done a task, so that a later replay gives no credit for it. */
+  void keepSkipped(int screen, String task, boolean skipped) {
+    if (skipped != wasSkipped(screen, task)) {
+      keep(place(screen) + "skipped/" + task, String.valueOf(skipped));
+    }
+  }
+
+  boolean wasSkipped(int screen, String task) {
+    return Boolean.parseBoolean(values.get(place(screen) + "skipped/" + task));
+  }
+
+  /** The index of the reached task among the screen's parts; -1 if the learner has reached none. */
   int reachedTask(int screen) {
     String id = values.get(place(screen) + "task");
     return Iterables.indexOf(

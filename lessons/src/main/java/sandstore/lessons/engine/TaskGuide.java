@@ -97,7 +97,7 @@ final class TaskGuide {
     String check = openCheck(statuses);
     String line = line(check, view);
     boolean needsLeader =
-        !line.isEmpty() && (chosenLeader || line.matches("(kill|isolate) leader"));
+        !line.isEmpty() && (chosenLeader || line.matches("(.*; )?(kill|isolate) leader"));
     if (needsLeader && isElecting(view)) {
       return new Advice(obstacle, check, "");
     }

@@ -98,6 +98,12 @@ record TaskRestore(LessonPlayer player, LessonCluster cluster) {
     SolutionRun run = new SolutionRun(player.lab(), cluster.lesson(), player.folder());
     LessonPlace onScreen = run.upToScreen(from, target.screen());
     player.checks().beginAgain(target.screen());
+    for (ScreenPart part : player.position().now().parts().subList(0, target.part())) {
+      if (part instanceof ScreenPart.Task task
+          && player.values().wasSkipped(target.screen(), task.id())) {
+        player.checks().evaluator().skip(task.id());
+      }
+    }
     run.partsBetween(
         onScreen,
         target.part(),

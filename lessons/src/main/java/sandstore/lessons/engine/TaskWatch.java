@@ -53,6 +53,7 @@ final class TaskWatch {
   private long reachedAt = Long.MAX_VALUE;
   private boolean done;
   private boolean skipped;
+  private boolean begun;
 
   TaskWatch(ScreenPart.Task task, ClusterView begin) throws ConditionException {
     this.task = task;
@@ -82,9 +83,24 @@ final class TaskWatch {
   }
 
   boolean isBegun() {
-    return isOffPlan()
-        || lines.stream()
-            .anyMatch(l -> l.broken || (l.ticked && l.clause.kind() == NamedCondition.Kind.CHECK));
+    return begun || isOffPlan();
+  }
+
+  private static boolean isAction(Event event) {
+    return switch (event.getKindCase()) {
+      case FAULT_SET,
+          FAULT_CLEARED,
+          NODE_EXITED,
+          NODE_SPAWNED,
+          NODE_PAUSED,
+          BYTES_FLIPPED,
+          RPC_RELEASED,
+          CLOCK_CHANGED ->
+          true;
+      case ELECTION_STARTED -> event.getElectionStarted().getForced();
+      case OPERATION_INVOKED -> !event.getOperationInvoked().getKind().matches("stat|list|get");
+      default -> false;
+    };
   }
 
   void reach(ClusterView now) {
@@ -100,7 +116,8 @@ final class TaskWatch {
     }
   }
 
-  void onEvent(Event event) {
+  void onEvent(Event event, long order) {
+    begun |= order > reachedAt && isAction(event);
     guide.onEvent(event);
     Iterables.concat(lines, deadEnds).forEach(l -> l.watch.observe(event));
   }

@@ -18,6 +18,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.Learner;
+import sandstore.lessons.script.LearnersText;
 import sandstore.wire.NodeId;
 
 /** A slip costs neither the cluster, nor an answer, nor a second reading. */
@@ -50,7 +51,7 @@ final class RetryTaskTest {
       because: It has no majority.
       ```
       ```try id=write
-      Cut node3 off, and ask it for /left.
+      Cut node3 off, and ask it for /left. This is term {term}.
       check cut: faults.size() > 0
       step cut: isolate node3
       check tried: seen('OperationFailed', event.path == '/left') || seen('OperationUnknown', event.path == '/left')
@@ -128,6 +129,7 @@ final class RetryTaskTest {
         .endsWith("blue")
         .doesNotContain("new cluster", "introduction");
     assertThat(lab.view().leader().map(NodeView::id)).contains(NodeId.of(1));
+    assertThat(learner.types("task")).contains("term " + lab.view().term() + ".");
     solve();
   }
 
@@ -163,5 +165,24 @@ final class RetryTaskTest {
                     .doesNotContain("You said"));
     learner.types("retry; corrupt node2 /fable; get /fable copy --from node2");
     await().untilAsserted(() -> assertThat(learner.output()).contains("You said c. That is right"));
+  }
+
+  @Test
+  void aSpoiledTaskCanBeSkippedAndEarnsNoCredit() {
+    assertThat(learner.types("mkdir /left --at node1; skip")).contains("the lesson has done it");
+    assertThat(lab.view().faults()).isNotEmpty();
+    assertThat(learner.types("lesson submit work.zip; lesson grade work.zip --lessons ."))
+        .contains("0 of 1")
+        .doesNotContain("Remarks");
+  }
+
+  @Test
+  void aLessonWithoutSolutionsIsSkippedByItsSteps() throws IOException {
+    Files.writeString(home.resolve("packed.md"), LearnersText.of(LESSON));
+    assertThat(learner.types("lesson start packed.md --again; b; skip"))
+        .contains("the lesson has done it", "You said b");
+    assertThat(learner.types("lesson submit work.zip; lesson grade work.zip --lessons ."))
+        .containsPattern("0 of 1 +1 of 1")
+        .doesNotContain("Remarks");
   }
 }

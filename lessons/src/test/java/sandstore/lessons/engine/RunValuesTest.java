@@ -72,4 +72,16 @@ class RunValuesTest {
     assertThat(text(values.shown(1).get(0))).isEqualTo("The leader leads now.");
     assertThat(show(1, "node3")).isEqualTo("node3 leads now.");
   }
+
+  @Test
+  void aRestoredPartTakesNewValuesAlsoAfterAResume() {
+    show(0, "node1");
+    show(1, "node2");
+    values.keepSkipped(1, "task", true);
+    values.forgetFrom(1, 0);
+    values = new RunValues(lesson, LearnerProgress.in(home));
+    assertThat(show(0, "node3")).isEqualTo("node1 leads.");
+    assertThat(show(1, "node3")).isEqualTo("node3 leads now.");
+    assertThat(values.wasSkipped(1, "task")).isTrue();
+  }
 }

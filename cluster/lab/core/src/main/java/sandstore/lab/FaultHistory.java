@@ -32,6 +32,9 @@ public final class FaultHistory implements AutoCloseable {
   private final Cluster cluster;
   private final Deque<Change> changes = new ArrayDeque<>();
 
+  /** The order of the last event before the newest command of a user. */
+  private volatile long newestOrder = -1;
+
   private FaultHistory(Cluster cluster) {
     this.cluster = cluster;
   }
@@ -45,7 +48,10 @@ public final class FaultHistory implements AutoCloseable {
   void add(String command, String line, State before, CommandSource source) {
     if (source.access() == CommandSource.Access.CONFINED) {
       close();
-    } else if (!command.equals("undo")) {
+      return;
+    }
+    newestOrder = before.view().order();
+    if (!command.equals("undo")) {
       cluster.settleOwnEvents();
       push(new Change(command, line.strip(), before, State.of(cluster)));
     }
@@ -56,6 +62,11 @@ public final class FaultHistory implements AutoCloseable {
     if (changes.size() > KEPT) {
       changes.removeFirst();
     }
+  }
+
+  /** Whether a user has run a fault command, or undo, after the event of this order. */
+  public boolean hasCommandAfter(long order) {
+    return newestOrder >= order;
   }
 
   /** Removes and returns the newest change. */

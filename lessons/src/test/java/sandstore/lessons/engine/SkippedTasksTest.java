@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.lab.card.Card;
+import sandstore.lab.view.NodeView;
+import sandstore.lessons.Learner;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.wire.NodeId;
+
+/** A learner who does no task still reaches the end of a lesson. */
+@Tag("slow")
+final class SkippedTasksTest {
+  private static final int MAX_CARDS = 200;
+
+  @TempDir private Path home;
+
+  @Test
+  void eachTaskIsSkippedAfterAReturn() {
+    play("chunks", "lesson quit; lesson start chunks; skip");
+  }
+
+  @Test
+  void aLeaderThatWasKilledDuringATextLeadsAgain() {
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(home))) {
+      lab.showCards(true);
+      assertThat(new Learner(lab).types("lesson start election-restriction; kill node1; next"))
+          .contains("has restored the cluster");
+      assertThat(lab.view().leader().map(NodeView::id)).contains(NodeId.of(1));
+      assertThat(lab.card().kind()).isEqualTo(Card.Kind.TASK);
+    }
+  }
+
+  /** {@code -Dlessons=cap,lock} chooses lessons. */
+  static Stream<String> lessons() {
+    String chosen = System.getProperty("lessons", ".*").replace(',', '|');
+    return LessonCatalog.lessons().stream()
+        .filter(lesson -> !LessonTrial.needsIdleProcessors(lesson))
+        .map(Lesson::id)
+        .filter(id -> id.matches(chosen));
+  }
+
+  @Tag("prove")
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void eachTaskOfTheCourseIsSkippedAfterARetry(String id) {
+    play(id, "retry; skip");
+  }
+
+  private void play(String id, String atTask) {
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      lab.showCards(true);
+      lab.runOrThrow("lesson start " + id);
+      for (int cards = 0; cards < MAX_CARDS && !LessonSession.in(lab).isOver(); cards++) {
+        ScreenPart wanted = LessonSession.in(lab).wanted().orElse(null);
+        if (wanted instanceof ScreenPart.Task task && !task.guidance().unaided()) {
+          assertThat(learner.types(atTask))
+              .as("%s, %s", id, task.id())
+              .contains("the lesson has done it")
+              .doesNotContain("cannot go on");
+        } else {
+          assertThat(learner.types("skip"))
+              .as(lab.position())
+              .doesNotContain("cannot go on", "has restored");
+        }
+      }
+      assertThat(LessonSession.in(lab).isOver()).as(lab.position()).isTrue();
+    }
+  }
+}
