@@ -12,17 +12,20 @@ import java.util.stream.Stream;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.course.CourseMap;
 import sandstore.lessons.engine.FaultCommands;
 import sandstore.shell.line.FullScreen;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.command.WatchCommand;
+import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.ownraft.ExerciseViews;
+import sandstore.shell.view.screen.CardLayout;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.CommandBar;
 import sandstore.shell.view.terminal.LessonFollower;
@@ -42,10 +45,14 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
   private static final Pattern STARTS_LESSON =
       Pattern.compile("(?!.*(--json|--help|&))(lesson|puzzle)\\s+start\\b.*");
 
+  private static final Pattern STARTS_QUIZ =
+      Pattern.compile("(?!.*(--json|--help|&))(drill|review)\\b.*");
+
   @Override
   public Optional<Consumer<Host>> viewFor(String line, Size terminal) {
     boolean inPicture =
-        STARTS_LESSON.matcher(line).matches()
+        (STARTS_LESSON.matcher(line).matches()
+                || (STARTS_QUIZ.matcher(line).matches() && lab.host().isEmpty()))
             && fitsLesson(terminal)
             && !Files.exists(home.resolve(PLAIN_LESSONS));
     return inPicture
@@ -60,6 +67,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
   @Override
   public boolean wants(Reply.Result result) {
     return ExerciseViews.shows(result)
+        || CourseMap.in(result).isPresent()
         || (ScreenResult.of(result) instanceof ScreenResult.OpenView asked && !asked.once());
   }
 
@@ -70,6 +78,11 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public void show(Reply.Result result, Host host) {
+    Optional<CourseMap> course = CourseMap.in(result);
+    if (course.isPresent()) {
+      showCourse(course.get(), result.text(), host);
+      return;
+    }
     if (!(ScreenResult.of(result) instanceof ScreenResult.OpenView asked)) {
       ExerciseViews.show(ScreenResult.of(result), host.terminal()).forEach(host.scrollback());
       return;
@@ -81,10 +94,39 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
             && fitsLesson(host.terminal().getSize());
     open(
         host,
-        LessonFollower.viewFor(asked, lab.sidePanel()),
+        LessonFollower.viewFor(asked, lab.card()),
         asked.theme(),
         asked.ascii(),
         returnsToLesson ? "task" : "");
+  }
+
+  private void showCourse(CourseMap map, List<String> text, Host host) {
+    Terminal terminal = host.terminal();
+    if (!Frame.fits(sizeOf(terminal))) {
+      text.forEach(host.scrollback());
+      return;
+    }
+    CommandBar bar = new CommandBar(lab, terminal.getType(), host.readers(), host.scrollback());
+    Watch watch =
+        new Watch(
+            terminal,
+            MomentSource.of(lab),
+            Optional.of(bar),
+            options(terminal, ViewCatalog.FIRST, ""),
+            false);
+    watch.showOnly(map);
+    watch.run();
+  }
+
+  private static FrameSize sizeOf(Terminal terminal) {
+    Size size = terminal.getSize();
+    return new FrameSize(size.getColumns(), size.getRows());
+  }
+
+  private static ViewOptions options(Terminal terminal, String view, String theme) {
+    return ViewOptions.of(
+        ViewCatalog.named(view).name(),
+        ViewSettings.liveTheme(theme, terminal.getType(), System.getenv()));
   }
 
   /**
@@ -93,16 +135,17 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
    */
   private void open(Host host, String view, String theme, boolean ascii, String lessonLine) {
     Terminal terminal = host.terminal();
-    var options =
-        ViewOptions.of(
-            ViewCatalog.named(view).name(),
-            ViewSettings.liveTheme(theme, terminal.getType(), System.getenv()));
+    ViewOptions options = options(terminal, view, theme);
     CommandBar bar = new CommandBar(lab, terminal.getType(), host.readers(), host.scrollback());
     bar.showNotes(host.notes());
     bar.beforeLessonText(host.printTicks());
     ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
     if (!lessonLine.isEmpty()) {
       remember(false, host);
+      lab.columns(
+          () ->
+              Math.max(
+                  Frame.LEAST_WIDTH - 1, new CardLayout(sizeOf(terminal), true).replyColumns()));
       bar.playLesson(lessonLine, terminal.getSize().getColumns());
     }
     AutoCloseable announcements = lab.addReplyListener(bar.announcer());
@@ -119,6 +162,10 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
     } catch (Exception e) {
       Throwables.throwIfUnchecked(e);
       throw new IllegalStateException(e);
+    } finally {
+      if (!lessonLine.isEmpty()) {
+        lab.columns(() -> terminal.getSize().getColumns());
+      }
     }
     bar.unfinished().ifPresent(host.unfinished());
   }
@@ -137,11 +184,11 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public Optional<String> requiredView(Size terminal) {
-    SidePanel panel = lab.sidePanel();
+    Card card = lab.card();
     boolean fits =
         terminal.getColumns() >= Frame.LEAST_WIDTH && terminal.getRows() >= Frame.LEAST_HEIGHT;
-    return Optional.of("watch " + panel.view())
-        .filter(line -> fits && LessonFollower.mustBeWatched(panel));
+    return Optional.of("watch " + card.picture().view())
+        .filter(line -> fits && LessonFollower.mustBeWatched(card));
   }
 
   @Override

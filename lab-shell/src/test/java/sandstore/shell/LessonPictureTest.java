@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jline.terminal.Size;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lessons.course.CourseMap;
 import sandstore.shell.line.PromptDriver;
 
 /** Lessons open below the picture, and commands outlast a view. */
@@ -27,30 +29,35 @@ final class LessonPictureTest {
         PromptDriver screen = new PromptDriver(lab, folder, new LabViews(lab, folder))) {
       screen.types("lesson start no-such-lesson\r");
       await().until(screen::screen, text -> text.contains("refused") && text.contains("lab >"));
-      screen.types("lesson start first-hour\r");
-      screen.sees(": put --text hello /hello");
-      assertThat(screen.screen())
-          .contains("★ node1", "▶ Chunks", "first-hour 1/6", "more lines: press Enter");
-      screen.types("\t\r");
-      screen.sees("/hello #0");
+      Sums.in(folder);
+      screen.types("lesson start sums.md\r");
+      screen.sees("type the letter and Enter");
       screen.types("\033OQ");
-      screen.sees("first-hour 1/6 >");
+      screen.sees("sums 1/2 ? >");
       assertThat(new LabViews(lab, folder).viewFor("lesson start sums.md", Size.of(80, 24)))
           .isEmpty();
+
       screen.types("watch\r");
       screen.sees("F2 plain prompt");
-      screen.types("next\r");
-      screen.sees("more lines: press Enter");
-      screen.sees(": next");
-      screen.types("\r");
-      screen.sees("The store cuts a file");
-      assertThat(lab.position())
-          .as("Enter turned the page, and ran nothing")
-          .isEqualTo("first-hour 1/6");
       assertThat(new LabViews(lab, folder).viewFor("lesson start sums.md", Size.of(80, 24)))
           .isPresent();
       screen.types("lesson quit\r");
+      screen.sees("left sums");
       await().until(screen::screen, text -> !text.contains("F2 plain prompt"));
+    }
+  }
+
+  @Test
+  void theCourseMapStartsTheDrillAsCards() throws IOException {
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder));
+        PromptDriver screen = new PromptDriver(lab, folder, new LabViews(lab, folder))) {
+      List<String> lines =
+          CourseMap.of(lab.home(), folder).items().stream().map(CourseMap.Item::line).toList();
+      screen.types("course\r");
+      screen.sees("Course map");
+      screen.types("k".repeat(lines.size() - lines.indexOf("drill")) + "\r");
+      screen.sees("type the letter and Enter");
+      assertThat(screen.screen()).contains("You are node").doesNotContain("PgDn");
     }
   }
 

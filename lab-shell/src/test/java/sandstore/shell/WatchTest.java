@@ -149,30 +149,25 @@ class WatchTest {
   }
 
   @Test
-  void aLessonIsBesideTheViewAndPlayedFromItsCommandLine() throws IOException {
+  void aLessonIsPlayedFromTheCommandLineOfAnyView() throws IOException {
     Sums.in(home);
     types("lesson start sums.md\r");
     sees("What is one and one?");
     types("watch overview\r");
-    sees("No cluster is up.");
-    sees("z shows the lesson");
-    types("z");
-    sees("sums 1/2 ?");
+    sees("type the letter and Enter");
     sees("First of all.");
-    types(":");
-    sees("Esc closes");
     types("a\r");
-    sees("You said a. That is right:");
+    sees("So it is.");
     sees(": next");
-    types("\t\r");
+    types(":\t\r");
     sees("Do something.");
-    sees("led");
     types("hint\r");
     sees("Think.");
     types(ESCAPE);
-    await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
+    sees("q leave");
     types("q");
     sees("sums 2/2 > up raft");
+    sees("Do something.");
   }
 
   @Test
@@ -203,26 +198,6 @@ class WatchTest {
   }
 
   @Test
-  void aLetterAnswersInAViewAndThePromptShowsTheSameScreenAfterwards() throws IOException {
-    Sums.in(home);
-    types("lesson start sums.md\r");
-    sees("What is one and one?");
-    types("watch overview\r");
-    sees("z shows the lesson");
-    types("z");
-    sees("First of all.");
-    types("a\r");
-    sees(": next");
-    types(":\t\r");
-    sees("Do something.");
-    types(ESCAPE);
-    await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
-    types("q");
-    sees("sums 2/2 >");
-    sees("Do something.");
-  }
-
-  @Test
   void aCopiedFullStopIsDroppedFromASuggestionAndElseNamed() throws IOException {
     types("help kill.\r");
     sees("leave out the full stop");
@@ -247,24 +222,24 @@ class WatchTest {
     types("kill leader\r");
     sees("do this step in the view");
     types("\t\r");
-    sees("z shows the lesson");
+    sees("q leave");
     types(":");
     sees(": up raft");
     types("kill leader\r");
     sees("refused: no cluster is up");
     types(ESCAPE);
-    await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
+    sees("q leave");
     types("q");
     sees("sums 2/2 >");
   }
 
   @Test
-  void aVerdictComesToTheFrontOfASmallScreen() throws IOException {
+  void aViewFollowsAnAnswerFromElsewhere() throws IOException {
     Sums.in(home);
     types("lesson start sums.md; watch overview\r");
-    sees("z shows the lesson");
+    sees("q leave");
     lab.run("a", reply -> {});
-    sees("You said a");
+    sees("So it is.");
     types("q");
     sees("> next");
   }

@@ -2,7 +2,7 @@ package sandstore.shell.line;
 
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
@@ -107,7 +107,7 @@ final class EventNews implements AutoCloseable {
    */
   private boolean distractsFromLesson(Event event) {
     String position = EventImportance.of(event) == EventImportance.NOTE ? lab.position() : "";
-    return position.endsWith(SidePanel.PREPARING)
+    return position.endsWith(Card.PREPARING)
         || (!position.isEmpty()
             && switch (event.getKindCase()) {
               case PEER_SUSPECTED,

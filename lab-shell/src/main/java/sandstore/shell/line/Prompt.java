@@ -114,7 +114,7 @@ public final class Prompt {
 
   private String suggestion(boolean atPrompt) {
     Optional<String> watch = atPrompt ? views.requiredView(terminal.getSize()) : Optional.empty();
-    return watch.orElseGet(() -> lab.sidePanel().suggestion());
+    return watch.orElseGet(() -> lab.card().suggestion());
   }
 
   /** Asks a new user this question after the welcome. */

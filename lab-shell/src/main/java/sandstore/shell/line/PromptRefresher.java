@@ -70,13 +70,13 @@ final class PromptRefresher implements AutoCloseable {
     }
     ClusterView now = lab.view();
     List<Object> before = inputs;
-    inputs = List.of(now.order(), now.topology(), lab.position(), lab.sidePanel().suggestion());
+    inputs = List.of(now.order(), now.topology(), lab.position(), lab.card().suggestion());
     if (!shown.isEmpty() && inputs.equals(before)) {
       return;
     }
     String prompt = PromptText.of(lab.position(), now);
     var line = StatusText.of(now, output.columns());
-    String looks = prompt + line.toAnsi() + lab.sidePanel().suggestion();
+    String looks = prompt + line.toAnsi() + lab.card().suggestion();
     if (!looks.equals(shown)) {
       output.state(prompt, line);
       shown = looks;

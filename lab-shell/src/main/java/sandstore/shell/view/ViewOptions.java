@@ -1,12 +1,9 @@
 package sandstore.shell.view;
 
 import com.google.common.collect.Sets;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.SidePanel;
 import sandstore.lab.card.Card;
-import sandstore.lab.card.CardPicture;
 import sandstore.shell.view.draw.Theme;
 
 /**
@@ -18,7 +15,6 @@ import sandstore.shell.view.draw.Theme;
  * @param down rows from the cursor to the newest row
  * @param filter shows only events with this word; empty = all
  * @param flags those that are on
- * @param paneUp rows that a lesson's text is scrolled up from where it was shown
  * @param as shows what this node believes; empty = what the lab knows
  */
 public record ViewOptions(
@@ -28,7 +24,6 @@ public record ViewOptions(
     int down,
     String filter,
     Set<Flag> flags,
-    int paneUp,
     String as,
     Theme theme,
     Interaction interaction) {
@@ -68,7 +63,7 @@ public record ViewOptions(
   }
 
   public static ViewOptions of(String view, Theme theme) {
-    return new ViewOptions(view, Mode.LOOKING, 0, 0, "", Set.of(), 0, "", theme, Interaction.NONE);
+    return new ViewOptions(view, Mode.LOOKING, 0, 0, "", Set.of(), "", theme, Interaction.NONE);
   }
 
   public boolean frozen() {
@@ -92,23 +87,21 @@ public record ViewOptions(
   public ViewOptions withView(String view) {
     Set<Flag> kept =
         Set.copyOf(Sets.intersection(flags, Set.of(Flag.ROUTINE, Flag.REPLAY, Flag.IN_MEMORY)));
-    return new ViewOptions(view, mode, frozenAt, 0, filter, kept, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, 0, filter, kept, as, theme, interaction);
   }
 
   public ViewOptions with(Mode mode) {
-    return new ViewOptions(
-        view, mode, frozenAt, down, filter, flags, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, as, theme, interaction);
   }
 
   public ViewOptions with(Theme theme) {
-    return new ViewOptions(
-        view, mode, frozenAt, down, filter, flags, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, as, theme, interaction);
   }
 
   public ViewOptions with(Flag flag, boolean on) {
     Set<Flag> one = Set.of(flag);
     Set<Flag> now = Set.copyOf(on ? Sets.union(flags, one) : Sets.difference(flags, one));
-    return new ViewOptions(view, mode, frozenAt, down, filter, now, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, down, filter, now, as, theme, interaction);
   }
 
   /** Freezes a live view at this moment. */
@@ -117,26 +110,21 @@ public record ViewOptions(
   }
 
   public ViewOptions frozenAt(long order) {
-    return new ViewOptions(view, mode, order, down, filter, flags, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, order, down, filter, flags, as, theme, interaction);
   }
 
   /** Moves the cursor to this row. Negative numbers count as 0. */
   public ViewOptions at(int row) {
     return new ViewOptions(
-        view, mode, frozenAt, Math.max(0, row), filter, flags, paneUp, as, theme, interaction);
+        view, mode, frozenAt, Math.max(0, row), filter, flags, as, theme, interaction);
   }
 
   public ViewOptions filtering(String word) {
-    return new ViewOptions(view, mode, frozenAt, 0, word, flags, paneUp, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, 0, word, flags, as, theme, interaction);
   }
 
   public ViewOptions as(String node) {
-    return new ViewOptions(
-        view, mode, frozenAt, down, filter, flags, paneUp, node, theme, interaction);
-  }
-
-  public ViewOptions paneUp(int up) {
-    return new ViewOptions(view, mode, frozenAt, down, filter, flags, up, as, theme, interaction);
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, node, theme, interaction);
   }
 
   public @Nullable Selection selection() {
@@ -170,17 +158,7 @@ public record ViewOptions(
     return interacting(new Interaction(selection(), interaction.command(), notice, card));
   }
 
-  /** Sets the notice and the highlighted part for one frame. */
-  public ViewOptions showing(String notice, SidePanel.Focus focus) {
-    return showing(
-        notice,
-        Card.NONE.toBuilder()
-            .picture(
-                new CardPicture("", Set.of(), CardPicture.Part.named(focus.word()), List.of(), 0))
-            .build());
-  }
-
   private ViewOptions interacting(Interaction next) {
-    return new ViewOptions(view, mode, frozenAt, down, filter, flags, paneUp, as, theme, next);
+    return new ViewOptions(view, mode, frozenAt, down, filter, flags, as, theme, next);
   }
 }

@@ -18,7 +18,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.SessionExtension;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -186,8 +186,8 @@ class PromptTest {
     }
 
     @Override
-    public SidePanel sidePanel() {
-      return new SidePanel(position(), "", "", line, List.of());
+    public Card card() {
+      return Card.builder(Card.Kind.TEXT, position()).suggestion(line).build();
     }
 
     @Override

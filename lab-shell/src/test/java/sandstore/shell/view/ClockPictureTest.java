@@ -8,13 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sandstore.lab.SidePanel;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.screen.KeyActions;
-import sandstore.shell.view.screen.SplitScreen;
 
 /** What the views show, and what their keys do, while the cluster's clock is stopped or slow. */
 final class ClockPictureTest {
@@ -33,8 +31,7 @@ final class ClockPictureTest {
 
   private static String draw(Scene scene, ViewOptions options, int below) {
     return String.join(
-        "\n",
-        Frame.draw(new FrameSize(80, 24), scene.now(), options, below, SidePanel.NONE).lines());
+        "\n", Frame.draw(new FrameSize(80, 24), scene.now(), options, below).lines());
   }
 
   private static String draw(Scene scene, String keys) {
@@ -132,7 +129,7 @@ final class ClockPictureTest {
   @ValueSource(ints = {3, 5})
   void eachMessageCanBePickedAboveALesson(int nodes) {
     Scene scene = Stories.stopped(nodes);
-    int lesson = SplitScreen.lessonRows(24, true, false);
+    int lesson = 8; // the rows of a card
     assertThat(draw(scene, press(scene, ""), lesson))
         .contains("▸append entry 5", "┆t1┆", "N next", "node1 appends entry 5");
     ViewOptions options = press(scene, "m");

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPicture;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
@@ -32,8 +34,7 @@ final class CombinedViewTest {
   }
 
   private static String draw(Scene scene, ViewOptions options) {
-    return String.join(
-        "\n", Frame.draw(new FrameSize(80, 24), scene.now(), options, 0, SidePanel.NONE).lines());
+    return String.join("\n", Frame.draw(new FrameSize(80, 24), scene.now(), options, 0).lines());
   }
 
   @ParameterizedTest
@@ -153,15 +154,20 @@ final class CombinedViewTest {
       for (int i = 0; i < frames; i++) {
         options =
             KeyActions.press(options, keys.get(random.nextInt(keys.size())), scene.now())
-                .showing("", List.of(SidePanel.Focus.values()).get(i % 5));
+                .showing(
+                    "",
+                    Card.NONE.toBuilder()
+                        .picture(
+                            new CardPicture(
+                                "",
+                                Set.of(),
+                                Stream.of(CardPicture.Part.values()).skip(i % 5).findFirst(),
+                                List.of(),
+                                0))
+                        .build());
         FrameSize size = new FrameSize(60 + random.nextInt(100), 16 + random.nextInt(35));
         assertThat(
-                Frame.draw(
-                        size,
-                        scene.now(),
-                        options,
-                        random.nextInt(size.rows() / 2 + 1),
-                        SidePanel.NONE)
+                Frame.draw(size, scene.now(), options, random.nextInt(size.rows() / 2 + 1))
                     .lines()
                     .get(1))
             .containsAnyOf("leads", "no leader", "both claim to lead");

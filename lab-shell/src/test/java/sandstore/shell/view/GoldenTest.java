@@ -12,14 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.view.SafetySetting;
-import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
-import sandstore.shell.view.screen.Frame;
+import sandstore.shell.view.screen.CardScreen;
 
 /**
  * Whole screens as text. After a change that is meant, {@code mvn test -Dgolden=write
@@ -54,15 +53,10 @@ class GoldenTest {
     all.add(Arguments.of("shared", "chunks", "80x24", "unicode"));
     all.add(Arguments.of("shared", "chunks", "120x24", "unicode"));
     all.add(Arguments.of("client", "messages", "80x24", "unicode"));
-    all.add(Arguments.of("end", "overview", "80x24", "swapped"));
     all.add(Arguments.of("unsafe", "overview", "80x24", "dark"));
     all.add(Arguments.of("calm", "overview", "50x12", "unicode"));
-    all.add(Arguments.of("lesson", "overview", "80x24", "unicode"));
-    all.add(Arguments.of("lesson", "overview", "80x24", "swapped"));
-    all.add(Arguments.of("lesson", "overview", "90x50", "unicode"));
-    all.add(Arguments.of("lesson", "overview", "120x40", "unicode"));
-    all.add(Arguments.of("lesson", "log", "120x24", "up"));
-    all.add(Arguments.of("lesson", "log", "200x60", "ascii"));
+    all.add(Arguments.of("lesson", "all", "80x24", "unicode"));
+    all.add(Arguments.of("lesson", "log", "140x45", "ascii"));
     ViewCatalog.ALL.forEach(v -> all.add(Arguments.of("calm", v.name(), "80x24", "signs")));
     all.add(Arguments.of("calm", "overview", "80x24", "keys"));
     for (String view : List.of("overview", "log", "messages", "chunks", "events")) {
@@ -98,19 +92,12 @@ class GoldenTest {
     FrameSize frameSize = FrameSize.of(size);
     ViewOptions options = ViewOptions.of(view, Theme.named(look).orElse(Theme.DARK));
     options =
-        look.equals("swapped")
-            ? options.with(Flag.SWAPPED, true)
-            : look.equals("up") ? options.paneUp(5) : options;
-    options =
         options.with(
             look.equals("signs") ? Mode.LEGEND : look.equals("keys") ? Mode.KEYS : Mode.LOOKING);
-    SidePanel panel =
-        story.equals("lesson")
-            ? Stories.lesson()
-            : story.equals("end") ? Stories.lessonEnd() : SidePanel.NONE;
-    Canvas frame = Frame.draw(frameSize, scene(story).now(), options, 0, panel);
+    Card card = story.equals("lesson") ? Stories.task() : Card.NONE;
+    Canvas frame = CardScreen.still(frameSize, scene(story).now(), options.showing("", card));
     return switch (look) {
-      case "unicode", "swapped", "up", "signs", "keys" -> frame.lines();
+      case "unicode", "signs", "keys" -> frame.lines();
       case "ascii" -> frame.inAscii().lines();
       default -> frame.ansi(options.theme()).stream().map(l -> l.replace("\u001b", "ESC")).toList();
     };
@@ -122,7 +109,7 @@ class GoldenTest {
       case "seven" -> Stories.crowd(7);
       case "fifteen" -> Stories.crowd(15);
       case "client" -> Stories.clientCall();
-      case "calm", "lesson", "end" -> Stories.calm();
+      case "calm", "lesson" -> Stories.calm();
       case "election" -> Stories.election();
       case "partition" -> Stories.partition();
       case "shared" -> Stories.shared();

@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sandstore.lab.SidePanel;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
@@ -17,8 +16,7 @@ import sandstore.shell.view.storage.ChunkRows;
 /** The picture shows what a fault does to the user's data, also at 80x24. */
 final class HarmFirstTest {
   private static List<String> lines(Scene scene, String view) {
-    return Frame.draw(
-            new FrameSize(80, 24), scene.now(), ViewOptions.of(view, Theme.DARK), 0, SidePanel.NONE)
+    return Frame.draw(new FrameSize(80, 24), scene.now(), ViewOptions.of(view, Theme.DARK), 0)
         .lines();
   }
 

@@ -1,11 +1,8 @@
 package sandstore.shell.view;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import sandstore.lab.SidePanel;
-import sandstore.lab.SidePanel.Kind;
-import sandstore.lab.SidePanel.Piece;
+import sandstore.lab.card.Card;
 import sandstore.proto.HeldFate;
 
 /** What the golden frames show. */
@@ -86,35 +83,19 @@ public final class Stories {
   }
 
   /** A lesson in the middle of a task. */
-  static SidePanel lesson() {
-    return new SidePanel(
-        "elections 2/4",
-        "Two nodes fall silent",
-        "overview",
-        "kill node1 node2",
-        List.of(
-            new Piece(
-                Kind.PROSE,
-                "You are about to kill `node1` and `node2`. They **cannot** say goodbye. The other"
-                    + " three will know only that a bar has filled."),
-            new Piece(Kind.TYPED, "`elect node1`"),
-            new Piece(Kind.LOOK, "The bar beside each follower is how long it heard nothing."),
-            new Piece(Kind.QUESTION, "How many votes will the next leader have?"),
-            new Piece(Kind.GRADED, "You said c. That is right.\n\nDead or cut off: who can tell?"),
-            new Piece(Kind.TASK, "Kill node1 and node2. Then take your hands off the keys."),
-            new Piece(Kind.TICKED, "two dead"),
-            new Piece(Kind.OPEN, "new leader"),
-            new Piece(Kind.BROKEN, "two leaders"),
-            new Piece(Kind.HINT, "One command can name both nodes."),
-            new Piece(Kind.ONWARD, "`hint` helps, a step at a time")));
-  }
-
-  /** The end of a lesson, with more closing text than a small pane shows. */
-  static SidePanel lessonEnd() {
-    List<Piece> pieces = new ArrayList<>(lesson().pieces().subList(0, 2));
-    pieces.add(new Piece(Kind.PROSE, "The conclusion comes first."));
-    IntStream.rangeClosed(1, 20).forEach(i -> pieces.add(new Piece(Kind.PROSE, "Summary " + i)));
-    return new SidePanel("elections done", "The end", "overview", "", pieces);
+  public static Card task() {
+    return Card.builder(Card.Kind.TASK, "elections 2/4")
+        .title("Two nodes fall silent")
+        .place(7, 20)
+        .back("back")
+        .suggestion("kill node1 node2")
+        .text(
+            "Kill `node1` and `node2`. They **cannot** say goodbye. The other three will know only that a bar has filled.")
+        .checklist(
+            List.of(
+                new Card.Tick(Card.TickState.TICKED, "two dead"),
+                new Card.Tick(Card.TickState.OPEN, "new leader")))
+        .build();
   }
 
   /** A client's call to the leader, a call of the leader to itself, and the outcome. */

@@ -24,7 +24,6 @@ import sandstore.ChangingFiles;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
-import sandstore.lab.SidePanel;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.record.Recording;
 import sandstore.lab.view.NodeView;
@@ -141,8 +140,7 @@ final class ViewTruthTest {
   }
 
   private static Canvas draw(Moment moment, String view) {
-    return Frame.draw(
-        new FrameSize(260, 130), moment, ViewOptions.of(view, Theme.DARK), 0, SidePanel.NONE);
+    return Frame.draw(new FrameSize(260, 130), moment, ViewOptions.of(view, Theme.DARK), 0);
   }
 
   /** The sign that each chunk file calls for, by the name of its chunk. */
@@ -243,9 +241,7 @@ final class ViewTruthTest {
 
   /** The frame is tall enough for all events since the last entry. */
   private static Stream<MatchResult> shown(Moment moment, String view, String pattern) {
-    Canvas frame =
-        Frame.draw(
-            new FrameSize(200, 900), moment, ViewOptions.of(view, Theme.DARK), 0, SidePanel.NONE);
+    Canvas frame = Frame.draw(new FrameSize(200, 900), moment, ViewOptions.of(view, Theme.DARK), 0);
     return Pattern.compile(pattern).matcher(String.join("\n", frame.lines())).results();
   }
 }

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 
 /**
  * Everything that a learner can start, with its progress. All texts are plain text.
@@ -15,7 +18,8 @@ import java.util.stream.Stream;
  * @param sections none is empty
  * @param selected the id of the item to continue with
  */
-public record CourseMap(List<Section> sections, String selected) {
+public record CourseMap(List<Section> sections, String selected)
+    implements ScreenResult.OfExtension {
   /** The kind of the result of the command {@code course}. */
   public static final String KIND = "course";
 
@@ -151,5 +155,12 @@ public record CourseMap(List<Section> sections, String selected) {
     return fields.get(name) instanceof List<?> list
         ? list.stream().map(item -> (Map<?, ?>) item)
         : Stream.empty();
+  }
+
+  /** The map in a reply of the command {@code course}, also if that comes from another process. */
+  public static Optional<CourseMap> in(Reply.Result result) {
+    return ScreenResult.of(result) instanceof CourseMap map
+        ? Optional.of(map)
+        : result.kind().equals(KIND) ? Optional.of(fromFields(result.fields())) : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.lessons.engine;
 
+import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -46,6 +49,9 @@ public final class LessonTrial {
       return problem.isEmpty();
     }
   }
+
+  private static final Pattern NEEDS_A_PROCESS =
+      Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
 
   private static final int USUAL_NODES = 3;
   private static final String UNDO_ALL = "heal; start all";
@@ -130,6 +136,17 @@ public final class LessonTrial {
         });
   }
 
+  /**
+   * The solutions of a built-in lesson, card by card. The function makes the observer for the lab
+   * of this path.
+   */
+  public Walk cards(Lesson lesson, Function<Lab, CardRun.CardObserver> observer) {
+    return walk(
+        lesson,
+        "cards",
+        (home, lab, onIdle) -> new CardRun(lab, lesson, observer.apply(lab)).play());
+  }
+
   /** The lesson with one wrong move in each task; see {@link DetourRun}. */
   public Walk detours(Lesson lesson, long seed) {
     String name = "detours, seed " + seed;
@@ -169,11 +186,22 @@ public final class LessonTrial {
    * The users of {@code users start} give up after one second, so other clusters would overload
    * them for real.
    */
-  static boolean needsIdleProcessors(Lesson lesson) {
+  public static boolean needsIdleProcessors(Lesson lesson) {
     return lesson.screens().stream()
         .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
         .flatMap(typing -> typing.lines().stream())
         .anyMatch(line -> line.text().contains("users start"));
+  }
+
+  /** Whether a line of the lesson pauses a node, cuts its power, or uses its log file. */
+  public static boolean needsProcesses(Lesson lesson) {
+    return Streams.concat(
+            lesson.ways().stream().flatMap(way -> way.lines().stream()),
+            lesson.puzzle().stream().flatMap(puzzle -> puzzle.setup().stream()),
+            lesson.screens().stream()
+                .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
+                .flatMap(typing -> typing.lines().stream()))
+        .anyMatch(line -> NEEDS_A_PROCESS.matcher(line.text()).find());
   }
 
   private Walk walk(Lesson lesson, String name, Steps steps) {

@@ -21,11 +21,6 @@ import sandstore.TestNodes;
 class LessonsWithLoadTest {
   @TempDir private Path scratch;
 
-  @Test
-  void solutionsPass() throws Exception {
-    play(false);
-  }
-
   @RepeatedTest(10)
   @Tag("prove")
   void solutionsPassTenTimes() throws Exception {

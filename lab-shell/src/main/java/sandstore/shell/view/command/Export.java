@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import javax.imageio.ImageIO;
-import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Markup;
@@ -73,7 +72,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   private Canvas frame(long nanos) {
     long order = TimeSteps.orderAt(timeline, nanos);
     Moment moment = new Moment(timeline.viewAt(order), timeline, order, nanos, false);
-    return Frame.draw(size, moment, options, 0, SidePanel.NONE);
+    return Frame.draw(size, moment, options, 0);
   }
 
   /**

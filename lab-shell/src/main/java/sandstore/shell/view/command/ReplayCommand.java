@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jline.terminal.Terminal;
-import sandstore.lab.SidePanel;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Questions;
 import sandstore.lab.record.Recording;
@@ -63,9 +62,7 @@ public final class ReplayCommand {
   public void once(PrintStream out, String size, boolean ascii) {
     Moment moment = RecordingPlayer.moment(recording, place());
     ViewOptions options = ViewSettings.options(view, "");
-    Frame.draw(FrameSize.of(size), moment, options, 0, SidePanel.NONE)
-        .lines(ascii)
-        .forEach(out::println);
+    Frame.draw(FrameSize.of(size), moment, options, 0).lines(ascii).forEach(out::println);
   }
 
   /**

@@ -11,7 +11,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSession;
 import sandstore.lab.Rights;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.reply.PlainSentences;
@@ -20,6 +20,7 @@ import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.screen.CardScreen;
 import sandstore.shell.view.screen.Frame;
 
 /**
@@ -79,10 +80,10 @@ public final class WatchCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) {
-    SidePanel panel = context.lab().sidePanel();
+    Card card = context.lab().card();
     boolean named = !view.isEmpty();
     context.lab().cluster().ifPresent(cluster -> cluster.survey().refresh());
-    String shown = view.isEmpty() ? panel.view() : view;
+    String shown = view.isEmpty() ? card.picture().view() : view;
     view = ViewCatalog.named(shown.isEmpty() ? "overview" : shown).name();
     FrameSize frameSize = FrameSize.of(size == null ? USUAL_SIZE : size);
     String look = theme == null ? "" : theme;
@@ -90,7 +91,8 @@ public final class WatchCommand implements LabCommand {
     Moment moment = Moment.live(context.lab());
     Map<String, Object> fields =
         new ScreenResult.OpenView(view, named, once, ascii, look, size != null).toFields();
-    List<String> lines = Frame.draw(frameSize, moment, options, 0, panel).lines(ascii);
+    List<String> lines =
+        CardScreen.still(frameSize, moment, options.showing("", card)).lines(ascii);
     fields.put("lines", lines);
     fields.put(PlainSentences.FIELD, sentences(moment, view));
     context.result(ScreenResult.OpenView.KIND, fields, lines);
@@ -116,7 +118,8 @@ public final class WatchCommand implements LabCommand {
       return sentences(moment, view);
     }
     ViewOptions options = ViewSettings.options(view, asked.theme());
-    return Frame.draw(new FrameSize(columns - 1, USUAL_ROWS), moment, options, 0, lab.sidePanel())
+    return CardScreen.still(
+            new FrameSize(columns - 1, USUAL_ROWS), moment, options.showing("", lab.card()))
         .lines(asked.ascii());
   }
 }

@@ -1,7 +1,8 @@
 package sandstore.shell.view.screen;
 
 import java.util.Locale;
-import sandstore.lab.SidePanel;
+import java.util.Optional;
+import sandstore.lab.card.CardSketch;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.View;
@@ -10,6 +11,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.combined.ClockPane;
 import sandstore.shell.view.combined.OfferedActions;
+import sandstore.shell.view.combined.SketchPicture;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Ink;
@@ -24,39 +26,34 @@ public final class Frame {
 
   private Frame() {}
 
+  /** Whether a view can be drawn in this size. */
+  public static boolean fits(FrameSize size) {
+    return size.columns() >= LEAST_WIDTH && size.rows() >= LEAST_HEIGHT;
+  }
+
   /**
    * Draws the screen.
    *
    * @param below rows at the bottom that the caller draws, instead of the keys; 0 = none
-   * @param lesson the text of a lesson, beside the view
    */
-  public static Canvas draw(
-      FrameSize size, Moment moment, ViewOptions options, int below, SidePanel lesson) {
+  public static Canvas draw(FrameSize size, Moment moment, ViewOptions options, int below) {
     int width = size.columns();
     int height = size.rows();
     Canvas canvas = new Canvas(Math.max(1, width), Math.max(1, height));
-    if (width < LEAST_WIDTH || height < LEAST_HEIGHT) {
+    if (!fits(size)) {
       tooSmall(canvas, width, height);
       return canvas;
     }
     StatusBar.draw(canvas.part(0, 0, width, 1), moment, options);
     View view = ViewCatalog.named(options.view());
     Canvas whole = canvas.part(0, 1, width, height - 1 - Math.max(1, below));
-    Canvas body = whole;
-    boolean either = !lesson.isEmpty() && SplitScreen.fitsOnePaneOnly(width, height);
-    if (!lesson.isEmpty()) {
-      SplitScreen parts = SplitScreen.of(whole, either, options.has(Flag.SWAPPED));
-      LessonPane.draw(parts.lesson(), lesson, options, either);
-      body = parts.picture();
-    }
-    if (moment.view().topology().isEmpty()) {
-      drawEmpty(body, moment.live() || options.frozen());
-    } else if (body.width() > 0) {
-      // If z swaps view and lesson, it does not swap the panes of the view.
-      view.draw(
-          ClockPane.draw(body, moment, options),
-          moment,
-          either ? options.with(Flag.SWAPPED, false) : options);
+    Optional<CardSketch> sketch = options.card().picture().sketch();
+    if (sketch.isPresent()) {
+      SketchPicture.draw(whole, sketch.get());
+    } else if (!moment.view().topology().isEmpty()) {
+      view.draw(ClockPane.draw(whole, moment, options), moment, options);
+    } else if (options.card().isEmpty() && !options.has(Flag.GUIDED)) {
+      drawEmpty(whole, moment.live() || options.frozen());
     }
     if (options.help()) {
       ViewHelp.draw(whole, view, options.mode() == ViewOptions.Mode.LEGEND);

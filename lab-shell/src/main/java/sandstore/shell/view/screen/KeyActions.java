@@ -16,7 +16,6 @@ import sandstore.shell.view.combined.OfferedActions;
 
 /** What each key does. A pure function from the old options to the new ones. */
 public final class KeyActions {
-  private static final int PANE_STEP = 5;
 
   private KeyActions() {}
 
@@ -77,8 +76,6 @@ public final class KeyActions {
     return switch (c) {
       case 'q' -> options.with(Mode.LEAVING);
       case '?' -> options.with(Mode.LEGEND);
-      case '[' -> options.paneUp(options.paneUp() + PANE_STEP);
-      case ']' -> options.paneUp(options.paneUp() - PANE_STEP);
       case 'z' -> options.with(Flag.SWAPPED, !options.has(Flag.SWAPPED));
       case 'b' -> options.with(Flag.ROUTINE, !options.has(Flag.ROUTINE));
       case 'T' -> options.with(options.theme().next());

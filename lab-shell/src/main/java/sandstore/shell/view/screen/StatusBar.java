@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.QuorumState;
@@ -41,6 +42,12 @@ final class StatusBar {
 
   static void draw(Canvas bar, Moment moment, ViewOptions options) {
     bar.row(0, ' ', Ink.BAR);
+    Card card = options.card();
+    if (card.picture().sketch().isPresent()
+        || (!card.isEmpty() && moment.view().topology().isEmpty())) {
+      bar.text(1, 0, "Sandstore Lab", Ink.BAR_STRONG); // the card is about no running cluster
+      return;
+    }
     String clock = clock(moment, options);
     String state = state(moment, options, !clock.isEmpty());
     int right = bar.width() - Math.max(1, clock.length());
@@ -79,6 +86,7 @@ final class StatusBar {
     InvariantSummary invariants = InvariantSummary.of(view);
     QuorumState quorum = QuorumState.of(view);
     BarField alerts = alerts(moment, options);
+    boolean asks = options.card().asks(); // a judgement of the cluster could give the answer away
     int nodes = view.nodes().size();
     List<BarField> fields = List.of();
     for (Verbosity verbosity : Verbosity.values()) {
@@ -95,9 +103,9 @@ final class StatusBar {
                       Ink.BAR_STRONG),
                   leaders(view.leaders()),
                   new BarField(withTerm ? "term " + view.leaderTerm() : "", Ink.BAR),
-                  quorum(quorum, verbosity),
+                  asks ? new BarField("", Ink.BAR) : quorum(quorum, verbosity),
                   new BarField(
-                      invariants.text(),
+                      asks ? "" : invariants.text(),
                       invariants.broken() || invariants.unknown() ? Ink.BAR_WARN : Ink.BAR),
                   new BarField(SafetySetting.words(view), Ink.BAR_BAD),
                   alerts)
@@ -138,6 +146,9 @@ final class StatusBar {
 
   private static BarField alerts(Moment moment, ViewOptions options) {
     String faults = FaultSummary.of(moment.view());
+    if (options.card().asks()) {
+      return new BarField(faults.isEmpty() ? "" : "! " + faults, Ink.BAR_WARN);
+    }
     // The first view lists the problems in its next line.
     if (options.view().equals(ViewCatalog.FIRST) && !faults.isEmpty()) {
       return new BarField("! " + faults, Ink.BAR_WARN);
@@ -159,6 +170,9 @@ final class StatusBar {
     }
     if (!options.frozen()) {
       return as + (!moment.live() ? played(moment) : showsClock ? "" : "● live ");
+    }
+    if (options.frozenAt() == options.card().picture().moment()) {
+      return as + "◂ recorded ";
     }
     long behind = moment.timeline().last() - moment.order();
     String later = behind > 0 ? "/" + (moment.order() + behind) : "";

@@ -19,8 +19,8 @@ public final class ViewHelp {
 
   public static final List<LegendEntry> KEYS =
       List.of(
-          new LegendEntry("Tab z", "the next view; the lesson or other pane, if only one fits"),
-          new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
+          new LegendEntry("Tab z", "the next view; the other pane, if only one fits"),
+          new LegendEntry("[ ]", "in a lesson: the previous card; the next card"),
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("H N", "the cluster's clock: stop it or let it run; the next step"),
           new LegendEntry(

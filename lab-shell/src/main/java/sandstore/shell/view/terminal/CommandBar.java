@@ -14,12 +14,11 @@ import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.screen.LessonTranscript;
 
 /**
  * The command line inside a view. It runs the entered lines one after the other.
@@ -32,13 +31,13 @@ public final class CommandBar implements AutoCloseable {
 
   private final LabSession lab;
   private final ScreenInbox inbox;
-  private final PanelPoller panels;
+  private final CardPoller cards;
   private final CommandEditor editor;
   private final CommandOutput output;
   private final ActionRunner actions;
   private final Queue<ScreenMessage.LineEntered> waiting = new ArrayDeque<>();
   private Queue<String> notes = new ArrayDeque<>();
-  private SidePanel panel = SidePanel.NONE;
+  private Card card = Card.NONE;
   private @Nullable RunningLine running;
 
   /** Is done when the line that starts the lesson has run. */
@@ -49,6 +48,8 @@ public final class CommandBar implements AutoCloseable {
 
   private long frozenAt;
   private boolean left;
+  private boolean playing;
+  private boolean acted;
 
   private record RunningLine(LineWorker worker, CompletableFuture<Boolean> done) {}
 
@@ -67,27 +68,29 @@ public final class CommandBar implements AutoCloseable {
       Consumer<String> scrollback) {
     this.lab = lab;
     this.inbox = new ScreenInbox(message -> CommandOutput.printLate(message, scrollback));
-    this.panels = new PanelPoller(lab, inbox);
+    this.cards = new CardPoller(lab, inbox);
     this.editor = new CommandEditor(type, readers, inbox);
     this.output = new CommandOutput(scrollback);
     this.actions = new ActionRunner(lab, inbox, output::beginAction);
-    panels.start();
+    lab.showCards(true);
+    cards.start();
   }
 
   /**
-   * Shows all replies as a lesson below the picture, and runs a first line. Call it before the view
-   * opens.
+   * Runs a first line that brings up a card. The view closes when no card is left. Call it before
+   * the view opens.
    */
   public void playLesson(String line, int columns) {
-    output.playLesson(columns);
+    playing = true;
+    output.keepAll();
     editor.resize(columns);
     firstLine = new CompletableFuture<>();
     waiting.add(new ScreenMessage.LineEntered(line, firstLine));
   }
 
   /**
-   * Adds replies that belong to no command, such as a met check, to the lesson's text. Any thread
-   * may use the result.
+   * Adds replies that belong to no command, such as a remark of the lesson, to the replies. Any
+   * thread may use the result.
    */
   public Consumer<Reply> announcer() {
     return reply -> inbox.send(new ScreenMessage.Announced(reply));
@@ -123,8 +126,8 @@ public final class CommandBar implements AutoCloseable {
     return actions;
   }
 
-  SidePanel panel() {
-    return panel;
+  Card card() {
+    return card;
   }
 
   List<String> commandNames() {
@@ -134,6 +137,38 @@ public final class CommandBar implements AutoCloseable {
   /** Whether a typed command or an action runs. */
   boolean isBusy() {
     return running != null || actions.isBusy();
+  }
+
+  /** Whether the view was opened for a lesson or a quiz. */
+  boolean isPlaying() {
+    return playing;
+  }
+
+  /** Runs a line as if it had been typed. */
+  void enter(String line) {
+    enqueue(new ScreenMessage.LineEntered(line, new CompletableFuture<>()));
+  }
+
+  /**
+   * Goes to the next or the previous card, if there is one. It does not wait for a running command,
+   * because it would then pass a card that the reader has not seen.
+   */
+  void turn(boolean onward) {
+    String line = onward ? card.onward() : card.back();
+    if (running == null) {
+      output.replies().dismiss();
+      if (!line.isEmpty()) {
+        enter(line);
+      }
+    }
+  }
+
+  /** Answers the open question. The second half of a double click must not answer the next one. */
+  void answer(String letter) {
+    if (running == null && card.asks()) {
+      editor.discard();
+      enter("answer " + letter);
+    }
   }
 
   /** Opens the line and forgets the last reply. */
@@ -160,13 +195,17 @@ public final class CommandBar implements AutoCloseable {
     frozenAt = order;
   }
 
-  /** Handles the messages of other threads. Returns whether a command has ended. */
+  /**
+   * Handles the messages of other threads. Returns whether a command has ended, or the card has
+   * changed.
+   */
   boolean receive() {
     boolean ended = false;
     for (ScreenMessage message : inbox.take()) {
       handle(message);
       ended |=
           message instanceof ScreenMessage.LineFinished
+              || message instanceof ScreenMessage.CardChanged
               || message instanceof ScreenMessage.ActionEnded;
     }
     if (running == null && !waiting.isEmpty()) {
@@ -180,31 +219,40 @@ public final class CommandBar implements AutoCloseable {
       enqueue(entered);
     } else if (message instanceof ScreenMessage.EditorLeft) {
       left = true;
+    } else if (message instanceof ScreenMessage.ArrowPressed arrow) {
+      turn(arrow.right());
     } else if (message instanceof ScreenMessage.CommandBegun begun) {
-      output.begin(begun.line(), firstLine.isDone());
+      boolean turns = !firstLine.isDone() || turns(begun.line(), card);
+      acted |= !turns && !begun.line().matches("(why|help|hint|watch|course)\\b.*");
+      output.begin(begun.line(), turns);
     } else if (message instanceof ScreenMessage.CommandReplied replied) {
       output.accept(replied);
     } else if (message instanceof ScreenMessage.CommandEnded ended) {
       output.end(ended.outcome());
-      lessonTried |= !firstLine.isDone() && ended.outcome().status() != 0;
+      // The card of another process may come after the end of the command.
+      lessonTried |= !firstLine.isDone() && (ended.outcome().status() != 0 || lab.host().isEmpty());
     } else if (message instanceof ScreenMessage.LineFinished finished) {
       Objects.requireNonNull(running).done().complete(true);
       running = null;
       left |= finished.leaves();
     } else if (message instanceof ScreenMessage.Announced announced) {
       output.announce(announced.reply());
-    } else if (message instanceof ScreenMessage.PanelChanged changed) {
-      follow(changed.panel());
+    } else if (message instanceof ScreenMessage.CardChanged changed) {
+      follow(changed.card());
     } else if (message instanceof ScreenMessage.ActionReplied replied) {
       output.addActionReply(replied.text());
       actions.replied(replied.line(), replied.text());
     } else if (message instanceof ScreenMessage.ActionEnded ended) {
+      output.endAction();
       actions.ended(ended.line());
     }
   }
 
   private void enqueue(ScreenMessage.LineEntered entered) {
-    if (running == null && waiting.isEmpty()) {
+    if (withoutColon(entered.text()).isEmpty() && !card.isEmpty()) {
+      entered.done().complete(true);
+      turn(true);
+    } else if (running == null && waiting.isEmpty()) {
       output.clear(); // a line that was typed ahead keeps the unread reply before it
       start(entered);
     } else if (waiting.size() < MAX_WAITING) {
@@ -216,11 +264,7 @@ public final class CommandBar implements AutoCloseable {
 
   private void start(ScreenMessage.LineEntered entered) {
     String text = withoutColon(entered.text());
-    LessonTranscript transcript = output.transcript();
-    if (text.isEmpty() && transcript != null) {
-      transcript.turnPage(1);
-    }
-    LineWorker worker = new LineWorker(lab, inbox, panels, text, frozenAt, editor.history());
+    LineWorker worker = new LineWorker(lab, inbox, cards, text, frozenAt, editor.history());
     running = new RunningLine(worker, entered.done());
     worker.thread().start();
   }
@@ -234,18 +278,18 @@ public final class CommandBar implements AutoCloseable {
     entered.done().complete(false);
   }
 
-  private void follow(SidePanel now) {
-    if (!now.suggestion().equals(panel.suggestion())) {
+  private void follow(Card now) {
+    if (!now.suggestion().equals(card.suggestion())) {
       editor.showNewSuggestion();
     }
-    panel = now;
+    card = now;
     lessonTried |= !now.isEmpty();
     output.inLesson(!now.isEmpty());
   }
 
   /** Whether the lesson below the picture did not start, or the learner has quit it. */
   boolean lessonEnded() {
-    return output.transcript() != null && running == null && lessonTried && panel.isEmpty();
+    return playing && running == null && lessonTried && card.isEmpty();
   }
 
   /** Returns true once after the user has left the line. */
@@ -253,6 +297,19 @@ public final class CommandBar implements AutoCloseable {
     boolean was = left;
     left = false;
     return was;
+  }
+
+  /** Returns true once after a typed command has begun that may change the cluster. */
+  boolean takeActed() {
+    boolean was = acted;
+    acted = false;
+    return was;
+  }
+
+  /** Whether the line only leads from this card to another. */
+  static boolean turns(String line, Card card) {
+    return !card.isEmpty()
+        && line.matches("next|back|task|course|(answer )?[a-zA-Z]|(lesson|puzzle) start \\S+");
   }
 
   /** In a lesson, {@code quit} ends the lesson. */
@@ -272,6 +329,7 @@ public final class CommandBar implements AutoCloseable {
 
   /** Draws the last reply, and the line below it. */
   Canvas draw(int width, int mostRows) {
+    editor.resize(width);
     Iterables.consumingIterable(notes).forEach(output::note);
     TerminalCells typed = editor.cells();
     Canvas canvas = output.draw(status(), width, mostRows, typed.rowsUsed());
@@ -279,23 +337,18 @@ public final class CommandBar implements AutoCloseable {
     return canvas;
   }
 
-  /** Draws the lesson's text, and the line below it. */
-  Canvas drawLesson(int width, int rows, boolean typing) {
+  /** Draws the line below a card. While nothing is typed, it says what runs. */
+  Canvas drawLine(int width, boolean typing) {
     Iterables.consumingIterable(notes).forEach(output::note);
-    Canvas canvas = new Canvas(width, rows);
+    editor.resize(width);
     TerminalCells typed = editor.cells();
-    String status =
-        typing
-            ? status()
-            : "Keys act on the picture now. Enter: type a command  ?: help  0 to 6: views";
-    boolean both = typing && !status.isEmpty() && !editor.begun().isEmpty();
-    int textRows = Math.max(0, rows - typed.rowsUsed() - (both ? 1 : 0));
-    Objects.requireNonNull(output.transcript()).draw(canvas.rows(0, textRows), panel, typing);
+    String status = typing ? status() : "Keys act on the picture now. 0 to 6 choose the view.";
+    boolean edits = typing && (status.isEmpty() || !editor.begun().isEmpty());
+    Canvas canvas = new Canvas(width, (edits ? typed.rowsUsed() : 0) + (status.isEmpty() ? 0 : 1));
     editor.draw(canvas, typed);
     if (!status.isEmpty()) {
-      int row = both ? textRows : rows - 1;
-      canvas.row(row, ' ', Ink.PLAIN);
-      canvas.text(0, row, status, typing ? Ink.DIM : Ink.WARN);
+      canvas.row(0, ' ', Ink.PLAIN);
+      canvas.fitted(0, 0, status, width, typing ? Ink.DIM : Ink.WARN);
     }
     return canvas;
   }
@@ -310,7 +363,8 @@ public final class CommandBar implements AutoCloseable {
 
   @Override
   public void close() {
-    panels.close();
+    lab.showCards(false);
+    cards.close();
     editor.close();
     output.redirectToPrompt();
     while (!inbox.closeIfEmpty()) {

@@ -6,19 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.course.CourseMap;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.draw.Canvas;
-import sandstore.shell.view.screen.LessonTranscript;
+import sandstore.shell.view.screen.ReplyArea;
 
 /**
- * What the commands of a view have replied: the last reply, the lesson's text, and the lines that
- * the prompt shows afterwards.
+ * What the commands of a view have replied: the last reply, the replies beside a card, and the
+ * lines that the prompt shows afterwards.
  */
 final class CommandOutput {
   private static final int KEPT = 400;
@@ -27,21 +28,19 @@ final class CommandOutput {
   private final Queue<String> answer = EvictingQueue.create(KEPT);
   private final List<ScreenResult> requests = new ArrayList<>();
   private final JobReplies jobReplies = new JobReplies(this::show);
+  private final ReplyArea replies = new ReplyArea();
   private final JobReplies announcements =
-      new JobReplies(reply -> transcribe(ActionRunner.text(reply)));
+      new JobReplies(reply -> replies.add(ActionRunner.text(reply)));
   private Runnable beforeLessonText = () -> {};
 
-  /** Present while a lesson is played below the picture. */
-  private @Nullable LessonTranscript transcript;
+  /** The prompt shows all replies afterwards, also those outside a lesson. */
+  private boolean keepsAll;
 
   private boolean inLesson;
-  private boolean closing;
+
   private String command = "";
   private String progress = "";
   private List<String> failure = List.of();
-
-  /** The reply is shown in the lesson's panel. */
-  private boolean shownInLesson;
 
   CommandOutput(Consumer<String> scrollback) {
     this.scrollback = scrollback;
@@ -59,12 +58,12 @@ final class CommandOutput {
     }
   }
 
-  void playLesson(int columns) {
-    transcript = new LessonTranscript(columns);
+  void keepAll() {
+    keepsAll = true;
   }
 
-  @Nullable LessonTranscript transcript() {
-    return transcript;
+  ReplyArea replies() {
+    return replies;
   }
 
   void beforeLessonText(Runnable action) {
@@ -78,15 +77,16 @@ final class CommandOutput {
   /** Forgets the last reply. */
   void clear() {
     answer.clear();
-    shownInLesson = false;
   }
 
-  /** A command begins. It is echoed if the user has typed it in the view. */
-  void begin(String line, boolean typed) {
-    if (typed) {
+  /** A command begins. It is echoed unless it only {@code turns} to another card. */
+  void begin(String line, boolean turns) {
+    if (turns) {
+      replies.turn();
+    } else {
       echo(line, this::keep);
     }
-    command = line;
+    command = turns && line.matches("next|(answer )?.") ? "the lesson is running" : line;
     jobReplies.hold();
     announcements.hold();
   }
@@ -107,45 +107,55 @@ final class CommandOutput {
     announcements.release();
     failure = ReplyPrinter.failure(outcome).stream().map(Style::strip).toList();
     ReplyPrinter.failure(outcome).forEach(this::add);
-    if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
+    if (outcome.status() == 0 && answer.isEmpty()) {
       answer.add("done: " + command);
     }
+    replies.end(outcome.status() != 0);
     command = "";
     progress = "";
   }
 
   void announce(Reply reply) {
-    announcements.accept(reply);
+    if (!Card.isRepeatedBy(reply)) {
+      announcements.accept(reply);
+    }
   }
 
   /** Shows a line that the prompt prints by itself. */
   void note(String text) {
     answer.add(Style.strip(text));
-    transcribe(List.of(text));
+    replies.add(List.of(text));
   }
 
   void beginAction(String line) {
     echo(line, scrollback);
   }
 
+  void endAction() {
+    if (command.isEmpty()) {
+      replies.end(false);
+    }
+  }
+
   void addActionReply(List<String> lines) {
     lines.forEach(scrollback);
-    transcribe(lines);
+    replies.add(lines);
   }
 
   private void show(Reply reply) {
     if (reply instanceof Reply.Result result) {
       progress = ""; // its task has ended
-      ScreenResult asked = ScreenResult.of(result);
-      if (asked instanceof ScreenResult.OpenView || asked instanceof ScreenResult.ShowBeliefs) {
+      ScreenResult asked =
+          CourseMap.in(result).map(ScreenResult.class::cast).orElse(ScreenResult.of(result));
+      if (asked instanceof ScreenResult.OpenView
+          || asked instanceof ScreenResult.ShowBeliefs
+          || asked instanceof CourseMap) {
         requests.add(asked);
-      } else if (asked instanceof ScreenResult.LessonProse && inLesson) {
-        requests.add(asked);
-        shownInLesson = true;
+      } else if (asked instanceof ScreenResult.ClearScreen) {
+        replies.dismiss();
+      } else if (Card.isRepeatedBy(result)) {
         beforeLessonText.run();
-        announcements.release(); // they belong to the text above
-        result.text().forEach(this::keep);
-        transcribe(result.text());
+        result.text().forEach(scrollback);
       } else {
         result.text().forEach(this::add);
       }
@@ -164,19 +174,11 @@ final class CommandOutput {
 
   private void echo(String line, Consumer<String> prompt) {
     prompt.accept(": " + Style.sanitize(line));
-    if (transcript != null) {
-      transcript.begin(line);
-    }
-  }
-
-  private void transcribe(List<String> lines) {
-    if (transcript != null) {
-      transcript.add(lines);
-    }
+    replies.begin(line);
   }
 
   private void keep(String text) {
-    if (closing || transcript != null || inLesson) {
+    if (keepsAll || inLesson) {
       scrollback.accept(text);
     }
   }
@@ -206,7 +208,7 @@ final class CommandOutput {
 
   /** The view closes, so the held replies and all later ones go to the prompt. */
   void redirectToPrompt() {
-    closing = true;
+    keepsAll = true;
     jobReplies.release();
   }
 }

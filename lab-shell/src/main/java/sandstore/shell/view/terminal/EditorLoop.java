@@ -89,7 +89,23 @@ record EditorLoop(
           throw new UserInterruptException("");
         };
     Objects.requireNonNull(reader.getKeyMaps().get(LineReader.MAIN)).bind(discard, DISCARD);
+    reportOnEmptyLine(reader, LineReader.FORWARD_CHAR, new ScreenMessage.ArrowPressed(true));
+    reportOnEmptyLine(reader, LineReader.BACKWARD_CHAR, new ScreenMessage.ArrowPressed(false));
     return reader;
+  }
+
+  private void reportOnEmptyLine(LineReader reader, String widget, ScreenMessage message) {
+    Widget usual = Objects.requireNonNull(reader.getWidgets().get(widget));
+    reader
+        .getWidgets()
+        .put(
+            widget,
+            () -> {
+              if (reader.getBuffer().length() == 0) {
+                inbox.send(message);
+              }
+              return usual.apply();
+            });
   }
 
   /**

@@ -1,73 +1,87 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.terminal;
 
-import sandstore.lab.SidePanel;
-import sandstore.lab.SidePanel.Kind;
+import java.util.List;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.ScreenResult;
-import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
-import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.screen.CardLayout;
 
-/** Makes a view follow a lesson: to the view that the lesson names, and to the end of its text. */
+/** Makes a view follow the cards: to the view that a card names, and to its recorded moment. */
 public final class LessonFollower {
-  private SidePanel panel = SidePanel.NONE;
+  private Card card = Card.NONE;
+  private boolean nodeSelected;
+  private boolean pictured = true;
 
-  /** The lesson as it was at the last call of {@link #follow}. */
-  SidePanel panel() {
-    return panel;
+  /**
+   * Returns the options that show this card.
+   *
+   * @param playing whether the view was opened for the cards. Then each card begins on the command
+   *     line, with its own view and without a selection, so that its text can rely on that
+   */
+  ViewOptions follow(ViewOptions before, Card now, boolean playing) {
+    ViewOptions options = before;
+    boolean turned = !identity(now).equals(identity(card));
+    String view = now.picture().view();
+    boolean otherView =
+        !view.equals(card.picture().view())
+            && !card.isEmpty()
+            && !now.isEmpty()
+            && (!view.isEmpty() || options.view().equals(card.picture().view()));
+    if (otherView || (turned && playing)) {
+      options = options.withView(view.isEmpty() ? ViewCatalog.FIRST : view);
+    }
+    if (turned && playing) {
+      options =
+          options
+              .select(null)
+              .with(
+                  options.mode() == ViewOptions.Mode.LOOKING
+                      ? ViewOptions.Mode.COMMANDING
+                      : options.mode());
+    }
+    if ((turned && playing) || now.picture().moment() != card.picture().moment()) {
+      options = options.frozenAt(now.picture().moment());
+    }
+    nodeSelected =
+        (nodeSelected && !turned)
+            || (options.selection() instanceof Selection.OfNode chosen && chosen.node().isNode());
+    card = now;
+    return options.showing("", nodeSelected ? now.withNodeSelected() : now);
+  }
+
+  /** What stays the same while checks are ticked. */
+  private static List<Object> identity(Card card) {
+    return List.of(card.kind(), card.title(), card.number(), card.earlier());
   }
 
   /**
-   * If only one pane fits ({@code either}), a verdict brings the text to the front, and a step that
-   * must be watched brings the picture.
+   * The layout for the card. A {@code busy} command may be replacing the cluster, so the picture
+   * keeps its place.
    */
-  ViewOptions follow(ViewOptions before, SidePanel now, boolean either) {
-    ViewOptions options =
-        before.paneUp() < 0 && now.closing().isEmpty() ? before.paneUp(0) : before;
-    if (now.view().isEmpty()
-        && panel.view().equals(options.view())
-        && now.focus() != SidePanel.Focus.NONE) {
-      options = options.withView(ViewCatalog.FIRST);
-    }
-    if (!now.view().isEmpty() && !now.view().equals(panel.view()) && !panel.isEmpty()) {
-      options = options.withView(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
-    }
-    if (!now.position().equals(panel.position())
-        || now.pieces().size() != panel.pieces().size()
-        || count(now, Kind.TICKED) != count(panel, Kind.TICKED)) {
-      options = options.paneUp(0);
-    }
-    if (either && now.title().equals(panel.title())) {
-      if (count(now, Kind.GRADED) > count(panel, Kind.GRADED)) {
-        options = options.with(Flag.SWAPPED, true);
-      } else if (mustBeWatched(panel) && count(now, Kind.TICKED) > count(panel, Kind.TICKED)) {
-        options = options.with(Flag.SWAPPED, false);
-      }
-    }
-    panel = now;
-    return options;
+  CardLayout layout(FrameSize size, Moment moment, boolean busy) {
+    pictured =
+        !moment.view().topology().isEmpty()
+            || card.picture().sketch().isPresent()
+            || (pictured && busy);
+    return new CardLayout(size, pictured);
   }
 
   /** The live view that {@code watch} opens: the user's choice, the lesson's, or the first one. */
-  public static String viewFor(ScreenResult.OpenView asked, SidePanel lesson) {
-    return asked.named() || !lesson.view().isEmpty() ? asked.view() : ViewCatalog.FIRST;
+  public static String viewFor(ScreenResult.OpenView asked, Card card) {
+    return asked.named() || !card.picture().view().isEmpty() ? asked.view() : ViewCatalog.FIRST;
   }
 
-  /** Whether the lesson names a view, and suggests a command for an open check. */
-  public static boolean mustBeWatched(SidePanel panel) {
-    return !panel.view().isEmpty() && !panel.suggestion().isEmpty() && count(panel, Kind.OPEN) > 0;
-  }
-
-  private static long count(SidePanel panel, Kind kind) {
-    return panel.pieces().stream().filter(piece -> piece.kind() == kind).count();
-  }
-
-  /** Whether the key is a choice of a question that the screen shows. */
-  boolean isAnswer(KeyPress key, ViewOptions options, boolean either) {
-    return (!either || options.has(Flag.SWAPPED))
-        && options.selection() == null
-        && panel.position().endsWith("?")
-        && "abcde".indexOf(key.character()) >= 0;
+  /** Whether the card names a view, and suggests a command for an open check of a task. */
+  public static boolean mustBeWatched(Card card) {
+    return card.kind() == Card.Kind.TASK
+        && card.onward().isEmpty()
+        && !card.picture().view().isEmpty()
+        && !card.suggestion().isEmpty()
+        && card.checklist().stream().anyMatch(tick -> tick.state() == Card.TickState.OPEN);
   }
 }

@@ -34,14 +34,14 @@ final class LineWorker implements ReplyPrinter {
   LineWorker(
       LabSession lab,
       ScreenInbox inbox,
-      PanelPoller panels,
+      CardPoller cards,
       String text,
       long frozenAt,
       Consumer<String> history) {
     this.lab = lab;
     this.inbox = inbox;
     this.frozenAt = frozenAt;
-    this.thread = new DaemonThreads("view-command").newThread(() -> runAll(text, history, panels));
+    this.thread = new DaemonThreads("view-command").newThread(() -> runAll(text, history, cards));
   }
 
   Thread thread() {
@@ -54,7 +54,7 @@ final class LineWorker implements ReplyPrinter {
     thread.interrupt();
   }
 
-  private void runAll(String text, Consumer<String> history, PanelPoller panels) {
+  private void runAll(String text, Consumer<String> history, CardPoller cards) {
     boolean leaves = false;
     try {
       leaves =
@@ -65,7 +65,7 @@ final class LineWorker implements ReplyPrinter {
                   this,
                   history)
               .run(text);
-      panels.poll();
+      cards.poll();
     } catch (InterruptedException | RuntimeException e) {
       LOG.error("running {}", text, e);
       ended(

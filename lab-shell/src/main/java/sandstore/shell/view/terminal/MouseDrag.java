@@ -27,8 +27,8 @@ record MouseDrag(Canvas frame, TerminalInput.Mouse from, TerminalInput.Mouse to)
   /**
    * The partition that the drag cuts: over several nodes, or through the row of nodes like a knife.
    */
-  Optional<String> partition(ClusterView view, int pictureWidth) {
-    NodeColumns columns = new NodeColumns(view, pictureWidth);
+  Optional<String> partition(ClusterView view) {
+    NodeColumns columns = new NodeColumns(view, frame.width());
     if (frame.targetAt(from.x(), from.y()) instanceof Selection.OfNode one
         && frame.targetAt(to.x(), to.y()) instanceof Selection.OfNode other) {
       return columns.cutAround(one.node(), other.node());

@@ -61,7 +61,7 @@ final class PictureKeys {
   boolean accept(KeyPress key, long nowMillis) {
     char c = key.character();
     boolean inWord = Character.isLetter(c) || continuesLetters(key);
-    if (detector.isEndedBy(key, !held.isEmpty())) {
+    if (endsWord(key)) {
       moveWord();
       return false;
     }
@@ -96,6 +96,11 @@ final class PictureKeys {
     } finally {
       commands = this::runInOrder;
     }
+  }
+
+  /** Whether the key shows that the letters before it were a word. */
+  boolean endsWord(KeyPress key) {
+    return detector.isEndedBy(key, !held.isEmpty());
   }
 
   /** Whether the key may continue a command's name. */

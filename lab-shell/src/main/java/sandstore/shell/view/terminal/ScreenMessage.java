@@ -3,7 +3,7 @@ package sandstore.shell.view.terminal;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
@@ -21,6 +21,9 @@ sealed interface ScreenMessage {
 
   /** Ctrl-D was pressed on the empty line. */
   record EditorLeft() implements ScreenMessage {}
+
+  /** The right or the left arrow was pressed on the empty line. */
+  record ArrowPressed(boolean right) implements ScreenMessage {}
 
   /** One typed command begins. */
   record CommandBegun(String line) implements ScreenMessage {}
@@ -42,8 +45,8 @@ sealed interface ScreenMessage {
   /** A reply that belongs to no command, such as a met check. */
   record Announced(Reply reply) implements Output {}
 
-  /** The lesson has another panel now. */
-  record PanelChanged(SidePanel panel) implements ScreenMessage {}
+  /** The lesson has another card now. */
+  record CardChanged(Card card) implements ScreenMessage {}
 
   /** The lines of a reply to the command of a key or a click. */
   record ActionReplied(String line, List<String> text) implements Output {}

@@ -12,6 +12,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.jline.terminal.Terminal;
+import sandstore.lessons.course.CourseMap;
 import sandstore.shell.keyboard.InputToken;
 import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.view.KeyPress;
@@ -62,6 +63,14 @@ public final class Watch {
     this.ascii = ascii || (terminal.encoding() != null && !terminal.encoding().equals(UTF_8));
     this.keys = Keyboard.of(terminal);
     this.mouse = new MouseMode(terminal);
+  }
+
+  /**
+   * Shows the course map in place of the view. The line that the user chooses is typed at the
+   * prompt.
+   */
+  public void showOnly(CourseMap map) {
+    session.showOnly(map);
   }
 
   /** Returns when the user leaves, or the lab ends. */

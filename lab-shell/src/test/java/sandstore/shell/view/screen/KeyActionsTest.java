@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import sandstore.lab.SidePanel;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
@@ -133,11 +132,7 @@ class KeyActionsTest {
       for (View view : ViewCatalog.ALL) {
         Canvas frame =
             Frame.draw(
-                new FrameSize(120, 40),
-                each.now(),
-                ViewOptions.of(view.name(), Theme.DARK),
-                0,
-                SidePanel.NONE);
+                new FrameSize(120, 40), each.now(), ViewOptions.of(view.name(), Theme.DARK), 0);
         assertThat(String.join("\n", frame.inAscii().lines()))
             .as(view.name())
             .matches("[\\x20-\\x7e\n]*");

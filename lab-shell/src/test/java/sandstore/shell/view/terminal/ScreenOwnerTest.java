@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import sandstore.shell.view.screen.LessonTranscript;
+import sandstore.shell.view.screen.CardScreen;
+import sandstore.shell.view.screen.ReplyArea;
 
 /** One thread owns the state of a view, so that state has no means to be shared. */
 final class ScreenOwnerTest {
@@ -21,14 +22,14 @@ final class ScreenOwnerTest {
   private static final Set<Class<?>> SHARED =
       Set.of(
           ScreenInbox.class,
-          PanelPoller.class,
+          CardPoller.class,
           LineWorker.class,
           EditorLoop.class,
           JLineTerminal.class);
 
   private static List<Class<?>> owned()
       throws IOException, URISyntaxException, ClassNotFoundException {
-    List<Class<?>> all = new ArrayList<>(List.of(LessonTranscript.class));
+    List<Class<?>> all = new ArrayList<>(List.of(ReplyArea.class, CardScreen.class));
     Path watch = Path.of(Watch.class.getResource("Watch.class").toURI());
     try (var files = Files.newDirectoryStream(watch.getParent(), "*.class")) {
       for (Path file : files) {

@@ -66,6 +66,9 @@ public sealed interface ScreenResult {
   /** Another text that the user reads from its first line. */
   record LongText() implements ScreenResult {}
 
+  /** A result of a module that this one does not know, such as the course map. */
+  non-sealed interface OfExtension extends ScreenResult {}
+
   /** A reply that is only printed. */
   record PrintOnly() implements ScreenResult {}
 

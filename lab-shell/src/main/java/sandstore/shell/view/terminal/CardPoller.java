@@ -5,29 +5,29 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
 /**
- * Asks for the lesson's panel on its own thread, so that a busy lesson delays no key and no frame.
+ * Asks for the lesson's card on its own thread, so that a busy lesson delays no key and no frame.
  * Thread-safe.
  */
-final class PanelPoller implements AutoCloseable {
+final class CardPoller implements AutoCloseable {
   private static final long PERIOD_MILLIS = 100;
 
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("view-lesson"));
   private final LabSession lab;
   private final ScreenInbox inbox;
-  private SidePanel sent = SidePanel.NONE;
+  private Card sent = Card.NONE;
 
-  PanelPoller(LabSession lab, ScreenInbox inbox) {
+  CardPoller(LabSession lab, ScreenInbox inbox) {
     this.lab = lab;
     this.inbox = inbox;
   }
 
-  /** Sends the present panel before it returns, and then each change. */
+  /** Sends the present card before it returns, and then each change. */
   void start() {
     poll();
     var unused =
@@ -35,14 +35,12 @@ final class PanelPoller implements AutoCloseable {
             thread, this::poll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Sends the panel if it has changed. The lock keeps an older panel from following a newer one.
-   */
+  /** Sends the card if it has changed. The lock keeps an older card from following a newer one. */
   synchronized void poll() {
-    SidePanel panel = lab.sidePanel();
-    if (!panel.equals(sent)) {
-      sent = panel;
-      inbox.send(new ScreenMessage.PanelChanged(panel));
+    Card card = lab.card();
+    if (!card.equals(sent)) {
+      sent = card;
+      inbox.send(new ScreenMessage.CardChanged(card));
     }
   }
 

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.screen;
+
+import java.util.ArrayList;
+import java.util.List;
+import sandstore.lab.card.Card;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.ClickTarget;
+import sandstore.shell.view.draw.Glyphs;
+
+/**
+ * Draws the keys that work now into the bottom border of a card, the most useful one first. Pure.
+ *
+ * @param typing whether the command line has the keys
+ * @param cut whether the card is higher than the terminal
+ * @param longReply whether a reply takes room from the picture
+ */
+record CardKeys(Card card, boolean typing, boolean cut, boolean longReply) {
+  private record KeyButton(String key, String meaning, ClickTarget target) {}
+
+  void draw(Canvas border) {
+    int x = 2;
+    for (KeyButton button : buttons()) {
+      if (x + Glyphs.width(button.key + button.meaning) + 3 < border.width()) {
+        x = border.button(x, 0, " " + button.key, button.meaning + " ", button.target) + 1;
+      }
+    }
+  }
+
+  private List<KeyButton> buttons() {
+    List<KeyButton> all = new ArrayList<>();
+    if (cut) {
+      all.add(new KeyButton("PgDn", "more text", CardControl.SCROLL_DOWN));
+    }
+    if (card.asks()) {
+      all.add(new KeyButton("type the letter", "and Enter, or click", CardControl.LINE));
+    } else if (!card.onward().isEmpty()) {
+      all.add(
+          new KeyButton(
+              "Enter", card.onward().equals("course") ? "course map" : "next", CardControl.ONWARD));
+    } else if (longReply) {
+      all.add(new KeyButton("Enter", "hide the reply", CardControl.ONWARD));
+    }
+    if (card.kind() == Card.Kind.TASK && card.onward().isEmpty()) {
+      if (typing && !card.suggestion().isEmpty()) {
+        all.add(new KeyButton("Tab", "take the grey line", CardControl.SUGGESTION));
+      }
+      all.add(new KeyButton("hint", "helps", CardControl.HINT));
+    }
+    if (!card.back().isEmpty()) {
+      all.add(new KeyButton(typing ? "←" : "[", "back", CardControl.BACK));
+    }
+    if (typing) {
+      all.add(new KeyButton("Esc", "picture", CardControl.PICTURE));
+      all.add(new KeyButton("F2", "plain prompt", KeyPress.of(KeyPress.Key.PLAIN_PROMPT)));
+    } else {
+      all.add(new KeyButton(":", "command", CardControl.LINE));
+      all.add(new KeyButton("?", "help", KeyPress.of('?')));
+      all.add(new KeyButton("q", "leave", KeyPress.of('q')));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.screen;
+
+import com.google.common.primitives.Ints;
+import sandstore.lab.card.Card;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.combined.CombinedView;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
+
+/**
+ * The whole screen of a lesson or a quiz: the picture, the card, the replies and the command line.
+ */
+public final class CardScreen {
+  private static final int ACTION_ROWS = 4;
+
+  private final ReplyArea replies;
+
+  /** Kept, because the layout of Markdown is too slow for each frame. */
+  private CardBox box = new CardBox(Card.NONE, Frame.LEAST_WIDTH);
+
+  /** The rows of the card that did not fit the terminal, and how many of them are above. */
+  private int hiddenRows;
+
+  private int scrolledRows;
+  private int top;
+
+  public CardScreen(ReplyArea replies) {
+    this.replies = replies;
+  }
+
+  /** One frame for printing, with the card of the options if they have one. */
+  public static Canvas still(FrameSize size, Moment moment, ViewOptions options) {
+    return options.card().isEmpty()
+        ? Frame.draw(size, moment, options, 0)
+        : new CardScreen(new ReplyArea())
+            .draw(new CardLayout(size, true), moment, options, new Canvas(size.columns(), 0));
+  }
+
+  /** The first row below the picture in the last frame. */
+  public int top() {
+    return top;
+  }
+
+  /**
+   * Scrolls down (1) or up (-1): a card that is higher than the terminal, and otherwise the
+   * replies.
+   */
+  public void scroll(int direction) {
+    int next = Ints.constrainToRange(scrolledRows + direction * Card.ROWS, 0, hiddenRows);
+    if (next == scrolledRows) {
+      replies.scroll(direction);
+    }
+    scrolledRows = next;
+  }
+
+  /**
+   * Draws the card of the options.
+   *
+   * @param line the command line, which gets the last rows
+   */
+  public Canvas draw(CardLayout layout, Moment moment, ViewOptions options, Canvas line) {
+    FrameSize size = layout.size();
+    if (!Frame.fits(size)) {
+      return Frame.draw(size, moment, options, 0);
+    }
+    if (!box.isFor(options.card(), layout.cardColumns())) {
+      box = new CardBox(options.card(), layout.cardColumns());
+      scrolledRows = 0;
+    }
+    boolean typing = options.mode() == ViewOptions.Mode.COMMANDING;
+    boolean actions = !typing && !layout.hasActionsInPicture() && hasActions(moment, options);
+    int lineRows = actions ? ACTION_ROWS : line.height();
+    int replyRows = actions ? 0 : replies.wantedRows(layout.replyColumns());
+    int lower = layout.lowerRows(box.height(), replyRows, lineRows);
+    top = size.rows() - lower;
+    Canvas screen =
+        Frame.draw(
+            size,
+            moment,
+            options.with(
+                ViewOptions.Flag.GUIDED,
+                !layout.hasActionsInPicture() || moment.view().topology().isEmpty()),
+            lower);
+
+    Canvas text = screen.rows(top, lower - lineRows);
+    Canvas card =
+        text.part(
+            0,
+            0,
+            layout.cardColumns(),
+            Math.min(box.height(), text.height() - (layout.isWide() ? 0 : Math.min(2, replyRows))));
+    drawCard(card, options.card(), typing, lower > layout.lowerRows(box.height(), 2, lineRows));
+    Canvas bottom = screen.rows(size.rows() - lineRows, lineRows);
+    if (actions) {
+      CombinedView.drawActions(bottom, moment, options);
+    } else {
+      replies.draw(
+          layout.isWide()
+              ? text.part(card.width() + 1, 0, layout.replyColumns(), text.height())
+              : text.rows(card.height(), text.height()));
+      bottom.copy(line);
+    }
+    return screen;
+  }
+
+  private static boolean hasActions(Moment moment, ViewOptions options) {
+    return options.view().equals(ViewCatalog.FIRST)
+        && !moment.view().nodes().isEmpty()
+        && options.card().picture().sketch().isEmpty();
+  }
+
+  private void drawCard(Canvas area, Card card, boolean typing, boolean longReply) {
+    hiddenRows = box.height() - area.height();
+    scrolledRows = Math.min(scrolledRows, hiddenRows);
+    if (!card.isEmpty()) {
+      box.draw(area, scrolledRows);
+      new CardKeys(card, typing, scrolledRows < hiddenRows, longReply)
+          .draw(area.rows(area.height() - 1, 1));
+    }
+  }
+}
