@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,17 +51,12 @@ final class McpProgramTest {
     Files.copy(Path.of("src/test/resources/mcp/marked.md"), folder.resolve("marked.md"));
     lab.type("lesson start marked.md");
     assertThat(tutor.readEverything()).contains("How many nodes run?").doesNotContain("SECRET");
-    lab.type("answer a; hint");
-    await()
-        .until(
-            lab::card,
-            panel ->
-                Stream.of("SECRET-reason", "SECRET-hint", "SECRET-line").allMatch(panel::contains));
+    assertThat(lab.type("answer a; hint")).contains("SECRET-hint");
+    assertThat(lab.card()).contains("SECRET-line");
     assertThat(tutor.readEverything()).contains("Store a file.").doesNotContain("SECRET");
     lab.type("put --text a /a; wait files == 1");
     await().until(lab::card, panel -> panel.contains("TICKED"));
-    lab.type("next; back");
-    assertThat(lab.card()).contains("SECRET-reason");
+    assertThat(lab.type("next; back")).contains("SECRET-reason");
     assertThat(tutor.call("lesson").toString()).doesNotContain("SECRET");
   }
 

@@ -69,6 +69,9 @@ final class LessonClock {
     try (guard) {
       return lab.runFrom(isSubject() ? source : source.waitingForClock(), line);
     } finally {
+      if (!lab.view().clock().reached().isEmpty()) {
+        meantToRun = false; // the reader may step on from a breakpoint
+      }
       releaseIfNormal();
     }
   }
@@ -104,18 +107,17 @@ final class LessonClock {
     if (isSubject() && !meantToRun) {
       return () -> {};
     }
-    long since = lab.view().order();
     AtomicBoolean open = new AtomicBoolean(true);
     AutoCloseable subscription =
         lab.listen(
             (event, view) -> {
-              if (event.order() > since
-                  && event.event().hasClockChanged()
-                  && isInTheWay(view.clock())
-                  && open.get()) {
+              if (event.event().hasClockChanged() && isInTheWay(view.clock()) && open.get()) {
                 resumeUnlessSubject();
               }
             });
+    if (!isSubject()) {
+      resume(); // a stop may have come just before the subscription
+    }
     return () -> {
       open.set(false);
       try {

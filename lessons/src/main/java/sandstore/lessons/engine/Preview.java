@@ -2,8 +2,13 @@ package sandstore.lessons.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.NamedCondition;
@@ -21,9 +26,35 @@ public final class Preview {
     lines.addAll(texts.started(lesson.setup()));
     for (int i = 0; i < lesson.screens().size(); i++) {
       lines.addAll(texts.heading(lesson, i));
-      lesson.screens().get(i).parts().forEach(part -> add(lesson, part, texts, lines));
+      Lesson.Screen screen = lesson.screens().get(i);
+      for (CardSpan card : screen.cards()) {
+        lines.add(Style.DIM.of(describe(card)));
+        screen
+            .parts()
+            .subList(card.first(), card.end())
+            .forEach(part -> add(lesson, part, texts, lines));
+      }
     }
     return lines;
+  }
+
+  /** The start of a card, with what it asks of the picture. */
+  private static String describe(CardSpan card) {
+    List<String> words = new ArrayList<>(List.of("· card"));
+    if (!card.shown().isEmpty()) {
+      words.add(
+          "show: "
+              + card.shown().stream()
+                  .sorted()
+                  .map(CardPicture.Part::word)
+                  .collect(Collectors.joining(", ")));
+    }
+    card.marks().forEach(mark -> words.add("mark: " + mark.text()));
+    card.moment().ifPresent(moment -> words.add("moment: " + moment.condition()));
+    if (card.practice() != Card.Practice.NONE) {
+      words.add("practice: " + card.practice().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+    return String.join("; ", words);
   }
 
   private static void add(Lesson lesson, ScreenPart part, LessonText texts, List<String> lines) {

@@ -10,8 +10,9 @@
  * learner. {@code LessonPosition} is the learner's place. {@code LessonPlayer} shows the parts of a
  * screen and types the lesson's lines; those can reach no local file outside of the {@code
  * LessonFolder}. {@code ScreenChecks} connects the screen to the cluster's events. {@code
- * LessonText} makes the lines above the prompt, and {@code SidePanelWriter} the text beside a live
- * view.
+ * LessonText} makes the lines above the prompt, {@code LessonCards} keeps the cards for the
+ * picture, and {@code CardControls} adds what the reader can do with one. Each command line says
+ * whether its interface draws cards; only then does the player pause after each.
  *
  * <p><b>A lesson without a learner.</b> {@code SolutionRun} types the solutions from the file. It
  * brings a new cluster to the place where a learner resumes. {@code lesson test} uses it, too: it

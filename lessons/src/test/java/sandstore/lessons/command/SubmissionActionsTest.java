@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
-import sandstore.lab.SidePanel.Kind;
-import sandstore.lab.SidePanel.Piece;
+import sandstore.lab.card.Card;
 import sandstore.lessons.Learner;
 
 /** A learner submits work on a real node, and a teacher grades it. */
@@ -114,9 +113,9 @@ class SubmissionActionsTest {
     return learner.types(line);
   }
 
-  private void does(String line, Piece ticked) {
+  private void does(String line, Card.Tick ticked) {
     types(line);
-    await().until(() -> lab.sidePanel().pieces().contains(ticked));
+    await().until(() -> lab.card().checklist().contains(ticked));
   }
 
   @Test
@@ -124,9 +123,9 @@ class SubmissionActionsTest {
     assertThat(types("lesson submit anna.zip")).contains("nothing has been played yet");
     assertThat(types("lesson start deeds --lessons class")).contains("How many nodes");
     types("b");
-    does("put --text x /x", new Piece(Kind.TICKED, "stored"));
+    does("put --text x /x", new Card.Tick(Card.TickState.TICKED, "stored"));
     types("next");
-    does("put --text y /y", new Piece(Kind.TICKED, "made"));
+    does("put --text y /y", new Card.Tick(Card.TickState.TICKED, "made"));
     types("next");
     assertThat(types("lesson submit played.zip")).contains("deeds: 2 screens").contains("KiB");
     types("quit");

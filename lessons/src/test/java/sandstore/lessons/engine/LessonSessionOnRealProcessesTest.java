@@ -15,9 +15,7 @@ import sandstore.TestNodes;
 import sandstore.lab.IdleShutdown;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
-import sandstore.lab.SidePanel;
-import sandstore.lab.SidePanel.Kind;
-import sandstore.lab.SidePanel.Piece;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.Learner;
 
@@ -75,12 +73,12 @@ class LessonSessionOnRealProcessesTest {
         await().until(() -> lab.cluster().isEmpty());
       }
 
-      assertThat(lab.sidePanel().suggestion()).isEqualTo("lesson reset");
+      assertThat(lab.card().suggestion()).isEqualTo("lesson reset");
       for (String line : List.of("up", "status", "next", "put --text x /x")) {
         assertThat(learner.types(line)).isEqualTo("the lab stopped the lesson's idle cluster");
       }
       assertThat(learner.types("lesson reset")).contains("Store something.");
-      assertThat(lab.sidePanel().suggestion()).isEqualTo("put --text x /x");
+      assertThat(lab.card().suggestion()).isEqualTo("put --text x /x");
       assertThat(lab.run("put --text x /x", reply -> {})).isEqualTo(CommandResult.OK);
     }
   }
@@ -94,13 +92,13 @@ class LessonSessionOnRealProcessesTest {
       Learner learner = new Learner(lab);
       learner.types("lesson start restart.md");
       learner.types("hold CommitFile client -> node1");
-      assertThat(lab.sidePanel().suggestion()).isEqualTo(job);
+      assertThat(lab.card().suggestion()).isEqualTo(job);
 
       learner.types(job);
-      await().untilAsserted(() -> assertThat(lab.sidePanel().suggestion()).isEmpty());
+      await().untilAsserted(() -> assertThat(lab.card().suggestion()).isEmpty());
 
       learner.types("heal");
-      await().untilAsserted(() -> assertThat(lab.sidePanel().suggestion()).isEqualTo("next"));
+      await().untilAsserted(() -> assertThat(lab.card().suggestion()).isEqualTo("next"));
     }
   }
 
@@ -109,15 +107,16 @@ class LessonSessionOnRealProcessesTest {
     Files.writeString(home.resolve("restart.md"), LESSON);
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       assertThat(lab.run("lesson start restart.md", reply -> {})).isEqualTo(CommandResult.OK);
-      assertThat(lab.sidePanel().suggestion()).isEqualTo("put --text x /x");
-      assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.OPEN, "stored"));
+      assertThat(lab.card().suggestion()).isEqualTo("put --text x /x");
+      assertThat(lab.card().checklist()).contains(new Card.Tick(Card.TickState.OPEN, "stored"));
 
       assertThat(lab.run("put --text x /x", reply -> {})).isEqualTo(CommandResult.OK);
       await()
           .untilAsserted(
               () ->
-                  assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.TICKED, "stored")));
-      assertThat(lab.sidePanel().suggestion()).isEqualTo("next");
+                  assertThat(lab.card().checklist())
+                      .contains(new Card.Tick(Card.TickState.TICKED, "stored")));
+      assertThat(lab.card().suggestion()).isEqualTo("next");
 
       assertThat(lab.run("quit", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.cluster()).isEmpty();
@@ -140,8 +139,8 @@ class LessonSessionOnRealProcessesTest {
       await()
           .until(
               () ->
-                  lab.sidePanel().pieces().stream()
-                      .anyMatch(piece -> piece.kind() == SidePanel.Kind.TICKED));
+                  lab.card().checklist().stream()
+                      .anyMatch(tick -> tick.state() == Card.TickState.TICKED));
     }
   }
 }

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
-import sandstore.lab.SidePanel;
-import sandstore.lab.SidePanel.Kind;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPiece;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.Learner;
@@ -177,9 +177,14 @@ class LessonSessionTest {
         CompletableFuture.runAsync(
             () -> {
               while (playing.get()) {
-                var panel = lab.sidePanel();
-                assertThat(panel.position() + ": " + panel.title())
-                    .matches(": |sums 1/2( \\?| \\.\\.)?: One|sums (2/2( \\?| \\.\\.)?|done): Two");
+                Card card = lab.card();
+                if (card.asks()) {
+                  assertThat(card.choices()).hasSize(2);
+                }
+                if (!card.actions().isEmpty() || !card.onward().isEmpty()) {
+                  assertThat(card.position() + ": " + card.title())
+                      .matches("sums 1/2( \\?)?: One|sums 2/2( \\?)?: Two|sums done: Done: Sums");
+                }
               }
             },
             task -> new Thread(task, "reader").start());
@@ -247,7 +252,7 @@ class LessonSessionTest {
     assertThat(types("lesson start sums.md; a; next; a")).contains(advice, "retry");
     assertThat(types("hint")).contains(advice).doesNotContain("Think.");
     assertThat(types("task")).contains(advice);
-    assertThat(lab.sidePanel().suggestion()).isEqualTo("retry");
+    assertThat(lab.card().suggestion()).isEqualTo("retry");
   }
 
   @Test
@@ -323,33 +328,23 @@ class LessonSessionTest {
   }
 
   @Test
-  void aPaneShowsTheScreenAsFarAsOneHasCome() {
+  void theCardFollowsThePrompt() {
     types("lesson start sums.md");
-    SidePanel sidePanel = lab.sidePanel();
-    assertThat(sidePanel.position()).isEqualTo("sums 1/2 ?");
-    assertThat(sidePanel.pieces())
-        .extracting(SidePanel.Piece::kind)
-        .containsExactly(Kind.PROSE, Kind.QUESTION, Kind.ONWARD);
-    assertThat(sidePanel.suggestion()).isEmpty();
-
+    assertThat(CardPiece.of(lab.card()))
+        .extracting(CardPiece::kind)
+        .containsExactly("QUESTION", "ONWARD");
     types("b");
-    assertThat(lab.sidePanel().pieces())
-        .extracting(SidePanel.Piece::kind)
-        .containsExactly(Kind.PROSE, Kind.QUESTION, Kind.GRADED, Kind.PROSE, Kind.ONWARD);
-    assertThat(lab.sidePanel().suggestion()).isEqualTo("next");
-
-    types("next; a; hint");
-    sidePanel = lab.sidePanel();
-    assertThat(sidePanel.title()).isEqualTo("Two");
-    assertThat(sidePanel.pieces())
-        .extracting(SidePanel.Piece::kind)
-        .containsExactly(Kind.QUESTION, Kind.TASK, Kind.OPEN, Kind.HINT, Kind.ONWARD);
-    assertThat(sidePanel.suggestion()).isEqualTo("kill leader");
-
+    assertThat(lab.card().text()).isEqualTo("Between.");
+    assertThat(lab.card().suggestion()).isEqualTo("next");
+    types("next; a");
+    assertThat(CardPiece.of(lab.card()))
+        .extracting(CardPiece::kind)
+        .containsExactly("TASK", "OPEN", "ONWARD");
+    assertThat(lab.card().suggestion()).isEqualTo("kill leader");
     types("back");
-    assertThat(lab.sidePanel().title()).isEqualTo("One");
+    assertThat(lab.card().title()).isEqualTo("One");
     types("quit");
-    assertThat(lab.sidePanel()).isEqualTo(SidePanel.NONE);
+    assertThat(lab.card()).isEqualTo(Card.NONE);
   }
 
   @Test
@@ -439,16 +434,6 @@ class LessonSessionTest {
   }
 
   @Test
-  void aVerdictFollowsItsTaskInThePanel() throws IOException {
-    Files.writeString(home.resolve("sums.md"), LESSON.replace("when: leader != ''", "when: true"));
-    types("lesson start sums.md; a; next; a");
-
-    assertThat(lab.sidePanel().pieces())
-        .extracting(SidePanel.Piece::kind)
-        .containsExactly(Kind.QUESTION, Kind.TASK, Kind.OPEN, Kind.GRADED, Kind.ONWARD);
-  }
-
-  @Test
   void aTickDoesNotClaimWhatMustNeverHappen() throws IOException {
     Files.writeString(
         home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
@@ -463,9 +448,9 @@ class LessonSessionTest {
     Files.writeString(home.resolve("two.md"), waiting.replace("format: 1", "format: 2"));
 
     types("lesson start one.md; a; next; a");
-    assertThat(lab.sidePanel().suggestion()).isEqualTo("kill leader");
+    assertThat(lab.card().suggestion()).isEqualTo("kill leader");
     assertThat(types("lesson start two.md --again; a; next; a")).contains("Do something.");
-    assertThat(lab.sidePanel().suggestion()).isEmpty();
+    assertThat(lab.card().suggestion()).isEmpty();
   }
 
   @Test

@@ -98,11 +98,10 @@ final class RetryTaskTest {
             () ->
                 assertThat(learner.output())
                     .containsSubsequence(
-                        "what the lab saw",
-                        "mkdir /left",
+                        "You said b. That is right",
+                        "Seen: mkdir /left",
                         "the logs before",
                         "the logs after",
-                        "You said b. That is right",
                         "done"));
   }
 

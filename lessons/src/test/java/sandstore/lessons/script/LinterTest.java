@@ -67,14 +67,16 @@ class LinterTest {
         "prerequisites: [first-hour] | prerequisites: [second-hour] | 1:1: there is no lesson second-hour",
         "sources: [where one can read on, with the section] | sources: [] | 1:1: it names no sources",
         "hint for=do-it | hint for=do-it2 | ",
-        "transfer node1 | elct node1 | 19:1: `elct node1`: there is no command elct; did you mean elect?",
-        "kill all | kill | 54:1: `kill`: ",
-        "kill all | lesson start elections | 54:1: `lesson start elections`: a lesson must not run lesson commands",
-        "kill all | next | 54:1: `next`: a lesson must not run lesson commands",
-        "predict id=what-happens | predict id=what-happens about=vote | 23:1: what-happens is about vote",
-        "leader != '' && leader != 'node1' | nodes.all(a, nodes.all(b, nodes.all(c, nodes.all(d, a != b)))) | 36:",
-        "leader != '' && leader != 'node1' | leadr != '' | 36:22: check: there is no name leadr; did you mean leader?",
-        "term > start.term | term > start.trem | 29:43: right: there is no field trem",
+        "transfer node1 | elct node1 | 22:1: `elct node1`: there is no command elct; did you mean elect?",
+        "mark: node {leader} | mark: node {leadr} | 48:1: mark: there is no name leadr",
+        "mark: node {leader} | moment: term | 48:1: moment: ",
+        "kill all | kill | 59:1: `kill`: ",
+        "kill all | lesson start elections | 59:1: `lesson start elections`: a lesson must not run lesson commands",
+        "kill all | next | 59:1: `next`: a lesson must not run lesson commands",
+        "predict id=what-happens | predict id=what-happens about=vote | 27:1: what-happens is about vote",
+        "leader != '' && leader != 'node1' | nodes.all(a, nodes.all(b, nodes.all(c, nodes.all(d, a != b)))) | 40:",
+        "leader != '' && leader != 'node1' | leadr != '' | 40:22: check: there is no name leadr; did you mean leader?",
+        "term > start.term | term > start.trem | 33:43: right: there is no field trem",
         "node('node1').process == 'exited' && | seen('NodeDied', true) && | ",
       })
   void saysWhatIsWrong(String from, String to, String said) throws IOException {
@@ -100,6 +102,6 @@ class LinterTest {
             + text.substring(text.indexOf("```wrong"));
 
     assertThat(lint(without))
-        .containsExactly("s.md:33:1: do-it has no hint", "s.md:33:1: do-it has no solution");
+        .containsExactly("s.md:37:1: do-it has no hint", "s.md:37:1: do-it has no solution");
   }
 }
