@@ -6,18 +6,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import sandstore.lab.ClassPoll;
 import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
-import sandstore.lab.SidePanel;
+import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPiece;
 import sandstore.lessons.page.MarkdownTree;
 import sandstore.shell.view.PageState;
 
-/** What the page shows of a lesson: the side panel of the terminal, and the polls of a class. */
+/**
+ * What the page shows of a lesson: the {@code card} (see {@link CardFields}) and the {@code polls}
+ * of a class. The other fields repeat the card for programs that read the frames.
+ */
 final class LessonSection {
   private final Lab lab;
   private List<Object> shown = List.of();
+
+  /** The last poll that was open, and the number of its card. */
+  private Optional<ClassPoll> asked = Optional.empty();
+
+  private int askedOnCard;
 
   LessonSection(Lab lab) {
     this.lab = lab;
@@ -29,40 +40,55 @@ final class LessonSection {
 
   /** Returns whether anything has changed. */
   boolean update(PageState state) {
-    SidePanel panel = lab.sidePanel();
+    Card card = lab.card();
     List<ClassPoll> polls = polls(lab);
     List<Object> now =
         List.of(
             state,
-            panel,
+            card,
             polls.stream().map(p -> List.of(p.id(), p.answers(), p.result())).toList());
     if (now.equals(shown)) {
       return false;
     }
     shown = now;
+    if (card.isEmpty()) {
+      state.replace("lesson", Map.of());
+      return true;
+    }
     var pieces =
-        panel.pieces().stream()
-            .map(p -> List.of(p.kind().name().toLowerCase(Locale.ROOT), MarkdownTree.of(p.text())));
-    state.replace(
-        "lesson",
-        panel.isEmpty()
-            ? Map.of()
-            : Map.of(
-                "position",
-                panel.position().replace(" ?", ""), // the prompt's sign of an open question
-                "asks",
-                panel.position().endsWith(" ?"),
-                "suggestion",
-                panel.suggestion(),
-                "focus",
-                panel.focus().word(),
-                "title",
-                panel.title(),
-                "pieces",
-                pieces.toList(),
-                "polls",
-                polls.stream().map(LessonSection::fields).toList()));
+        CardPiece.of(card).stream()
+            .map(p -> List.of(p.kind().toLowerCase(Locale.ROOT), MarkdownTree.of(p.text())));
+    Optional<Long> moment =
+        lab.timeline()
+            .filter(events -> card.picture().moment() > 0)
+            .flatMap(events -> events.event(card.picture().moment()))
+            .map(event -> state.millis(event.receivedNanos()));
+    boolean quiz = !lab.extension().front().equals(lab.extension().active());
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("card", new CardFields(card, pollOf(card, polls), quiz, moment).toMap());
+    fields.put("polls", polls.stream().map(LessonSection::fields).toList());
+    fields.put("position", card.position().replace(" ?", "")); // the sign of an open question
+    fields.put("asks", card.asks());
+    fields.put("suggestion", card.suggestion());
+    fields.put("focus", card.picture().focus().map(CardPicture.Part::word).orElse("none"));
+    fields.put("title", card.title());
+    fields.put("pieces", pieces.toList());
+    state.replace("lesson", fields);
     return true;
+  }
+
+  private Optional<ClassPoll> pollOf(Card card, List<ClassPoll> polls) {
+    if (card.asks()) {
+      asked = polls.stream().filter(poll -> poll.result().isEmpty()).findFirst();
+      askedOnCard = card.number();
+      return asked;
+    }
+    if (card.verdict().isPresent() && !card.earlier()) {
+      asked = Optional.empty(); // the verdict has shown the votes
+    }
+    // The plain prompt does not wait at a verdict, so the card after it shows the votes.
+    int distance = card.number() - askedOnCard;
+    return asked.filter(poll -> (distance == 1 || distance == 2) && polls.contains(poll));
   }
 
   private static Map<String, Object> fields(ClassPoll poll) {

@@ -18,22 +18,22 @@ public final class PageDocument {
   private static final String COMMON =
       "dom frames player timeline keys clock flights site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
-      script(COMMON + "stream lab-source lesson command-runner command-line actions gestures main");
+      script(
+          COMMON
+              + "stream lab-source command-runner command-line actions gestures "
+              + "card card-picture card-keys sketch ballot course lesson main");
 
-  /** Without comments and needless spaces, because each replay contains it. */
-  private static final String STYLE =
-      resource("page.css")
-          .replaceAll("/\\*.*?\\*/", "")
-          .replaceAll("\\s*([{};]|: )\\s*", "$1")
-          .replace(": ", ":");
+  private static final String STYLE = style("page.css");
+  private static final String LIVE_STYLE = STYLE + style("lesson.css");
 
   /** The policy of the live page: it may call its own server. */
-  static final String LIVE_POLICY = policy(LIVE_SCRIPT) + "; connect-src 'self'; worker-src 'self'";
+  static final String LIVE_POLICY =
+      policy(LIVE_SCRIPT, LIVE_STYLE) + "; connect-src 'self'; worker-src 'self'";
 
   private PageDocument() {}
 
   public static byte[] live() {
-    return html(LIVE_POLICY, LIVE_SCRIPT, "");
+    return html(LIVE_POLICY, LIVE_SCRIPT, LIVE_STYLE, "");
   }
 
   /**
@@ -41,7 +41,7 @@ public final class PageDocument {
    */
   static byte[] replay(String data) {
     String script = script(COMMON + "file-source main");
-    return html(policy(script), script, data);
+    return html(policy(script, STYLE), script, STYLE, data);
   }
 
   /** The script of the worker that reads one stream for all tabs. */
@@ -62,17 +62,25 @@ public final class PageDocument {
         .collect(Collectors.joining("\n", "'use strict';\n", ""));
   }
 
-  private static String policy(String script) {
+  /** Without comments and needless spaces, because each replay contains a style. */
+  private static String style(String name) {
+    return resource(name)
+        .replaceAll("/\\*.*?\\*/", "")
+        .replaceAll("\\s*([{};]|: )\\s*", "$1")
+        .replace(": ", ":");
+  }
+
+  private static String policy(String script, String style) {
     return "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; script-src "
         + hash(script)
         + "; style-src "
-        + hash(STYLE);
+        + hash(style);
   }
 
-  private static byte[] html(String policy, String script, String data) {
+  private static byte[] html(String policy, String script, String style, String data) {
     return resource("page.html")
         .replace("@POLICY@", policy)
-        .replace("@STYLE@", STYLE)
+        .replace("@STYLE@", style)
         .replace("@SCRIPT@", script)
         .replace("@DATA@", data)
         .getBytes(StandardCharsets.UTF_8);

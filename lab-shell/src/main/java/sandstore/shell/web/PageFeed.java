@@ -158,6 +158,12 @@ final class PageFeed implements AutoCloseable {
         .on(query);
   }
 
+  /** Sends the present card at once, so that the next press of a button belongs to it. */
+  synchronized void sendCard() {
+    lessonReadNanos = System.nanoTime() - POLL.toNanos();
+    advance();
+  }
+
   /** Adds a viewer. Remove it with {@link Broadcast#leave}. */
   synchronized BlockingQueue<byte[]> join() {
     return viewers.join(whole());

@@ -107,6 +107,7 @@ public final class PageRoutes implements WebPage {
           exchange.send(200, JSON, PageJson.line(lookUp(route, query)));
         } else {
           RemoteLine.runAsText(lab, exchange, feed.jobs::add);
+          feed.sendCard();
         }
       }
       default -> RestApi.refuse(exchange, 404, "the page is at /web");

@@ -188,22 +188,4 @@ class Actions {
   #menuButton(action, name) {
     return h('button', {type: 'button', disabled: Boolean(action.whyNot), title: capital(action.whyNot || action.label), onclick: () => this.select(action)}, name, keyHint(action.key));
   }
-
-  /**
-   * Offers the lessons of the course.
-   * @param {'lesson' | 'puzzle'} kind
-   */
-  async choose(kind) {
-    /** @type {{id: string, path: string, title: string, minutes: number, done: boolean, next: boolean}[]} */
-    let lessons;
-    try {
-      lessons = JSON.parse((await this.#source.execute(`${kind} list --json`))[0].text)[`${kind}s`];
-    } catch {
-      return this.#runner.print(`The lab did not list its ${kind}s.`);
-    }
-    const buttons = (/** @type {string} */ path) => lessons.filter(lesson => lesson.path === path).map(({id, title, minutes, done, next}) =>
-      h('button', {autofocus: next, onclick: () => this.run(`${kind} start ${id}`)}, `${done ? '✔ ' : ''}${title} (${minutes} min${next ? ', next' : ''})`));
-    this.#inMenu = Promise.resolve([]);
-    showMenu(`Choose a ${kind}`, h('div', {}, [...new Set(lessons.map(lesson => lesson.path))].map(path => [path && h('h3', {}, path), h('p', {class: 'course'}, buttons(path))])));
-  }
 }

@@ -53,7 +53,7 @@ function drawChunkTable(view, rows, actions, heading) {
   return scrolling('Chunks', h('table', {id: 'chunks', class: 'grid'},
     sites && h('tr', {}, h('td', {}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
     h('tr', {}, h('th', {scope: 'col'}, 'chunk'), nodes.map(heading)),
-    Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank).map(row => h('tr', {class: row.tone},
+    Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank).map(row => h('tr', {class: `${row.tone} ${view.marks?.chunk(row) ?? ''}`},
       h('td', {}, `${row.file} #${row.positions} `, h('span', {class: 'legend'}, row.summary)),
       nodes.map(node => drawCopy(row, node.id, actions))))));
 }

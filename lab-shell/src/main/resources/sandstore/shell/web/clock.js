@@ -60,18 +60,18 @@ function drawClock(clock, actions, past) {
 }
 
 /**
- * @param {{clock: ClockState, next?: NextSteps, waiting?: Record<string, WaitingMessage>}} view
+ * @param {{clock: ClockState, next?: NextSteps, waiting?: Record<string, WaitingMessage>, marks?: CardMarks}} view
  * @param {number} time of the page, in milliseconds
  * @param {Actions | undefined} actions undefined if the user cannot pick a message
  */
-function drawNextSteps({clock, next, waiting = {}}, time, actions) {
+function drawNextSteps({clock, next, waiting = {}, marks}, time, actions) {
   if (!next?.messages) return false;
   const now = clusterTime(clock, time);
   const picks = actions && clock.state !== 'slow' && next.messages.length > 0;
   return [
     h('h2', {}, clock.state === 'running' ? 'Held messages' : 'What can happen next'),
     h('ol', {tabindex: 0, 'aria-label': 'Messages and timers'},
-      next.messages.map(id => drawNextMessage(id, waiting[id], clock, actions)),
+      next.messages.map(id => drawNextMessage(id, waiting[id], clock, actions, marks?.message(waiting[id]))),
       next.more > 0 && h('li', {class: 'dim'}, `and ${next.more} more; the command "held" lists all`),
       next.idle && h('li', {}, clock.state === 'running' ? 'Their sender is paused.' : `Only heartbeats.${actions ? ' Write a file, or kill a node.' : ''}`),
       next.timers.map(({text, due, routine}) => h('li', {class: routine ? 'timer dim' : 'timer'}, h('span', {}, text), h('span', {}, `in ${duration(due - now)}`)))),
@@ -84,14 +84,15 @@ function drawNextSteps({clock, next, waiting = {}}, time, actions) {
  * @param {WaitingMessage} message
  * @param {ClockState} clock
  * @param {Actions | undefined} actions
+ * @param {string} [mark] its class, if a card names it
  */
-function drawNextMessage(id, {text}, clock, actions) {
-  if (!actions) return h('li', {'data-message': id}, text);
+function drawNextMessage(id, {text}, clock, actions, mark) {
+  if (!actions) return h('li', {class: mark, 'data-message': id}, text);
   const object = `held=${id}`;
   // The rows of travelling messages change too quickly to aim at a button.
   const travels = clock.state === 'slow';
   const pick = travels ? actions.onMessage(id, text) : {title: `Deliver ${id}`, onclick: () => actions.runOn(object, 'deliver')};
-  return h('li', {'data-message': id, 'data-object': object},
+  return h('li', {class: mark, 'data-message': id, 'data-object': object},
     h('button', {class: 'pick', ...pick}, text),
     !travels && h('button', {'aria-label': `Drop ${text}`, onclick: () => actions.runOn(object, 'drop')}, 'Drop'));
 }

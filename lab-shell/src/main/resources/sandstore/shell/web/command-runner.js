@@ -15,10 +15,17 @@
 const OUTPUT_CHARACTERS = 20000;
 /** A browser opens six connections. The frames, the completions and the clock need one each. */
 const MAX_RUNNING = 3;
+/** A card reaches the page at most this long after the replies that belong to it. */
+const CARD_DELAY_MILLIS = 1500;
 
 class CommandRunner {
   /** @type {string[]} */
   history = [];
+  /** If false, only the last line and its replies are shown. */
+  keepsReplies = true;
+  /** Shows the course map in place of its text. */
+  onCourse = () => {};
+  #repliedAt = 0;
   #source;
   #onRun;
   #output = '';
@@ -48,15 +55,42 @@ class CommandRunner {
       return;
     }
     this.#onRun();
+    await this.#send(line, `› ${line}`);
+  }
+
+  /**
+   * Runs the line of a card's button, without showing it. The replies to the last card go.
+   * @param {string} line
+   */
+  turnCard(line) {
+    this.#output = '';
+    return this.#send(line, '');
+  }
+
+  /** Removes the replies when another interface has turned the card. */
+  clearOldReplies() {
+    if (this.#running > 0 || performance.now() - this.#repliedAt < CARD_DELAY_MILLIS) return;
+    this.#output = '';
+    this.print();
+  }
+
+  /**
+   * @param {string} line
+   * @param {string} echo
+   */
+  async #send(line, echo) {
     this.#jobRepliesRead ??= this.#source.jobReplies;
     this.#running++;
-    this.print(`› ${line}`);
+    if (!this.keepsReplies) this.#output = '';
+    this.print(echo);
     /** @type {Record<string, string>[]} */
     const replies = await this.#source.execute(line).catch(() => [{outcome: 'unknown', message: 'The lab did not answer. The command may have happened.'}]);
     this.#running--;
     if (line === 'clear') this.#output = '';
-    // The lesson's own text stands in its panel.
-    this.print(...replies.filter(reply => reply.kind !== 'lesson').flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]));
+    this.#repliedAt = performance.now();
+    const map = !line.includes('--json') && replies.find(reply => reply.kind === 'course');
+    if (map) this.onCourse();
+    this.print(...replies.filter(reply => !reply.onCard && reply !== map).flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]));
   }
 
   /** Prints the replies that jobs have given since the last call. */
@@ -73,7 +107,8 @@ class CommandRunner {
   /** @param {string[]} texts */
   print(...texts) {
     this.#output = [this.#output, ...texts].filter(Boolean).join('\n').slice(-OUTPUT_CHARACTERS);
-    render($('output'), this.#output, this.#running > 0 && '\nrunning …');
+    render($('output'), this.#output, this.#running > 0 && this.#output && '\nrunning …');
+    $('output').ariaBusy = String(this.#running > 0);
     $('output').scrollTop = $('output').scrollHeight;
   }
 }

@@ -126,7 +126,7 @@ class Keys {
    */
   #moveFocus(key, target) {
     const arrow = ARROWS[key];
-    if (!arrow || !this.#acting || target.closest('#marks, #slider, #polls, .scroll, aside')) return false;
+    if (!arrow || !this.#acting || target.closest('#marks, #slider, #lesson, .scroll, aside')) return false;
     const [selector, direction] = arrow;
     const all = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
     const at = all.findIndex(element => element === target);

@@ -1,98 +1,141 @@
 // SPDX-License-Identifier: Apache-2.0
-// The text and the checks of a lesson, and the questions for a class.
+// Keeps the card, the layout and the picture's moment in step with the lab's lesson. A replay does not contain this file.
 
-const CHECKS = {ticked: ['✔ done:', 'good'], open: ['☐ open:', 'dim'], broken: ['✘ must not happen:', 'bad'], typed: ['›', 'dim']};
+/** The tabs for the terminal's views that a card can name. */
+const CARD_VIEWS = {log: 'Logs', messages: 'Messages', chunks: 'Chunks', metrics: 'Metrics'};
 
-/** The title that Quiz.java gives its panel. */
-const QUIZ_TITLE = 'Play a node';
-
-/** Draws the tree that MarkdownTree.java makes. */
-const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
-
-function drawLesson(lesson, actions) {
-  if (!lesson?.title) return false;
-  const asked = lesson.polls.some(poll => !poll.counts) && lesson.pieces.findLast(([kind]) => kind === 'question');
-  return [
-    h('h2', {}, `${lesson.position} · ${lesson.title}`),
-    lesson.pieces.filter(piece => piece !== asked && (piece[0] !== 'onward' || (actions && !lesson.asks))).map(([kind, text]) =>
-      h('div', {class: CHECKS[kind] ? `row ${CHECKS[kind][1]}` : kind}, CHECKS[kind]?.[0], prose(text))),
-    !actions && caption('You watch this lesson; your key cannot answer it.'),
-  ];
-}
-
-/**
- * The buttons of the acting key: the lessons to choose from, or what the present step allows.
- * @param {{position?: string, title: string, asks: boolean, suggestion: string, pieces: [string, any[]][]} | undefined} lesson
- * @param {Actions} actions
- */
-function drawLessonButtons(lesson, actions) {
-  const button = (line) => h('button', {onclick: () => actions.run(line)}, line);
-  const choose = [
-    h('button', {onclick: () => actions.choose('lesson')}, 'Lessons'),
-    h('button', {onclick: () => actions.choose('puzzle')}, 'Puzzles'),
-    h('button', {onclick: () => actions.run('drill')}, 'Drill'),
-  ];
-  if (!lesson?.position) return choose;
-  if (lesson.position.endsWith(' done')) return [...choose, button('lesson quit')];
-  if (lesson.position.endsWith(' goal')) {
-    return [...lesson.suggestion === 'next' ? ['next'] : ['hint', 'solution', 'undo', 'retry'], 'puzzle reset', 'puzzle quit'].map(line => button(line));
-  }
-  const kinds = lesson.pieces.map(([kind]) => kind);
-  const question = lesson.asks ? lesson.pieces[kinds.lastIndexOf('question')]?.[1] ?? [] : [];
-  const letters = question.filter(block => block[1]?.[0] === 'strong' && /^[a-e]$/.test(block[1][1])).map(block => block[1][1]);
-  const inTask = !lesson.asks && lesson.suggestion !== 'next' && (kinds.includes('open') || kinds.includes('broken'));
-  const lines = lesson.title === QUIZ_TITLE ? ['drill quit'] : [
-    lesson.suggestion, inTask && 'hint', inTask && lesson.position.endsWith(' final') && 'solution',
-    inTask && 'undo', inTask && 'retry', inTask || lesson.asks ? 'skip' : 'next', 'lesson reset', 'lesson quit',
-  ];
-  return [letters.map(letter => button(`answer ${letter}`)), [...new Set(lines.filter(Boolean))].map(line => button(line))];
-}
-
-class Polls {
+class LessonPage {
   #source;
-  /** By poll: the letter that this browser chose, and why an answer was not taken. */
-  #chosen = JSON.parse(stored('localStorage', 'answer') ?? '{}');
-  #problems = {};
-  #asked;
-  #voter = stored('localStorage', 'voter') ?? stored('localStorage', 'voter', crypto.getRandomValues(new Uint32Array(4)).join('-'));
+  #player;
+  #runner;
+  #ballot;
+  #course;
+  #hasSelected = false;
+  #moves = false;
+  #showsMoment = false;
 
-  constructor(source) {
+  /**
+   * @param {LabSource} source
+   * @param {Player} player
+   * @param {CommandRunner | undefined} runner only with the acting key
+   */
+  constructor(source, player, runner) {
     this.#source = source;
+    this.#player = player;
+    this.#runner = runner;
+    this.#ballot = new Ballot(source);
+    new ResizeObserver(() => $('card-body') && fitCard($('card-body'))).observe($('card'));
+    new ResizeObserver(scrollToMarks).observe($('picture'));
+    if (!runner) return;
+    this.#course = new CourseDialog(source, runner);
+    runner.onCourse = () => this.#openCourse();
+    for (const type of ['click', 'focusin']) $('picture').addEventListener(type, event => this.#hasSelected ||= Boolean(event.target.closest('.node')));
+    addEventListener('keydown', event => {
+      if (this.card && event.key === 'N' && event.target.value === '' && event.target === $('line') && document.body.dataset.time === 'stopped') {
+        event.preventDefault(); // a card may name this key right after a typed command
+        $('do-next').click();
+      }
+      const line = this.card && cardKeyLine(event, this.card);
+      if (line === undefined) return;
+      event.preventDefault();
+      if (!event.repeat) this.#move(line);
+    }, {capture: true});
   }
 
-  /** Draws the newest questions first, also while the picture shows the past. */
+  /**
+   * The present card, also while the picture shows the past.
+   * @returns {Card | undefined}
+   */
+  get card() {
+    return this.#source.newest.view.lesson?.card;
+  }
+
+  /** Draws what has changed. */
   draw() {
-    const polls = [...this.#source.newest.view.lesson?.polls ?? []].reverse();
-    render($('polls'), polls.map(poll => h('div', {}, h('h2', {}, prose(poll.question)), this.#choices(poll), h('p', {role: 'status', class: 'legend'}, this.#state(poll)))));
-    // A phone may be scrolled down to the lesson's text when the next question opens.
-    const open = polls.find(poll => !poll.counts)?.id;
-    if (open && open !== this.#asked) $('polls').firstChild.scrollIntoView({block: 'nearest'});
-    this.#asked = open;
-  }
-
-  #choices(poll) {
-    const chosen = this.#chosen[poll.id];
-    const all = Object.values(poll.counts ?? {}).reduce((sum, n) => sum + n, 0);
-    const share = (value = 0) => h('span', {class: 'share'}, h('progress', {value, max: all || 1, 'aria-hidden': 'true'}), h('b', {}, ` ${value} of ${all}`));
-    return Object.entries(poll.choices).map(([letter, text]) => h('button',
-      {'aria-pressed': String(chosen === letter), disabled: Boolean(chosen || poll.counts), onclick: () => this.#answer(poll.id, letter)},
-      h('b', {}, `${letter}) `), prose(text), poll.counts && share(poll.counts[letter])));
-  }
-
-  #state({id, counts, answers}) {
-    if (counts) return 'This question is closed.';
-    const own = this.#chosen[id] ? `Your answer is ${this.#chosen[id]}.` : this.#problems[id] ?? 'Choose one. Your answer is anonymous.';
-    return `${own} ${count(answers, 'answer')} so far.`;
-  }
-
-  async #answer(poll, choice) {
-    try {
-      await this.#source.call('answer', {poll, choice, voter: this.#voter}, {method: 'POST'});
-      this.#chosen[poll] = choice;
-      stored('localStorage', 'answer', JSON.stringify(Object.fromEntries(Object.entries(this.#chosen).slice(-5))));
-    } catch (error) {
-      this.#problems[poll] = error.message;
+    const {card} = this;
+    if (changed('turn', card?.title, card?.number, card?.kind)) this.#turn(card);
+    if (changed('card view', card?.number, card?.picture.view) && card) shownView = CARD_VIEWS[card.picture.view] ?? 'Overview';
+    if (changed('moment', card?.number, card?.picture.moment?.e, this.#source.run)) this.#showMoment(card?.picture.moment);
+    const {story, health, cluster} = this.#player.moment.view;
+    if (changed('headline', card, story, health)) {
+      render($('headline'), card && !card.picture.sketch && cluster?.topology && h('strong', {class: !card.asks && health.harm && 'bad'}, card.asks ? story.facts : story.state));
     }
-    this.draw();
+    if (changed('card', this.#source.newest.view.lesson, this.#ballot.version, this.#hasSelected)) this.#drawCard(card);
+  }
+
+  /** @param {Card | undefined} card */
+  #turn(card) {
+    this.#hasSelected = false;
+    // Or Enter would press the last card's button again.
+    if (document.activeElement?.closest('#card, #stage, .help, #suggestion')) document.activeElement.blur();
+    if (card?.presented) this.#runner?.clearOldReplies();
+    if (card) scrollTo(0, 0);
+  }
+
+  /** @param {{t: number, e: number} | undefined} moment */
+  #showMoment(moment) {
+    if (moment) this.#player.seekEvent(moment);
+    else if (this.#showsMoment || this.card) this.#player.goLive();
+    this.#showsMoment = Boolean(moment);
+  }
+
+  /** @param {Card | undefined} card */
+  #drawCard(card) {
+    const modes = {learning: card, presenting: card?.presented, asking: card?.asks, sketching: card?.picture.sketch, guided: card?.picture.parts.length};
+    for (const mode in modes) document.body.classList.toggle(mode, Boolean(modes[mode]));
+    $('lesson').hidden = !card && !this.#runner;
+    render($('card'), card && drawCard(card, this.#reader(card)));
+    if (this.#runner) {
+      const openCourse = () => this.#openCourse();
+      this.#runner.keepsReplies = !card?.presented;
+      render($('steps'), card ? drawCardButtons(card, {run: line => this.#run(line), move: line => this.#move(line), openCourse})
+        : h('div', {class: 'row'}, h('button', {onclick: openCourse}, 'Course'), caption('Lessons, puzzles and the drill')));
+    }
+    if (card) fitCard($('card-body'));
+  }
+
+  /**
+   * @param {Card} card
+   * @returns {CardReader}
+   */
+  #reader(card) {
+    const poll = card.asks ? this.#source.newest.view.lesson.polls.find(one => !one.counts) : undefined;
+    if (this.#runner) return {votes: poll?.answers, hasSelected: this.#hasSelected, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
+    if (poll) return {votes: poll.answers, ...this.#ballot.reader(poll.id)};
+    return {advice: card.asks ? 'You watch this lesson; your key cannot answer it.' : undefined};
+  }
+
+  #openCourse() {
+    this.#course.open(Boolean(this.card?.presented));
+  }
+
+  /** @param {string} line of a button, which gives up the focus so that Enter continues */
+  #run(line) {
+    document.activeElement?.blur();
+    this.#runner.run(line);
+  }
+
+  /**
+   * Turns the card. A second press meanwhile would pass a card unseen, so it does nothing.
+   * @param {string} line
+   */
+  async #move(line) {
+    if (!line || this.#moves) return;
+    if (document.activeElement?.closest('#lesson')) document.activeElement.blur();
+    this.#moves = true;
+    await this.#runner.turnCard(line);
+    this.#moves = false;
+  }
+
+  /**
+   * The card's own picture; false if the page draws its usual one.
+   * @param {any} view see `viewForCard`
+   * @param {Actions | undefined} actions
+   */
+  drawPicture(view, actions) {
+    const {sketch} = this.card.picture;
+    if (sketch) return drawSketch(sketch);
+    if (!nodesOf(view).length) return h('div', {id: 'no-picture'});
+    return shownView === 'Overview' && drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, drawChunkTable});
   }
 }

@@ -26,9 +26,9 @@ function drawLogTable(view, actions, heading) {
   const rows = Object.values(view.entries ?? {}).sort((a, b) => b.first - a.first || b.term - a.term);
   return scrolling('Logs', h('table', {id: 'logs', class: 'grid'},
     h('tr', {}, h('th', {scope: 'col'}, 'log entry'), nodes.map(heading)),
-    rows.map(row => h('tr', {class: row.diverges ? 'diverges warn' : !row.user && 'bookkeeping dim', onclick: () => showDetails(row.details, actions, `entry=${row.first}`)},
+    rows.map(row => h('tr', {class: `${row.diverges ? 'diverges warn' : row.user ? '' : 'bookkeeping dim'} ${view.marks?.entry(row) ?? ''}`, onclick: () => showDetails(row.details, actions, `entry=${row.first}`)},
       h('td', {}, h('button', {class: 'bare'}, `${row.indexes}${row.diverges ? ' ≠' : ''} ${row.label}`)),
-      nodes.map(node => h('td', {}, drawEntry(row.term, row.cells[node.id])))))));
+      nodes.map(node => h('td', {class: view.marks?.entry(row, node.id)}, drawEntry(row.term, row.cells[node.id])))))));
 }
 
 /**

@@ -7,7 +7,7 @@ const COUNTDOWN_MILLIS = 200;
 
 /** Each view, and the sections of the state that it shows besides the nodes and the cluster. */
 const VIEWS = {
-  Overview: [drawOverview, 'entries', 'chunks', 'story', 'lesson', 'clock'],
+  Overview: [drawOverview, 'entries', 'chunks', 'story', 'clock'],
   Logs: [drawLogs, 'entries'],
   Messages: [drawMessages, 'messages', 'labels'],
   Chunks: [drawChunks, 'chunks', 'chunkRows'],
@@ -25,12 +25,12 @@ function takeKey() {
 
 const source = $('recording').textContent ? new FileSource($('recording').textContent) : new LabSource(takeKey());
 const player = new Player(source);
-const polls = source.isLive && new Polls(source);
 const calm = matchMedia('(prefers-reduced-motion)');
 const drawnFrom = {};
 let runner;
 let actions;
 let gestures;
+let lesson;
 let shownView = 'Overview';
 
 /** Whether a part has other inputs than at its last drawing. `merge` keeps unchanged sections identical. */
@@ -41,28 +41,27 @@ function changed(part, ...inputs) {
 }
 
 function draw() {
+  lesson?.draw();
   const {mode, moment, time} = player;
-  const {view} = moment;
+  const card = lesson?.card;
+  const view = card ? viewForCard(moment.view, card) : moment.view;
   const [drawView, ...sections] = VIEWS[shownView];
-  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, view.cluster, view.nodes, ...sections.map(name => view[name]));
-  if (changed('status', view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
+  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, card, card && view.messages, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
+  if (changed('status', moment.view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
   if (changed('tabs', shownView, source.newest.view.actions)) {
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
       h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)),
       actions && h('span', {id: 'tools', class: 'row'}, actions.offered.general.map(action => actions.button(action))));
   }
-  if (view.clock) showClock();
+  if (view.clock) showClock(view);
   if (fresh && view.cluster) {
-    render($('picture'), nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.'));
+    render($('picture'), card && lesson.drawPicture(view, actions) || (nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.')));
+    if (card) scrollToMarks();
   }
   const moves = changed('motion', mode, gestures?.drag?.to, pickedMessage(), view.waiting, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
-  if ((fresh || moves) && $('dots')) drawMotion(player, actions, gestures?.drag);
+  if ((fresh || moves) && $('dots')) drawMotion(view, player, actions, gestures?.drag);
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
-  if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
-  // A learner acts in the present, also while the picture shows the past.
-  const lesson = actions ? source.newest.view.lesson : view.lesson;
-  if (polls && changed('lesson', lesson)) showLesson(lesson);
   if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
   runner?.readJobs();
@@ -71,8 +70,8 @@ function draw() {
 }
 
 /** The top line and the prompt show the present clock, also while the picture shows the past. */
-function showClock() {
-  const {mode, moment: {view}, time} = player;
+function showClock(view) {
+  const {mode, time} = player;
   const past = Boolean(source.isLive) && mode !== 'live';
   const present = source.isLive ? source.newest.view : view;
   if (changed('clock', past, view.clock, present.clock, present.actions)) {
@@ -82,17 +81,7 @@ function showClock() {
     drawClock(view.clock, actions, past);
   }
   const counting = view.next?.timers?.length > 0 && Math.floor(time / COUNTDOWN_MILLIS);
-  if (changed('next', past, view.clock, view.next, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
-}
-
-/** Keeps the new text in sight from its start. A viewer, who may not scroll, sees the end. */
-function showLesson(lesson) {
-  const panel = $('lesson');
-  const read = changed('screen', lesson?.title) ? 0 : panel.children.length - 2;
-  document.body.classList.toggle('learning', Boolean(actions && lesson?.title));
-  render(panel, drawLesson(lesson, actions));
-  if (actions) render($('steps'), drawLessonButtons(lesson, actions));
-  panel.scrollTop = actions ? (panel.children[Math.max(0, read)]?.offsetTop ?? panel.scrollHeight) - 12 : panel.scrollHeight;
+  if (changed('next', past, view.clock, view.next, lesson?.card, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
 }
 
 function drawStatus(view) {
@@ -169,6 +158,7 @@ async function start() {
     actions = new Actions(source, runner);
     gestures = new Gestures(actions);
   }
+  if (source.isLive) lesson = new LessonPage(source, player, runner);
   const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
   new Keys({...viewKeys, ...connectTimeControls(source, player)}, actions && {
     actions,

@@ -12,13 +12,13 @@ const LANE = 11;
 /** This part of a client's link stays free for the word in the middle. */
 const CLIENTS_PART = 0.17;
 
-/** Places the nodes on an ellipse. Clients are in its middle. Sites, and the sides of a partition, get frames instead. */
+/** Places the nodes on an ellipse. Clients are in its middle. Sites, and the sides of a partition, get frames instead. A `flat` view has tables below. */
 function ringLayout(view) {
   const {sites, sides} = view.cluster;
-  if (sites || sides.length > 1) return siteLayout(sites ?? sides, BOX);
+  if (sites || sides.length > 1) return siteLayout(sites ?? sides, BOX, view.flat ? 2 : 3);
   const ids = Object.keys(view.nodes ?? {}).sort(byName);
-  const ry = Math.max(140, 26 * ids.length);
-  const rx = ry * (innerWidth < 640 ? 1.1 : 1.3);
+  const ry = Math.max(view.flat ? 95 : 140, (view.flat ? 20 : 26) * ids.length);
+  const rx = ry * (view.flat ? 2.6 : innerWidth < 640 ? 1.1 : 1.3);
   const places = new Map(ids.map((id, i) => {
     const angle = 2 * Math.PI * i / ids.length;
     return [id, {x: rx * Math.sin(angle), y: -ry * Math.cos(angle)}];
@@ -52,6 +52,7 @@ function drawRing(view, actions) {
       h('g', {}, frames?.map(frame => drawSite(frame, at))),
       !view.cluster.sites && h('text', {class: 'dim halo', dy: 4, ...at('client')}, 'clients'),
       h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
+      view.marks && drawRingMarks(view.marks, nodes, at),
       h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions, view.cluster.nodeLabels?.[node.id] ?? [])))),
     h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'}));
 }
@@ -75,13 +76,13 @@ function showCall({from, to, text, fate, held, reason}, actions) {
 }
 
 function drawOverview(view, actions) {
-  const {links, siteLinks, sides} = view.cluster;
+  const {links} = view.cluster;
   return [
     h('p', {id: 'state'}, h('strong', {class: view.health.harm && 'bad'}, view.story.state), h('span', {class: 'dim'}, view.story.client)),
-    h('div', {class: `together highlight-${view.lesson?.focus}`},
+    h('div', {class: 'together'},
       drawRing(view, actions),
       h('div', {class: 'stored'}, drawLogTable(view, actions, shortHeading), drawChunkTable(view, view.chunks, actions, shortHeading))),
-    siteLinks && h('ul', {id: 'site-links'}, [...siteLinks, ...sides.length > 1 ? sides.map(side => `${side.processes.join(', ')}: ${side.title}`) : []].map(line => h('li', {}, line))),
+    drawSiteLinks(view.cluster),
     drawVotes(view.cluster),
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
       view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; at the tick, this node starts an election'],
@@ -89,6 +90,22 @@ function drawOverview(view, actions) {
       ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'At full speed, messages are drawn slower than they are.'),
     actions && view.clock.state === 'running' && caption('Click a node, link, message, entry or chunk. Drag from node to node to cut a link, or across the picture to cut a partition.'),
   ];
+}
+
+const drawSiteLinks = ({siteLinks, sides}) =>
+  siteLinks && h('ul', {id: 'site-links'}, [...siteLinks, ...sides.length > 1 ? sides.map(side => `${side.processes.join(', ')}: ${side.title}`) : []].map(line => h('li', {}, line)));
+
+/**
+ * A second border for each node that a card names, and an arrow for each of its messages.
+ * @param {CardMarks} marks
+ * @param {{id: string}[]} nodes
+ * @param {(id: string) => {x: number, y: number}} at
+ */
+function drawRingMarks(marks, nodes, at) {
+  const [width, height] = [BOX.width + 14, BOX.height + 14];
+  return h('g', {},
+    nodes.map(({id}) => marks.node(id) && h('rect', {class: 'marked', x: at(id).x - width / 2, y: at(id).y - height / 2, rx: 16, width, height})),
+    marks.links.map(link => h('g', {class: 'marked'}, arrow(...[0, 0.97].map(part => placeOf({...link, word: true, part, lane: 0}, at))))));
 }
 
 /** A frame with the site's name above its nodes, and its clients below them. */
@@ -127,7 +144,11 @@ function drawNode(node, place, actions, labels) {
  * @param {Actions} actions
  */
 function nodeButton(id, actions) {
-  const open = () => actions.open(`${id} now: ${source.newest.view.nodes[id]?.state ?? 'gone'}`, `node=${id}`);
+  const open = () => {
+    const node = source.newest.view.nodes[id];
+    const inside = node && `${node.state}, term ${node.term}. Its log ends at entry ${node.lastIndex}, and it has ${count(node.chunks, 'chunk')}.`;
+    actions.open(`${id} now: ${inside ?? 'gone'}`, `node=${id}`);
+  };
   const onkeydown = (/** @type {KeyboardEvent} */ event) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -166,8 +187,7 @@ function drawVotes({election, voters}) {
 }
 
 /** Draws what moves, and the words that it must not cover. It has its own layer, so the rest is not painted again. */
-function drawMotion(player, actions, drag) {
-  const {view} = player.moment;
+function drawMotion(view, player, actions, drag) {
   const {at} = ringLayout(view);
   const still = isStill(player.mode);
   const waiting = flights(view, player.time, !still && !calm.matches);

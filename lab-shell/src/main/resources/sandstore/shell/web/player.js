@@ -78,6 +78,18 @@ class Player {
     });
   }
 
+  /**
+   * Pauses at the first frame that contains an event.
+   * @param {{t: number, e: number}} event its time and its order
+   */
+  seekEvent({t, e}) {
+    Object.assign(this, {mode: 'paused', walk: []});
+    return this.#move(async () => {
+      await this.#show('t', Math.max(this.#source.begin, t - 1));
+      while (this.moment.e < e && this.moment.n < this.#source.newest.n) await this.#show('n', this.moment.n + 1);
+    });
+  }
+
   /** Pauses one event earlier (-1) or later (1). It skips heartbeats. */
   step(direction) {
     this.mode = 'paused';

@@ -5,18 +5,19 @@
 /**
  * @param {{title: string, processes: string[]}[]} sites each with its nodes and clients
  * @param {{width: number, height: number}} box the size of a node
+ * @param {number} rows the most nodes above each other
  */
-function siteLayout(sites, box) {
+function siteLayout(sites, box, rows) {
   const [gap, label] = [24, 16];
   const [cellWidth, cellHeight] = [box.width + gap, box.height + gap];
   const nodes = sites.map(site => site.processes.filter(id => id.startsWith('node')));
-  const height = Math.min(3, Math.max(1, ...nodes.map(ids => ids.length))) * cellHeight + 2 * label;
+  const height = Math.min(rows, Math.max(1, ...nodes.map(ids => ids.length))) * cellHeight + 2 * label;
   /** @type {Map<string, {x: number, y: number}>} */
   const places = new Map();
   const distance = sites.length === 2 ? box.width : gap; // two frames leave room for their messages
   let right = -distance;
   const frames = sites.map(({title, processes}, i) => {
-    const columns = Math.max(1, Math.ceil(nodes[i].length / 3));
+    const columns = Math.max(1, Math.ceil(nodes[i].length / rows));
     const [x, width] = [right + distance, columns * cellWidth];
     const top = (height - Math.ceil(nodes[i].length / columns) * cellHeight) / 2;
     right = x + width;

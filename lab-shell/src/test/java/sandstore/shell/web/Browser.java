@@ -93,6 +93,11 @@ public final class Browser implements AutoCloseable {
     eventually(() -> assertThat(text(selector)).contains(parts));
   }
 
+  /** Waits until the page has the replies of all its commands. */
+  void awaitReplies() {
+    eventually(() -> assertThat(value("$('output').ariaBusy")).isNotEqualTo("true"));
+  }
+
   static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
     await().atMost(PATIENCE).pollDelay(Duration.ZERO).untilAsserted(assertion);
   }

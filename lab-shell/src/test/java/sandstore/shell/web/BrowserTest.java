@@ -235,27 +235,27 @@ mkdir /x
       browser.awaitText("#lesson", "Read this first.");
       browser.value("scrollTo(0, 10000)");
       web.ok("next");
-      browser.awaitText("#polls", "<there>", "0 answers");
-      browser.awaitInSight("#polls h2");
-      browser.awaitText("#lesson h2", "poll 2/2 · One question");
+      browser.awaitText("#card", "<there>", "0 votes");
+      browser.awaitInSight("#card");
+      browser.awaitText("#lesson h2", "One question");
+      browser.awaitText("#headline", "node1 is the only node");
       assertThat(browser.driver.getCurrentUrl()).startsWith("https:");
       assertThat(browser.find("#console").isDisplayed()).isFalse();
       browser.click("b)");
-      browser.awaitText("#polls", "Your answer is b", "1 answer");
+      browser.awaitText("#card", "Your answer is b", "1 vote");
       String vote =
           "POST /web/answer?choice=a&voter=another-phone&poll="
               + LessonSection.polls(web.lab).get(0).id();
       assertThat(WebLab.send(web.looking, vote, WebLab.key(web.looking))).contains("200 OK");
       assertThat(WebLab.send(web.looking, vote, WebLab.key(web.looking)))
           .contains("already answered");
-      browser.awaitText("#polls", "2 answers");
+      browser.awaitText("#card", "2 votes");
       assertThat(browser.value("JSON.stringify(source.newest)"))
           .doesNotContain("counts", "status shows");
       assertThat(web.ok("answer")).contains("1 of 2");
-      browser.awaitText("#polls", "One. 1 of 2", "Two. 1 of 2", "closed");
-      browser.awaitText("#lesson", "open:made");
+      browser.awaitText(".checklist .open", "made");
       web.ok("mkdir /x");
-      browser.awaitText("#lesson", "done:made");
+      browser.awaitText(".checklist .ticked", "made");
       browser.resize(1000, 640);
       eventually(() -> assertThat(browser.find("#lesson").getSize().height).isGreaterThan(140));
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import sandstore.OnProcesses;
 import sandstore.lab.CommandSource;
+import sandstore.lab.card.Card;
 
 /** A learner takes the first lesson in a browser, behind a proxy. */
 @Tag("slow")
@@ -27,51 +28,46 @@ final class LessonPageTest {
         WebLab web = new WebLab(folder);
         PrefixProxy proxy = new PrefixProxy(web.acting)) {
       browser.open(proxy.link());
-      press(browser, "Lessons");
+      press(browser, "Course");
       press(browser, "First steps");
-      browser.awaitText("#lesson", "In the picture, a star", "open:");
-      assertThat(browser.text("#lesson")).doesNotContain("in grey", "The lesson ran", "in-page");
-      press(browser, "hint");
-      browser.awaitText("#lesson .hint", "stores the text hello");
+      browser.find(".checklist .open");
+      browser.find("#node1").click();
+      browser.find(".checklist .ticked");
+      browser.press(Keys.ESCAPE);
+      press(browser, "Continue");
+      press(browser, "Hint");
+      browser.awaitText("#output", "stores the text hello");
+      assertThat(browser.text("#card")).contains("/hello").doesNotContain("in grey", "in-page");
       type(browser, "kill follower");
       browser.awaitText("#lesson", "This step needs all nodes");
-      while (!web.lab.position().endsWith(" final")) {
+      while (!web.lab.card().actions().contains("solution")) {
         pressOffer(browser, web);
       }
-      press(browser, "solution");
+      press(browser, "Solution");
       browser.awaitText("#output", "put --text mine /alone");
       assertThat(browser.text("#lesson")).as("what viewers get").doesNotContain("--text mine");
       type(browser, "kill follower; put --text mine /alone; start all");
-      pressOffer(browser, web);
-      browser.awaitText("#lesson", "done: First steps");
-
-      press(browser, "Puzzles");
+      finish(browser, web);
+      press(browser, "Continue");
+      browser.awaitText("#course .done", "First steps");
       press(browser, "Find the damage");
-      browser.awaitText("#lesson", "known now: 0", "avoided so far: a file was read");
+      browser.awaitText("#card", "known now: 0", "a file was read");
       type(browser, "scrub now");
-      pressOffer(browser, web);
-      browser.awaitText("#lesson", "done: Find the damage");
+      finish(browser, web);
+
+      type(browser, "lesson quit; drill");
+      press(browser, "a)");
+      browser.find(".ruling");
+      press(browser, "Quit");
+      assertThat(web.lab.card().isEmpty()).isTrue();
     }
   }
 
-  @Test
-  @OnProcesses
-  void theDrillWorksInThePageAloneAndForAClass() {
-    try (Browser browser = Browser.withReducedMotion();
-        WebLab web = new WebLab(folder)) {
-      browser.open(web.acting);
-      press(browser, "Drill");
-      browser.awaitText("#lesson", "Play a node", "What do you do?");
-      press(browser, "answer a");
-      browser.awaitText("#lesson", "drill 2", "Your score for");
-      press(browser, "drill quit");
-      type(browser, "drill --present");
-      browser.awaitText("#polls", "What do you do?");
-      browser.find("#polls button").click();
-      await().until(() -> LessonSection.polls(web.lab).get(0).answers() == 1);
-      type(browser, "answer");
-      browser.awaitText("#lesson", "of 1 said so");
+  private static void finish(Browser browser, WebLab web) {
+    while (web.lab.card().kind() != Card.Kind.END) {
+      pressOffer(browser, web);
     }
+    Browser.eventually(() -> assertThat(browser.value("lesson.card.kind")).isEqualTo("end"));
   }
 
   @Test
@@ -125,12 +121,17 @@ final class LessonPageTest {
         .ignoreExceptions()
         .untilAsserted(
             () -> {
+              Card card = web.lab.card();
               String offer =
-                  web.lab.position().endsWith("?") ? "answer a" : web.lab.sidePanel().suggestion();
-              assertThat(offer).as("%s", web.lab.sidePanel()).isNotEmpty();
+                  card.asks() ? "a)" : card.onward().isEmpty() ? card.suggestion() : "Continue";
+              if (offer.isEmpty() && web.lab.view().clock().isStopped()) {
+                offer = "Release";
+              }
+              assertThat(offer).as("%s", card).isNotEmpty();
+              assertThat(browser.text("#card .heading span")).startsWith(card.number() + " of");
               browser.click(offer);
             });
-    awaitReply(browser);
+    browser.awaitReplies();
   }
 
   private static void press(Browser browser, String button) {
@@ -138,15 +139,11 @@ final class LessonPageTest {
         .atMost(Duration.ofSeconds(90))
         .ignoreExceptions()
         .untilAsserted(() -> browser.click(button));
-    awaitReply(browser);
+    browser.awaitReplies();
   }
 
   private static void type(Browser browser, String line) {
     browser.find("#line").sendKeys(line, Keys.ENTER);
-    awaitReply(browser);
-  }
-
-  private static void awaitReply(Browser browser) {
-    Browser.eventually(() -> assertThat(browser.text("#output")).doesNotEndWith("running …"));
+    browser.awaitReplies();
   }
 }

@@ -61,7 +61,7 @@ public final class CardSplitter {
   }
 
   /** The parts of a card with values of a typical length, to measure it before a run. */
-  static List<ScreenPart> sample(Lesson lesson, Lesson.Screen screen, CardSpan span) {
+  public static List<ScreenPart> sample(Lesson lesson, Lesson.Screen screen, CardSpan span) {
     return screen.parts().subList(span.first(), span.end()).stream()
         .map(part -> LessonTexts.map(part, text -> sample(lesson, text)))
         .toList();

@@ -186,7 +186,13 @@ public abstract class Quiz implements SessionExtension {
             : right ? Card.Ruling.RIGHT : Card.Ruling.WRONG;
     verdict =
         card(Card.Kind.VERDICT, name(), asked)
-            .verdict(new Card.Judgement(ruling, headline, observed ? reason : ""))
+            .verdict(
+                new Card.Judgement(
+                    ruling,
+                    headline,
+                    observed ? reason : "",
+                    closed.isEmpty() ? "" : asked.brief(),
+                    votes(key)))
             .text(observed ? score : reason + "\n\n" + (score + " " + wayOut() + ".").strip())
             .onward("next")
             .build();
@@ -215,6 +221,20 @@ public abstract class Quiz implements SessionExtension {
     return key.accepts(letter)
         ? "**That is right.**" + said + otherAnswer(key, letter)
         : "**Not quite.**" + said + " " + solution(key);
+  }
+
+  private List<Card.Votes> votes(AnswerKey key) {
+    List<Card.Votes> votes = new ArrayList<>();
+    for (ClassPoll poll : closed) {
+      Map<String, Integer> counts = poll.result().orElseThrow();
+      poll.choices()
+          .forEach(
+              (letter, text) ->
+                  votes.add(
+                      new Card.Votes(
+                          letter, text, counts.getOrDefault(letter, 0), key.accepts(letter))));
+    }
+    return votes;
   }
 
   private static int sum(Map<String, Integer> votes) {
@@ -263,9 +283,11 @@ public abstract class Quiz implements SessionExtension {
         .build();
   }
 
-  private static Card.Builder card(Card.Kind kind, String position, NodeQuestion question) {
+  private Card.Builder card(Card.Kind kind, String position, NodeQuestion question) {
     return Card.builder(kind, position)
         .title("Play a node")
+        .presented(audience.isPresent())
+        .actions(List.of("drill quit"))
         .picture(CardPicture.of(question.sketch()));
   }
 

@@ -25,7 +25,12 @@ public final class StorySection implements PageSection {
     state.replace(
         "story",
         Map.of(
-            "state", StateSentence.of(view, health), "client", client.scene(view, nanos).steps()));
+            "state",
+            StateSentence.of(view, health),
+            "facts",
+            StateSentence.neutral(view),
+            "client",
+            client.scene(view, nanos).steps()));
     state.replace(
         "health",
         Map.of(

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
@@ -110,7 +111,13 @@ public final class RemoteLine {
           result.json()
               ? List.of(JsonLines.line(result))
               : result.text().stream().map(Style::strip).toList();
-      return new Reply.Result(result.kind(), Map.of("text", String.join("\n", lines)), List.of());
+      String text = String.join("\n", lines);
+      return new Reply.Result(
+          result.kind(),
+          Card.isRepeatedBy(result)
+              ? Map.of("text", text, Card.ON_CARD, true)
+              : Map.of("text", text),
+          List.of());
     }
     return reply instanceof Reply.Note note
         ? new Reply.Result("note", Map.of("text", Style.strip(note.text())), List.of())

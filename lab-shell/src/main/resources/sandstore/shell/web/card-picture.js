@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// The picture beside a card: only the parts that it needs, with its objects marked.
+/* global h, scrolling */
+/* exported viewForCard, drawCardPicture, scrollToMarks */
+
+/** @typedef {{kind: string, node?: string, index?: number, from?: string, to?: string, path?: string}} CardMark */
+/**
+ * @typedef {object} CardPicture
+ * @property {string} view
+ * @property {string[]} parts empty if the card leaves the choice to the page
+ * @property {CardMark[]} marks
+ * @property {{t: number, e: number}} [moment]
+ * @property {Sketch} [sketch]
+ */
+/** @typedef {{first: number, last: number, file?: string, cells?: Record<string, string>}} RangeRow */
+
+const LISTED_CALLS = 4;
+
+/** Each method returns the class of a marked object, or an empty string. */
+class CardMarks {
+  #marks;
+
+  /** @param {CardMark[]} marks */
+  constructor(marks) {
+    this.#marks = marks;
+    this.links = marks.filter(mark => mark.kind === 'message');
+  }
+
+  /**
+   * @param {string} kind
+   * @param {(mark: CardMark) => boolean} matches
+   */
+  #any(kind, matches) {
+    return this.#marks.some(mark => mark.kind === kind && matches(mark)) ? 'marked' : '';
+  }
+
+  /** @param {string} id */
+  node(id) {
+    return this.#any('node', mark => mark.node === id);
+  }
+
+  /** @param {{from: string, to: string}} message */
+  message({from, to}) {
+    return this.#any('message', mark => mark.from === from && mark.to === to);
+  }
+
+  /**
+   * @param {RangeRow} row
+   * @param {string} node empty for the whole row
+   */
+  entry(row, node = '') {
+    return this.#any('entry', mark => mark.node === node && hasIndex(row, mark) && (!node || Boolean(row.cells?.[node])));
+  }
+
+  /** @param {RangeRow} row */
+  chunk(row) {
+    return this.#any('file', mark => mark.path === row.file) || this.#any('chunk', mark => mark.path === row.file && hasIndex(row, mark));
+  }
+}
+
+/** @type {(row: RangeRow, mark: CardMark) => boolean} */
+const hasIndex = ({first, last}, {index = -1}) => first <= index && index <= last;
+
+/**
+ * Adds the card's marks to a state. While a question is open, the sides of a partition do not say which has a quorum.
+ * @param {any} view
+ * @param {Card} card
+ */
+function viewForCard(view, {picture, asks}) {
+  const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', 'chunks'];
+  const cluster = asks && view.cluster ? {...view.cluster, sides: view.cluster.sides.map((/** @type {object} */ side) => ({...side, title: ''}))} : view.cluster;
+  return {...view, cluster, parts, marks: new CardMarks(picture.marks), flat: innerWidth >= 960 && parts.some(part => part !== 'nodes')};
+}
+
+/**
+ * @param {any} view see `viewForCard`
+ * @param {Actions | undefined} actions
+ * @param {Record<string, (...inputs: any[]) => Child>} overview the functions that draw the parts of the overview
+ */
+function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, drawChunkTable}) {
+  const shows = (/** @type {string} */ part) => view.parts.includes(part);
+  const ring = shows('nodes') || shows('messages');
+  const narrow = innerWidth < 640 || (ring && shows('logs') && shows('chunks'));
+  const heading = (/** @type {{id: string, sign: string, state: string}} */ {id, sign, state}) =>
+    h('th', {scope: 'col', class: !ring && view.marks.node(id)}, narrow ? id.replace('node', 'n') : id,
+      !ring && [`${sign} ${state}`, ...view.cluster.nodeLabels?.[id] ?? []].map(text => h('div', {class: 'legend'}, text)));
+  return [
+    ring && drawRing(view, actions),
+    shows('messages') && drawLastCalls(view),
+    h('div', {class: 'parts'},
+      shows('logs') && drawLogTable(view, actions, heading),
+      shows('chunks') && drawChunkTable(view, view.chunks, actions, heading)),
+    drawSiteLinks(view.cluster),
+  ];
+}
+
+/**
+ * The last call of each marked link, or else the last calls of all.
+ * @param {{messages?: Record<string, {from: string, to: string, text: string, fate: string}>, marks: CardMarks}} view
+ */
+function drawLastCalls({messages = {}, marks}) {
+  const calls = Object.values(messages).reverse();
+  const marked = marks.links.map(({from, to}) => calls.find(call => call.from === from && call.to === to) ?? calls.find(call => call.from === to && call.to === from));
+  const listed = marks.links.length ? calls.filter(call => marked.includes(call)) : calls.slice(0, LISTED_CALLS);
+  return h('div', {id: 'calls'}, listed.length > 0 && scrolling('The last messages', h('table', {class: 'grid'}, listed.map(call =>
+    h('tr', {class: marked.includes(call) && 'marked'}, [`${call.from} → ${call.to}`, call.text, call.fate].map(text => h('td', {}, text)))))));
+}
+
+/** Scrolls each list to its marked rows, if they have moved. Otherwise the reader's own scrolling stays. */
+function scrollToMarks() {
+  for (const list of /** @type {NodeListOf<HTMLElement & {marksAt?: string}>} */ (document.querySelectorAll('#picture .scroll, #next ol'))) {
+    const rows = [...list.querySelectorAll('.marked:not(th)')].map(row => row.getBoundingClientRect());
+    const origin = list.getBoundingClientRect().top - list.scrollTop;
+    const head = list.querySelector('th')?.offsetHeight ?? 0;
+    const top = rows.length && Math.round(Math.min(rows[0].top - head, rows[rows.length - 1].bottom + 4 - list.clientHeight) - origin);
+    const marksAt = rows.length ? `${top} ${rows.length}` : undefined;
+    if (marksAt !== list.marksAt) list.scrollTop = top;
+    list.marksAt = marksAt;
+  }
+}
