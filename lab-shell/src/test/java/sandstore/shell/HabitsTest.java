@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.TestNodes;
+import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.LocalLab;
@@ -85,6 +88,50 @@ class HabitsTest {
         assertThat(text(lab, parts[0], 2)).as(parts[0]).contains(parts[1]);
       }
       ok(parts[parts.length - 1]);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crash node 9, kill node9",
+    "frobnicate node 2, frobnicate node2",
+    "start node 2, start node2",
+    "resume node 2, resume node2",
+    "wipe node 2, wipe node2",
+    "disk node 1, disk node1",
+    "cut node 2, cut node2",
+    "status node 2, status node2",
+    "sudo frobnicate, frobnicate",
+    "systemctl restart etcd, restart etcd",
+    "ls && frobnicate, ls; frobnicate"
+  })
+  void aLineThatWouldBeRefusedIsNotSuggested(String typed, String refused) {
+    assertThat(lab.run(refused, reply -> {}).status()).isEqualTo(2);
+    assertThat(lab.run(typed, reply -> {}).hint()).isNotEmpty().doesNotContain(refused);
+  }
+
+  @Test
+  void eachCommandIsSuggestedOnlyWithArgumentsThatItTakes() {
+    for (String command : lab.commands()) {
+      for (String arguments : List.of("", " node 2", " --frobnicate", " /a /b /c")) {
+        String hint = lab.run("sudo " + command + arguments, reply -> {}).hint();
+        if (hint.contains("no sudo: ")) {
+          assertThat(lab.findError(hint.replaceFirst(".*no sudo: ", ""))).as(hint).isEmpty();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aReadOnlyTerminalIsNotAdvisedToAct() {
+    CommandSource source = new CommandSource(folder, CommandSource.Access.READ_ONLY, reply -> {});
+    assertThat(lab.runFrom(source, "kill -9 node2").hint()).startsWith("help Looking");
+  }
+
+  @Test
+  void aHintForAnotherClusterFirstRemovesThisOne() {
+    for (String line : List.of("unsafe fencing off", "scene fig8", "policy / --async")) {
+      assertThat(text(lab, line, 2)).contains("delete this cluster", ": down; reset; up ");
     }
   }
 

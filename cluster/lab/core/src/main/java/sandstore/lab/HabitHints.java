@@ -1,22 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab;
 
+import com.google.common.base.Strings;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sandstore.lab.reply.CommandResult;
-import sandstore.lab.reply.Style;
+import java.util.stream.Collectors;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.syntax.Word;
 
 /** Hints for lines that work in other tools. The rules are in {@code habits.txt}. */
 final class HabitHints {
-  /** A longer line is no habit, and patterns could take long on it. */
-  private static final int MAX_LINE = 300;
+  /** A hint: the line that it recommends first, and the words around that line. */
+  record Advice(String before, String line, String after) {
+    String text() {
+      return before + line + after;
+    }
+  }
 
-  private record Rule(Pattern line, String hint) {}
+  private static final Pattern GROUP = Pattern.compile("\"\\$([12])\"|\\$([12])");
+
+  private record Rule(Pattern line, Advice hint) {}
 
   private static final List<Rule> RULES = read();
 
@@ -29,26 +40,50 @@ final class HabitHints {
           .stream()
           .filter(line -> !line.startsWith("#"))
           .map(line -> line.split(" +=> ", 2))
-          .map(parts -> new Rule(Pattern.compile(parts[0]), parts[1].replace("`", "")))
+          .map(parts -> new Rule(Pattern.compile(parts[0]), advice(parts[1])))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Gives a refusal the hint of the first rule that matches its line. */
-  static CommandResult addTo(CommandResult refusal, String line) {
-    if (line.length() <= MAX_LINE) {
-      for (Rule rule : RULES) {
-        Matcher match = rule.line().matcher(line);
-        if (match.matches()) {
-          StringBuilder hint = new StringBuilder();
-          match.appendReplacement(hint, rule.hint());
-          return new CommandResult(
-              refusal.status(), refusal.message(), Style.sanitize(hint.toString()));
-        }
+  private static Advice advice(String hint) {
+    String[] parts = hint.split("`", 3);
+    return new Advice(parts[0], parts[1], parts[2].replace("`", ""));
+  }
+
+  /** The hints of all rules that match the line, in the order of the rules. */
+  static List<Advice> matching(String line) {
+    List<Advice> found = new ArrayList<>();
+    for (Rule rule : RULES) {
+      Matcher match = rule.line().matcher(line);
+      if (match.matches()) {
+        Advice hint = rule.hint();
+        String filled =
+            GROUP
+                .matcher(hint.line())
+                .replaceAll(group -> Matcher.quoteReplacement(value(group, match)));
+        found.add(new Advice(hint.before(), filled, hint.after()));
       }
     }
-    return refusal;
+    return found;
+  }
+
+  private static String value(MatchResult group, Matcher match) {
+    boolean oneWord = group.group(1) != null;
+    String typed = Strings.nullToEmpty(match.group(Integer.parseInt(group.group(oneWord ? 1 : 2))));
+    return oneWord ? asOneWord(typed) : typed;
+  }
+
+  private static String asOneWord(String typed) {
+    try {
+      return CommandLineParser.quoted(
+          CommandLineParser.parse(typed).stream()
+              .flatMap(statement -> statement.words().stream())
+              .map(Word::text)
+              .collect(Collectors.joining(" ")));
+    } catch (UsageException e) {
+      return CommandLineParser.quoted(typed); // the pattern has split a quotation
+    }
   }
 }

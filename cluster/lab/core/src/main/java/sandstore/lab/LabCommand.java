@@ -15,6 +15,14 @@ public interface LabCommand {
    */
   void run(CommandContext context) throws InterruptedException, java.io.IOException;
 
+  /**
+   * Tests the parsed arguments against the present state, before the lab suggests this command in a
+   * hint. It must not reply, wait or change anything.
+   *
+   * @throws sandstore.lab.syntax.UsageException if {@link #run} would refuse them
+   */
+  default void requireApplicable(CommandContext context) {}
+
   /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
   default boolean allowsDashArguments() {
     return false;

@@ -53,7 +53,7 @@ final class LineRunner {
       // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
       if (result.status() == 2) {
-        result = HabitHints.addTo(result, statement.source());
+        result = withCorrection(result, statement, source);
       }
       if (result.status() != 0) {
         if (statement.asksForJson()) {
@@ -63,6 +63,14 @@ final class LineRunner {
       }
     }
     return CommandResult.OK;
+  }
+
+  private CommandResult withCorrection(
+      CommandResult refusal, Statement statement, CommandSource source) {
+    CommandContext context =
+        new CommandContext(lab, this::run, List.of(), source, new CompletedChanges());
+    return new LineCorrection(catalog, new DryRun(catalog, context, source.access()))
+        .addTo(refusal, statement);
   }
 
   private CommandResult startJob(Statement statement, CommandSource source) {
@@ -257,7 +265,7 @@ final class LineRunner {
     }
   }
 
-  private static void parseArguments(CommandLine parser, Statement statement) {
+  static void parseArguments(CommandLine parser, Statement statement) {
     parser.parseArgs(arguments(statement).map(Word::text).toArray(String[]::new));
   }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -136,11 +137,12 @@ public final class NemesisCommand implements LabCommand {
       }
       if (Nemesis.CATALOG.named(name).needsSites() && cluster.spec().sites().isEmpty()) {
         throw new UsageException(
-            "this cluster has no sites", "start a new cluster with sites: up raft --sites 2+2+1");
+            "this cluster has no sites", ClusterLifecycle.replacementHint("up raft --sites 2+2+1"));
       }
       if (!Nemesis.CATALOG.named(name).fits(topology, nodes)) {
         throw new UsageException(
-            name + " does not apply to " + cluster.spec().describe(), "up raft --nodes 5");
+            name + " does not apply to " + cluster.spec().describe(),
+            ClusterLifecycle.replacementHint("up raft --nodes 5"));
       }
     }
     double seconds = time.toMillis() / 1e3;
@@ -166,7 +168,8 @@ public final class NemesisCommand implements LabCommand {
     if (schedule.nodes() > context.cluster().nodes().size()) {
       throw new UsageException(
           "this schedule is for " + schedule.nodes() + " nodes",
-          "up " + schedule.topology() + " --nodes " + schedule.nodes());
+          ClusterLifecycle.replacementHint(
+              "up " + schedule.topology() + " --nodes " + schedule.nodes()));
     }
     play(context, schedule);
   }
@@ -176,7 +179,7 @@ public final class NemesisCommand implements LabCommand {
         && !context.cluster().clock().isControllable()) {
       throw new UsageException(
           "the nodes of this cluster share no clock",
-          "the nemesis clock needs a local cluster: up raft");
+          "the nemesis clock needs a cluster that the lab has started on this machine");
     }
     ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
     session.requireNoNemesis(); // before the file is written

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.ClockUse;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
@@ -142,7 +143,9 @@ public final class IncidentCommand implements LabCommand {
   private void start(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     if (!cluster.spec().isRaft() || cluster.nodes().size() < MIN_NODES) {
-      throw new UsageException("an incident needs raft with 3 nodes or more", "up raft --nodes 5");
+      throw new UsageException(
+          "an incident needs raft with 3 nodes or more",
+          ClusterLifecycle.replacementHint("up raft --nodes 5"));
     }
     IncidentSession session = IncidentSession.on(context.lab(), cluster);
     if (session.open().isPresent()) {

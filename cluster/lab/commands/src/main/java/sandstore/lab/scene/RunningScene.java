@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.cluster.Cluster;
@@ -120,7 +121,7 @@ final class RunningScene implements AutoCloseable {
         || context.view().voters().size() != nodes) {
       throw new UsageException(
           scene.name() + " needs " + nodes + " voters, and no election timers",
-          "up raft --nodes " + nodes + " --pace manual (down; reset removes this cluster)");
+          ClusterLifecycle.replacementHint("up raft --nodes " + nodes + " --pace manual"));
     }
   }
 

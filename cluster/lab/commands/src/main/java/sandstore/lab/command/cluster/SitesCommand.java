@@ -15,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.ClockUse;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -88,7 +89,7 @@ public final class SitesCommand implements LabCommand {
     SiteLayout before = cluster.spec().sites();
     if (before.isEmpty()) {
       throw new UsageException(
-          "this cluster has no sites", "a new one can have them: up raft --sites 2+2+1");
+          "this cluster has no sites", ClusterLifecycle.replacementHint("up raft --sites 2+2+1"));
     }
     String path = RemoteFiles.path(context.remote(remote));
     Sites.Builder settings = links.applyTo(before).settings().toBuilder();

@@ -1,6 +1,7 @@
 package sandstore.lab.command.disk;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -63,14 +64,16 @@ public final class DiskCommand implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext context) throws InterruptedException {
-    int state = 0;
-    while (state < words.size() && !STATES.contains(words.get(state))) {
-      state++;
-    }
-    if (state == 0 || state == words.size()) {
+  public void requireApplicable(CommandContext context) {
+    if (Iterables.indexOf(words, STATES::contains) < 1) {
       throw new UsageException("disk needs a node and a state", USAGE);
     }
+  }
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    requireApplicable(context);
+    int state = Iterables.indexOf(words, STATES::contains);
     List<NodeId> nodes = context.nodes(words.subList(0, state));
     UnaryOperator<NodeRule.Builder> fault =
         fault(

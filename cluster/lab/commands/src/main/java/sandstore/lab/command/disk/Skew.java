@@ -46,10 +46,15 @@ public final class Skew implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext context) throws InterruptedException {
+  public void requireApplicable(CommandContext context) {
     if (words.size() < 2) {
       throw new UsageException("skew needs a node and a duration", USAGE);
     }
+  }
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    requireApplicable(context);
     List<NodeId> nodes = context.nodes(words.subList(0, words.size() - 1));
     long skew = millis(words.get(words.size() - 1));
     new FaultReply(context, "skew").changeNodes(nodes, rule -> rule.setSkewMillis(skew));

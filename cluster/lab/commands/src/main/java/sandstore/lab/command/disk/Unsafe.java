@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -115,17 +116,17 @@ public final class Unsafe implements LabCommand {
     if (setting == SafetySetting.READS && !view.runs(TopologyKind.RAFT)) {
       throw new UsageException(
           "in " + topology + ", a node never asks other nodes before it answers a read",
-          "this switch needs raft: up raft; unsafe reads off");
+          ClusterLifecycle.replacementHint("up raft"));
     }
     if (RAFT_ONLY.contains(setting) && !view.runs(TopologyKind.RAFT)) {
       throw new UsageException(
           topology + " has no votes, so this switch does nothing there",
-          "up raft; unsafe " + setting.word() + " off");
+          ClusterLifecycle.replacementHint("up raft"));
     }
     if (setting == SafetySetting.FENCING && !view.runs(TopologyKind.REPLICATED)) {
       throw new UsageException(
           "in " + topology + ", there are no backups that could accept a deposed primary",
-          "this switch needs backups: up replicated; unsafe fencing off");
+          ClusterLifecycle.replacementHint("up replicated"));
     }
   }
 

@@ -77,7 +77,10 @@ public final class Cat implements LabCommand {
     if (whole && length > MAX_BYTES) {
       throw new UsageException(
           path + " has " + ByteSizes.of(length) + "; cat shows 1 MiB at most",
-          "get " + path + ", or a part: cat --range 0-999 " + path);
+          "get "
+              + RemoteFiles.typed(path)
+              + ", or a part: cat --range 0-999 "
+              + RemoteFiles.typed(path));
     } else if (version != null) {
       client.versions().get(path, version, shown, bytes, Optional.empty(), call, Progress.NONE);
     } else if (whole) {

@@ -168,7 +168,8 @@ public final class Get implements LabCommand {
     }
     if (STANDARD_OUTPUT.contains(local)) {
       throw new UsageException(
-          "get writes a file, not standard output", "cat " + path + " shows the file");
+          "get writes a file, not standard output",
+          "cat " + RemoteFiles.typed(path) + " shows the file");
     }
     Path to = context.local(local);
     if (Files.isDirectory(to)) {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -208,12 +209,12 @@ public final class PolicyCommand implements LabCommand {
     if (policy.async() && spec.sites().isEmpty()) {
       throw new UsageException(
           "--async needs a second site, but this cluster has no sites",
-          "start a new cluster with sites: up raft --sites 2+2+1");
+          ClusterLifecycle.replacementHint("up raft --sites 2+2+1"));
     }
     if (policy.dedup() && !spec.isRaft()) {
       throw new UsageException(
           "--dedup needs the topology raft: one log must decide which files own a chunk",
-          "start a new cluster: up raft");
+          ClusterLifecycle.replacementHint("up raft"));
     }
     Redundancy code = policy.redundancy();
 

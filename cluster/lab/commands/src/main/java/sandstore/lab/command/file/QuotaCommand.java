@@ -60,7 +60,7 @@ public final class QuotaCommand implements LabCommand {
     if (files != null) {
       if (files < 0) {
         throw new UsageException(
-            "a quota cannot be negative", "quota " + path + " --off removes it");
+            "a quota cannot be negative", "quota " + RemoteFiles.typed(path) + " --off removes it");
       }
       quota.setFiles(files);
     }
@@ -69,7 +69,8 @@ public final class QuotaCommand implements LabCommand {
     }
     boolean limits = quota.hasFiles() || quota.hasBytes();
     if (off && limits) {
-      throw new UsageException("--off removes both limits", "quota " + path + " --off");
+      throw new UsageException(
+          "--off removes both limits", "quota " + RemoteFiles.typed(path) + " --off");
     }
     FileInfo info =
         off || limits

@@ -94,8 +94,20 @@ public final class Help implements LabCommand {
   private List<String> more = List.of();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    String topic = topic();
+    if (!topic.matches("|all|words|glossary")
+        && context.lab().spec(first).isEmpty()
+        && groups(context).keySet().stream().noneMatch(topic::equalsIgnoreCase)
+        && Glossary.named(topic).isEmpty()
+        && Glossary.legend(topic).isEmpty()) {
+      throw noSuchTopic(context, topic);
+    }
+  }
+
+  @Override
   public void run(CommandContext context) {
-    String topic = (first + " " + String.join(" ", more)).strip();
+    String topic = topic();
     GlossaryHelp glossary = new GlossaryHelp(context);
     boolean phrase = !more.isEmpty() && Glossary.named(topic).isPresent();
     Optional<CommandSpec> spec = context.lab().spec(first).filter(command -> !phrase);
@@ -120,6 +132,10 @@ public final class Help implements LabCommand {
         || !glossary.explain(topic)) {
       listGroup(context, topic);
     }
+  }
+
+  private String topic() {
+    return (first + " " + String.join(" ", more)).strip();
   }
 
   private static void firstSteps(CommandContext context) {

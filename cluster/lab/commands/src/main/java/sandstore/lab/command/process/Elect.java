@@ -42,6 +42,11 @@ public final class Elect implements LabCommand {
   private List<String> targets = List.of();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    context.nodes(targets).forEach(context.cluster().processes()::requireRunning);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     List<NodeId> nodes = context.nodes(targets);

@@ -29,6 +29,11 @@ public final class Kill implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    targets.nodes(context).forEach(context.cluster().processes()::requireRunning);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     ProcessControl processes = context.cluster().processes();
     List<NodeId> running = targets.passing(context, processes::requireRunning);

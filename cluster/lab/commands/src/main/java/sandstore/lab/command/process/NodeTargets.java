@@ -4,6 +4,7 @@ import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -60,6 +61,14 @@ public final class NodeTargets {
     }
     refusals.forEach(refusal -> context.note("skipped: " + refusal.getMessage()));
     return passed;
+  }
+
+  /** Throws {@link UsageException} unless one of the nodes is in this state. */
+  void requireAny(CommandContext context, NodeView.Process state) {
+    if (nodes(context).stream()
+        .noneMatch(id -> ProcessControl.state(context.view(), id) == state)) {
+      throw new UsageException("none of these nodes is " + state.name().toLowerCase(Locale.ROOT));
+    }
   }
 
   /** A start needs messages only if the leader must admit the node. */

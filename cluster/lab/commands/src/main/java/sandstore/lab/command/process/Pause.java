@@ -28,6 +28,11 @@ public final class Pause implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    targets.nodes(context).forEach(context.cluster().processes()::requirePausable);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     ProcessControl processes = context.cluster().processes();
     List<NodeId> running = targets.passing(context, processes::requirePausable);

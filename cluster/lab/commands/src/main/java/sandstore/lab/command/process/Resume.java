@@ -19,6 +19,11 @@ public final class Resume implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    targets.requireAny(context, NodeView.Process.PAUSED);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     targets.run(context, "resume", NodeView.Process.PAUSED, context.cluster().processes()::resume);
   }

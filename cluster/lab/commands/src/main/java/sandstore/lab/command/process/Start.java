@@ -38,6 +38,11 @@ public final class Start implements LabCommand {
   }
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    targets.requireAny(context, NodeView.Process.EXITED);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     List<NodeId> named = targets.nodes(context);
     if (named.size() == 1

@@ -37,6 +37,11 @@ public final class TransferLeader implements LabCommand {
   }
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    context.cluster().processes().requireRunning(NodeText.one(context, target));
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     NodeId leader = NodeText.one(context, target);
     context.cluster().membershipChanges().transfer(leader);

@@ -33,6 +33,11 @@ public final class Wipe implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
+  public void requireApplicable(CommandContext context) {
+    targets.nodes(context).forEach(context.cluster().disks()::requireWipeable);
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     DiskCommands disks = context.cluster().disks();
     List<NodeId> nodes = targets.nodes(context);

@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.reply.Style;
@@ -102,7 +103,8 @@ public final class StorageOptions {
     }
     if (!spec.isRaft()) {
       throw new UsageException(
-          "erasure coding needs the topology raft", "reset; up raft --nodes " + (data + parity));
+          "erasure coding needs the topology raft",
+          ClusterLifecycle.replacementHint("up raft --nodes " + (data + parity)));
     }
     sites.require(new Redundancy(data, parity));
     if (data + parity > spec.nodes()) {

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParameterException;
+import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.UsageException;
+
+/**
+ * Tests a statement before the lab suggests it: its command, its arguments, the nodes that it
+ * names, and the caller's rights. It runs nothing and asks no node, so it cannot know whether a
+ * file exists.
+ */
+record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Access access) {
+  private static final Set<String> NODE_LABELS = Set.of("NODE", "NODES", "TARGET");
+
+  /** Tests only the command and the form of its arguments. */
+  boolean parses(Statement statement) {
+    return parse(statement).isPresent();
+  }
+
+  private Optional<CommandLine> parse(Statement statement) {
+    Optional<CommandLine> found = catalog.find(statement.name());
+    try {
+      found.ifPresent(parser -> LineRunner.parseArguments(parser, statement));
+      return found;
+    } catch (ParameterException e) {
+      return Optional.empty();
+    }
+  }
+
+  boolean accepts(Statement statement) {
+    return acceptsWithNodes(statement, List.of());
+  }
+
+  /** Also requires that the command takes each of these words as the name of a node. */
+  boolean acceptsWithNodes(Statement statement, List<String> words) {
+    CommandLine parser = parse(statement).orElse(null);
+    if (parser == null) {
+      return false;
+    }
+    try {
+      if (access.isRemote()) {
+        RemoteLimits.check(parser, access);
+      }
+      List<String> nodes =
+          parser.getParseResult().matchedArgs().stream()
+              .filter(argument -> NODE_LABELS.contains(argument.paramLabel()))
+              .flatMap(DryRun::nodeWords)
+              .toList();
+      parser.<LabCommand>getCommand().requireApplicable(context);
+      return nodes.containsAll(words)
+          && (nodes.isEmpty() || !context.ends(nodes).isEmpty())
+          && (access != CommandSource.Access.READ_ONLY
+              || CommandCatalog.isReadOnly(parser.getCommandSpec()));
+    } catch (UsageException e) {
+      return false;
+    }
+  }
+
+  /** An argument with completions of its own has other words after the node: {@code node2 full}. */
+  private static Stream<String> nodeWords(ArgSpec argument) {
+    Stream<String> words = argument.originalStringValues().stream();
+    return argument.completionCandidates() == null ? words : words.limit(1);
+  }
+}
