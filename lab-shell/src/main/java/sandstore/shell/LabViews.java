@@ -84,7 +84,8 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
       return;
     }
     if (!(ScreenResult.of(result) instanceof ScreenResult.OpenView asked)) {
-      ExerciseViews.show(ScreenResult.of(result), host.terminal()).forEach(host.scrollback());
+      ExerciseViews.show(ScreenResult.of(result), host.terminal(), lab, home)
+          .forEach(host.scrollback());
       return;
     }
     boolean returnsToLesson =

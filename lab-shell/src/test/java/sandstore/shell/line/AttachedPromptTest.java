@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
+import sandstore.lab.LabSession;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.attach.AttachServer;
 import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.Sums;
 
 /** A second person, at a screen of 80x24, in a lab that was there before. */
@@ -64,6 +67,35 @@ class AttachedPromptTest {
     person.sees("sent to all");
     person.types("up r");
     person.sees("sums 2/2 > up raft");
+  }
+
+  @Test
+  void aResultSteersBothScreensAlike() throws Exception {
+    Sums.in(home);
+    try (LabSession attached = AttachedLab.connect(home, home)) {
+      for (String line :
+          List.of(
+              "watch log",
+              "pwd",
+              "clear",
+              "help kill",
+              "help quorum",
+              "lesson list",
+              "puzzle list",
+              "lesson start sums.md; task; quit")) {
+        assertThat(screenResults(lab, line))
+            .as(line)
+            .isEqualTo(screenResults(attached, line))
+            .anyMatch(asked -> !(asked instanceof ScreenResult.PrintOnly));
+      }
+    }
+  }
+
+  private static List<ScreenResult> screenResults(LabSession session, String line) {
+    List<ScreenResult> asked = new CopyOnWriteArrayList<>();
+    assertThat(session.run(line, reply -> asked.add(ScreenResult.of(reply))))
+        .isEqualTo(CommandResult.OK);
+    return asked;
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardWarnings;
@@ -100,7 +101,11 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     mistakes(lesson).forEach(m -> text.add(Style.WARN.of(m)));
     CardWarnings.of(lesson).forEach(warning -> text.add(Style.WARN.of(warning)));
     text.addAll(Preview.lines(lesson, context.lab()::columns));
-    context.result("preview", Map.of("text", text.stream().map(Style::strip).toList()), text);
+    context.result(
+        new ScreenResult.LongText(),
+        "preview",
+        Map.of("text", text.stream().map(Style::strip).toList()),
+        text);
   }
 
   void lint(List<String> words) throws IOException {

@@ -19,6 +19,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Course;
@@ -260,7 +261,11 @@ public final class LessonCommand implements ImmediateCommand {
     List<Lesson> catalog = catalog(context).all();
     LearnerProgress progress = LearnerProgress.in(context.lab().home());
     var fields = Course.fields(catalog, progress);
-    context.result("lessons", Map.of("lessons", fields), Course.lines(catalog, progress));
+    context.result(
+        new ScreenResult.LongText(),
+        "lessons",
+        Map.of("lessons", fields),
+        Course.lines(catalog, progress));
   }
 
   private void start(CommandContext context)

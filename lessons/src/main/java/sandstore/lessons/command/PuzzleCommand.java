@@ -19,6 +19,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Course;
@@ -143,6 +144,7 @@ public final class PuzzleCommand implements ImmediateCommand {
     switch (action) {
       case "list" ->
           context.result(
+              new ScreenResult.LongText(),
               "lessons",
               Map.of("puzzles", Course.fields(catalog.all(), progress)),
               PuzzleText.list(catalog.all(), progress));

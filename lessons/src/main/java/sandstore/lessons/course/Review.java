@@ -11,6 +11,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardLines;
@@ -127,6 +128,7 @@ public final class Review implements SessionExtension {
     List<String> text =
         CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled).toList();
     context.result(
+        new ScreenResult.LessonProse(true),
         "review",
         Map.of("text", text.stream().map(Style::strip).toList(), Card.ON_CARD, true),
         text);

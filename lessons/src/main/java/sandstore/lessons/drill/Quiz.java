@@ -16,6 +16,7 @@ import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Audience;
@@ -126,6 +127,7 @@ public abstract class Quiz implements SessionExtension {
     MarkdownText.lines(instructions(), lab.columns() - 2)
         .forEach(line -> text.add("  " + Style.DIM.of(Style.strip(line))));
     context.result(
+        new ScreenResult.LessonProse(true),
         "question",
         Map.of("question", open.text(), "choices", open.choices(), Card.ON_CARD, true),
         text);
@@ -161,6 +163,7 @@ public abstract class Quiz implements SessionExtension {
             barred(right ? Style.GOOD : Style.WARN, String.join("\n\n", headline, reason, score)));
     text.add("");
     context.result(
+        new ScreenResult.LessonProse(true),
         "verdict",
         Map.of(
             "answer",

@@ -13,6 +13,7 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Lab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
@@ -120,6 +121,7 @@ public final class LessonSession implements SessionExtension {
     int screen = fromTheBeginning ? 0 : progress.screen(lesson.id());
     LessonSession session = new LessonSession(cluster, screen, new Audience(presented));
     context.result(
+        new ScreenResult.LessonProse(!lesson.isPuzzle()),
         "lesson",
         Map.of("lesson", lesson.id(), Card.ON_CARD, !lesson.isPuzzle()),
         LessonText.title(lesson));

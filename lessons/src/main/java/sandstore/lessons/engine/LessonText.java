@@ -10,6 +10,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.card.Card;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
@@ -33,14 +34,15 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
   /** Prints lines as the reply to a command. */
   void print(CommandContext context, List<String> text) {
     if (!text.isEmpty()) {
-      context.result("lesson", Map.of("text", plain(text)), text);
+      context.result(
+          new ScreenResult.LessonProse(false), "lesson", Map.of("text", plain(text)), text);
     }
   }
 
   /** Prints lines that a card shows, too. */
   void printCard(CommandContext context, List<String> text) {
     if (!text.isEmpty()) {
-      context.result("lesson", cardFields(text), text);
+      context.result(new ScreenResult.LessonProse(true), "lesson", cardFields(text), text);
     }
   }
 

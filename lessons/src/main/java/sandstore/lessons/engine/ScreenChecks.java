@@ -14,6 +14,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -278,7 +279,13 @@ final class ScreenChecks {
     }
     for (CheckEvent event : results) {
       List<String> text = accept(number, event);
-      lab.broadcast(new Reply.Result("lesson", LessonText.cardFields(text), text));
+      lab.broadcast(
+          new Reply.Result(
+              "lesson",
+              LessonText.cardFields(text),
+              text,
+              false,
+              new ScreenResult.LessonProse(true)));
       if (event instanceof CheckEvent.Done done && !done.task().byLearner()) {
         printed.release();
       }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.PracticeProgress;
@@ -76,6 +77,9 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
                   + " --moves 'timeout node1, timeout node2'"));
     }
     context.result(
+        moves.isEmpty()
+            ? new ScreenResult.OpenPuzzle(rule.toString())
+            : new ScreenResult.PrintOnly(),
         "raft-puzzle",
         Map.of(
             "name",

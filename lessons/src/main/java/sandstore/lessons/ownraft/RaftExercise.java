@@ -14,6 +14,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
@@ -155,6 +156,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
       throw RaftFolder.noFailure();
     }
     context.result(
+        new ScreenResult.OpenWalk(file.toString(), ""),
         "raft-walk",
         Map.of("file", file.toString()),
         RaftVerdict.numbered(notes).stream().flatMap(String::lines).map(Style::sanitize).toList());

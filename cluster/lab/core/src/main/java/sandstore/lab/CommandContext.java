@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -282,6 +283,11 @@ public final class CommandContext {
 
   public void result(String kind, Map<String, ?> fields, List<String> text) {
     reply(new Reply.Result(kind, fields, List.copyOf(text), json()));
+  }
+
+  /** Replies with a result that also steers an interactive screen. */
+  public void result(ScreenResult screen, String kind, Map<String, ?> fields, List<String> text) {
+    reply(new Reply.Result(kind, fields, text, json(), screen));
   }
 
   public void reply(Reply reply) {

@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.view.network.NodeBelief;
 
 @AutoService(LabCommand.class)
@@ -34,12 +35,13 @@ public final class AsCommand implements LabCommand {
   @Override
   public void run(CommandContext context) {
     if (target.equals(LAB)) {
-      context.result("as", Map.of("node", ""), List.of());
+      context.result(new ScreenResult.ShowBeliefs(""), "as", Map.of("node", ""), List.of());
       return;
     }
     String node = context.nodes(List.of(target)).get(0).name();
     List<String> lines =
         NodeBelief.of(context.view(), node).stream().map(NodeBelief::text).toList();
-    context.result("as", Map.of("node", node, "believes", lines), lines);
+    context.result(
+        new ScreenResult.ShowBeliefs(node), "as", Map.of("node", node, "believes", lines), lines);
   }
 }

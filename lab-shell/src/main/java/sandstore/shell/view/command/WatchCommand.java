@@ -89,13 +89,13 @@ public final class WatchCommand implements LabCommand {
     String look = theme == null ? "" : theme;
     ViewOptions options = ViewSettings.options(view, look);
     Moment moment = Moment.live(context.lab());
-    Map<String, Object> fields =
-        new ScreenResult.OpenView(view, named, once, ascii, look, size != null).toFields();
+    var asked = new ScreenResult.OpenView(view, named, once, ascii, look, size != null);
+    Map<String, Object> fields = asked.toFields();
     List<String> lines =
         CardScreen.still(frameSize, moment, options.showing("", card)).lines(ascii);
     fields.put("lines", lines);
     fields.put(PlainSentences.FIELD, sentences(moment, view));
-    context.result(ScreenResult.OpenView.KIND, fields, lines);
+    context.result(asked, ScreenResult.OpenView.KIND, fields, lines);
   }
 
   static List<String> sentences(Moment moment, String view) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jline.terminal.Terminal;
+import sandstore.lab.LabSession;
 import sandstore.lab.record.Recording;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
@@ -30,7 +31,8 @@ public final class ExerciseViews {
   }
 
   /** Shows such a result until the user leaves. Returns lines for the prompt. */
-  public static List<String> show(ScreenResult asked, Terminal terminal) {
+  public static List<String> show(
+      ScreenResult asked, Terminal terminal, LabSession lab, Path home) {
     Optional<PuzzleBoard> board =
         asked instanceof ScreenResult.OpenPuzzle puzzle
             ? MissingRule.named(puzzle.name()).map(PuzzleBoard::new)

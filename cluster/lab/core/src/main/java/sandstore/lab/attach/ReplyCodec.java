@@ -54,9 +54,14 @@ final class ReplyCodec {
     return switch (response.getWhatCase()) {
       case RESULT -> {
         Result r = response.getResult();
+        var fields = FieldCodec.fields(r.getFieldsList());
         yield Optional.of(
             new Reply.Result(
-                r.getKind(), FieldCodec.fields(r.getFieldsList()), r.getTextList(), r.getJson()));
+                r.getKind(),
+                fields,
+                r.getTextList(),
+                r.getJson(),
+                ScreenResultCodec.decode(r.getKind(), fields)));
       }
       case NOTE -> Optional.of(new Reply.Note(response.getNote(), response.getJobFailed()));
       case PROGRESS -> {

@@ -4,6 +4,7 @@ package sandstore.lab.card;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 
 /**
  * One step of a lesson, a puzzle or a quiz. An interface draws, from top to bottom: the verdict,
@@ -130,8 +131,7 @@ public record Card(
 
   /** Whether a reply only repeats a card. An interface that draws cards leaves it out. */
   public static boolean isRepeatedBy(Reply reply) {
-    return reply instanceof Reply.Result result
-        && Boolean.TRUE.equals(result.fields().get(ON_CARD));
+    return ScreenResult.of(reply) instanceof ScreenResult.LessonProse prose && prose.onCard();
   }
 
   public boolean isEmpty() {

@@ -12,11 +12,18 @@ public sealed interface Reply {
    * @param fields for programs: strings, numbers, booleans, lists and maps of these
    * @param text for people: lines, which may hold the styles of {@link Style}
    * @param json the line asked for {@code --json}: show the fields, not the text
+   * @param screen what it asks of an interactive screen
    */
-  record Result(String kind, Map<String, ?> fields, List<String> text, boolean json)
+  record Result(
+      String kind, Map<String, ?> fields, List<String> text, boolean json, ScreenResult screen)
       implements Reply {
     public Result {
       text = text.stream().map(Style::sanitizeStyled).toList();
+    }
+
+    /** A result that is only printed. */
+    public Result(String kind, Map<String, ?> fields, List<String> text, boolean json) {
+      this(kind, fields, text, json, new ScreenResult.PrintOnly());
     }
 
     public Result(String kind, Map<String, ?> fields, List<String> text) {

@@ -22,6 +22,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
@@ -128,7 +129,9 @@ public final class Ls implements LabCommand {
     fields.put("more", page.getMore());
     fields.put("last", last);
     fields.put("stale", page.getStamp().getStale());
-    context.result("ls", fields, text);
+    List<String> names =
+        entries.stream().map(info -> name(info) + (info.getFolder() ? "/" : "")).toList();
+    context.result(new ScreenResult.ListedNames(names, page.getMore()), "ls", fields, text);
   }
 
   private static String name(FileInfo info) {

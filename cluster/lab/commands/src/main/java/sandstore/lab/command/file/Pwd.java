@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
@@ -28,6 +29,6 @@ public final class Pwd implements LabCommand {
       text.add(
           Style.DIM.of("local paths begin in " + Style.sanitize(context.local(".").toString())));
     }
-    context.result("pwd", Map.of("path", path), text);
+    context.result(new ScreenResult.CurrentPath(path), "pwd", Map.of("path", path), text);
   }
 }

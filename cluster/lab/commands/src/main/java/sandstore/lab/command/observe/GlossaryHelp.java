@@ -9,6 +9,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
 import sandstore.lab.glossary.TermExample;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 
 /** The part of {@code help} that explains words and signs. */
@@ -16,11 +17,13 @@ record GlossaryHelp(CommandContext context) {
   void list() {
     List<String> titles = Glossary.TERMS.stream().map(Term::title).toList();
     context.result(
+        new ScreenResult.LongText(),
         "help",
         Map.of("words", titles),
-        String.join(", ", titles),
-        "",
-        "help WORD explains one, and any sign of a view: help quorum, help ★");
+        List.of(
+            String.join(", ", titles),
+            "",
+            "help WORD explains one, and any sign of a view: help quorum, help ★"));
   }
 
   /** Returns false if the word is neither a term nor a sign. */
@@ -35,7 +38,10 @@ record GlossaryHelp(CommandContext context) {
     }
     if (!text.isEmpty()) {
       context.result(
-          "help", Map.of("word", word, "text", text.stream().map(Style::strip).toList()), text);
+          new ScreenResult.LongText(),
+          "help",
+          Map.of("word", word, "text", text.stream().map(Style::strip).toList()),
+          text);
     }
     return !text.isEmpty();
   }

@@ -23,6 +23,7 @@ import sandstore.lab.CommandSearch;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.glossary.Glossary;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
@@ -127,7 +128,8 @@ public final class Help implements LabCommand {
                 text.add("");
                 text.addAll(glossary.lines(term));
               });
-      context.result("help", Map.of("command", first, "text", plain), text);
+      context.result(
+          new ScreenResult.LongText(), "help", Map.of("command", first, "text", plain), text);
     } else if (groups(context).keySet().stream().anyMatch(topic::equalsIgnoreCase)
         || !glossary.explain(topic)) {
       listGroup(context, topic);
@@ -144,7 +146,8 @@ public final class Help implements LabCommand {
         .lines()
         .forEach(line -> text.add(line.replaceFirst("^.+?(?=  )", Style.NODE.of("$0"))));
     text.add("Tab completes. Ctrl-C stops a command. Ctrl-D exits; the data stays on disk.");
-    context.result("help", Map.of("commands", context.lab().commands()), text);
+    context.result(
+        new ScreenResult.LongText(), "help", Map.of("commands", context.lab().commands()), text);
   }
 
   private static UsageException noSuchTopic(CommandContext context, String typed) {
@@ -171,7 +174,8 @@ public final class Help implements LabCommand {
     text.add("help NAME explains a command with examples, or lists the commands of a group.");
     text.add("Nodes: node2, leader, follower, followers, any, all, zone1; lists take commas.");
     text.add("a; b runs a and then b. a & runs a in the background. Tab completes.");
-    context.result("help", Map.of("commands", context.lab().commands()), text);
+    context.result(
+        new ScreenResult.LongText(), "help", Map.of("commands", context.lab().commands()), text);
   }
 
   /** {@code Files append cat get ..}, on as many lines as it needs. */
@@ -207,7 +211,8 @@ public final class Help implements LabCommand {
       text.add("  " + Style.NODE.of("%-10s".formatted(spec.name())) + " " + description);
     }
     List<String> names = specs.stream().map(CommandSpec::name).toList();
-    context.result("help", Map.of("group", group, "commands", names), text);
+    context.result(
+        new ScreenResult.LongText(), "help", Map.of("group", group, "commands", names), text);
   }
 
   /** The commands by group, in the order of the list. */

@@ -17,6 +17,7 @@ import sandstore.lab.explain.Question;
 import sandstore.lab.explain.Questions;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -89,6 +90,7 @@ public final class Why implements LabCommand {
       because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
     }
     context.result(
+        new ScreenResult.LongText(),
         "why",
         Map.of(
             "answer",

@@ -2,11 +2,13 @@
 package sandstore.lab.command.script;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ScreenResult;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -19,6 +21,6 @@ public final class Clear implements LabCommand {
 
   @Override
   public void run(CommandContext context) {
-    context.result("clear", Map.of());
+    context.result(new ScreenResult.ClearScreen(), "clear", Map.of(), List.of());
   }
 }
