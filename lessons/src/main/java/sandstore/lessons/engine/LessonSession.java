@@ -384,7 +384,11 @@ public final class LessonSession implements SessionExtension {
       texts.printCard(context, texts.more(lesson.screens().get(position.screen() + 1).title()));
     } else {
       ScreenPart current = values.shown(position.screen(), position.part());
-      texts.printCard(context, texts.part(current, player.watchable()));
+      int first =
+          lesson.format() < 4 ? position.part() : position.now().cardOf(position.part()).first();
+      for (ScreenPart part : values.shown(position.screen()).subList(first, position.part() + 1)) {
+        texts.printCard(context, texts.part(part, player.watchable()));
+      }
       if (current instanceof ScreenPart.Task task) {
         texts.printCard(
             context, texts.statuses(checks.evaluator().statuses(task.id()), player.help(task)));

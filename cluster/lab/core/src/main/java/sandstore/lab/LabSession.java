@@ -75,11 +75,6 @@ public interface LabSession extends AutoCloseable {
     return card().position();
   }
 
-  /** What a lesson shows beside this prompt; {@link SidePanel#NONE} if none is played. */
-  default SidePanel sidePanel() {
-    return SidePanel.NONE;
-  }
-
   /** The card of the lesson, puzzle or quiz in front; {@link Card#NONE} if there is none. */
   default Card card() {
     return Card.NONE;

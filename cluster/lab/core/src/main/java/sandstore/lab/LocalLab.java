@@ -158,11 +158,6 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public SidePanel sidePanel() {
-    return extension.front().map(SessionExtension::sidePanel).orElse(SidePanel.NONE);
-  }
-
-  @Override
   public AutoCloseable addReplyListener(Consumer<Reply> listener) {
     replyListeners.add(listener);
     return () -> replyListeners.remove(listener);

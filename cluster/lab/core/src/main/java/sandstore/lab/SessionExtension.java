@@ -19,11 +19,6 @@ public interface SessionExtension extends AutoCloseable {
   /** Rewrites a line whose first word is not a command; empty if it has no meaning here. */
   Optional<String> rewrite(String typed);
 
-  /** The text to show beside a live view. May be called at any time. */
-  default SidePanel sidePanel() {
-    return SidePanel.NONE;
-  }
-
   /** The card that the reader is at. Any thread may call it at any time. */
   default Card card() {
     return Card.NONE;
