@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.process.LabHome;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
+import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.search.FailedRun;
@@ -43,9 +45,11 @@ final class ProcessReplay implements RaftProgram {
 
   private final CommandContext context;
   private final Cluster cluster;
+  private final Path home;
   private int steps;
 
-  private ProcessReplay(CommandContext context, Cluster cluster) {
+  private ProcessReplay(CommandContext context, Cluster cluster, Path home) {
+    this.home = home;
     this.context = context;
     this.cluster = cluster;
   }
@@ -72,7 +76,7 @@ final class ProcessReplay implements RaftProgram {
           cluster.view().running().stream()
               .map(node -> node.id() + " is process " + node.pid())
               .collect(Collectors.joining(", ")));
-      return script.play(new ProcessReplay(context, cluster));
+      return script.play(new ProcessReplay(context, cluster, home));
     } finally {
       MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
     }
@@ -106,6 +110,11 @@ final class ProcessReplay implements RaftProgram {
       return new ContractReader(request.node(), request.nodes())
           .answer(stub.step(OwnRaftMessage.newBuilder().setJson(input).build()).get().getJson());
     } catch (ExecutionException e) {
+      List<String> crash = crashOf(request.node());
+      if (!crash.isEmpty()) {
+        throw new ProgramException(crash.get(0), crash.subList(1, crash.size()));
+      }
+
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE,
           "the replay ended at step "
@@ -114,6 +123,15 @@ final class ProcessReplay implements RaftProgram {
               + request.node()
               + " did not answer; exercise run raft shows the errors of the program",
           e);
+    }
+  }
+
+  /** What the node saved about its program before it exited; empty if it saved nothing. */
+  private List<String> crashOf(String node) {
+    try {
+      return Files.readAllLines(home.resolve(node).resolve("program-error.txt"));
+    } catch (IOException e) {
+      return List.of();
     }
   }
 }

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import sandstore.lessons.grade.ProgramSubmissions;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.contract.ProgramProcess;
+import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftSearch;
@@ -69,27 +72,41 @@ record RaftGrader(CommandContext context, RaftOptions options) {
             Files.createDirectories(LabHome.trials(context.lab().home())), "grade");
     Files.writeString(folder.resolve(language.fileName()), source);
     List<String> passed = new ArrayList<>();
-    try (ProgramProcess program = new ProgramProcess(language.command(), folder)) {
-      RaftSearch search = new RaftSearch(program);
+    Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
+    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(language.command(), folder))) {
       for (RaftStage stage : options.stages()) {
-        Optional<FailedRun> failure = options.search(search, stage, steps -> {}).failure();
+        RaftSearch.Outcome outcome = options.search(search, stage, steps -> {});
+        outcome
+            .warnings()
+            .forEach(
+                warning ->
+                    warnings.putIfAbsent(
+                        warning.difference().rule(), "warning: " + warning.difference()));
+        Optional<FailedRun> failure = outcome.failure();
         if (failure.isPresent()) {
           return new ProgramSubmissions.Grade(
               passed,
               Stream.concat(
-                      Stream.of("stage " + stage + ": " + failure.get().violation()),
+                      Stream.of(
+                          "stage "
+                              + stage
+                              + ": "
+                              + failure.get().violation()
+                              + lastOf(failure.get().run().crashDetails())),
                       new FailureText(failure.get()).leads().stream().limit(1))
                   .toList());
         }
         passed.add(stage.toString());
       }
-      return new ProgramSubmissions.Grade(passed, List.of());
+      return new ProgramSubmissions.Grade(passed, List.copyOf(warnings.values()));
     } catch (ProgramException e) {
-      return new ProgramSubmissions.Grade(
-          passed,
-          List.of(e.getMessage() + " (" + e.details().get(e.details().size() - 1).strip() + ")"));
+      return new ProgramSubmissions.Grade(passed, List.of(e.getMessage() + lastOf(e.details())));
     } finally {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
+  }
+
+  private static String lastOf(List<String> details) {
+    return details.isEmpty() ? "" : " (" + details.get(details.size() - 1).strip() + ")";
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
+import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -127,7 +128,7 @@ public final class RaftOptions {
   }
 
   RaftSearch.Outcome search(RaftSearch search, RaftStage searched, LongConsumer progress)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     return search.search(searched, stepsOf(searched), seed == null ? 1 : seed, progress);
   }
 }

@@ -3,6 +3,8 @@ package sandstore.lessons.ownraft;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +14,9 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.reply.Style;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
-import sandstore.ownraft.contract.Transition;
+import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.StepSentences;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
@@ -31,17 +34,22 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     Optional<RunScript> saved =
         folder.savedFailure().filter(script -> stages.contains(script.stage()));
     context.note("a search in memory, with " + Style.sanitize(command));
-    try (ProgramProcess program = new ProgramProcess(command, folder.path())) {
-      RaftSearch search = new RaftSearch(program);
+    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder.path()))) {
       Optional<FailedRun> failure =
           saved.isPresent() ? replay(search, saved.get()) : Optional.empty();
       if (saved.isPresent()) {
         context.note("the saved run " + (failure.isPresent() ? "still fails" : "passes now"));
       }
+      Map<PaperRule, RaftSearch.Warning> warnings = new EnumMap<>(PaperRule.class);
       for (int i = 0; i < stages.size() && failure.isEmpty(); i++) {
-        failure = search(search, stages.get(i));
+        RaftSearch.Outcome outcome = search(search, stages.get(i));
+        outcome
+            .warnings()
+            .forEach(warning -> warnings.putIfAbsent(warning.difference().rule(), warning));
+        failure = outcome.failure();
       }
       if (failure.isEmpty()) {
+        warn(warnings.values());
         return Optional.empty();
       }
       RaftStage stage = failure.get().stage();
@@ -49,7 +57,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       if (isNew) {
         RaftExercise.showTask(context, stage);
       }
-      report(failure.get(), program);
+      report(failure.get());
       folder.save(failure.get());
       if (isNew && failure.get().chosenSteps() == 0) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
@@ -59,13 +67,16 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
               + stage
               + " has not passed; exercise walk shows this run, and exercise hint helps");
     } catch (ProgramException e) {
+      if (saved.isPresent()) {
+        context.note("no run was saved this time; exercise walk still shows the earlier failure");
+      }
       return Optional.of(report(context, e));
     }
   }
 
   /** If the run still fails, a failure of an earlier stage is the simpler one to show. */
   private Optional<FailedRun> replay(RaftSearch search, RunScript saved)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     Optional<FailedRun> failure = search.replay(saved);
     for (RaftStage stage : options.stages()) {
       if (failure.isPresent() && !stage.includes(failure.get().stage())) {
@@ -78,12 +89,16 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
 
   /** Shows the details, and returns the message. */
   static String report(CommandContext context, ProgramException problem) {
-    context.result("raft-error", Map.of("details", problem.details()), problem.details());
+    showDetails(context, problem.details());
     return String.valueOf(problem.getMessage());
   }
 
-  private Optional<FailedRun> search(RaftSearch search, RaftStage stage)
-      throws InterruptedException {
+  private static void showDetails(CommandContext context, List<String> details) {
+    context.result("raft-error", Map.of("details", details), details);
+  }
+
+  private RaftSearch.Outcome search(RaftSearch search, RaftStage stage)
+      throws IOException, InterruptedException {
     int budget = options.stepsOf(stage);
     RaftSearch.Outcome outcome =
         options.search(
@@ -105,20 +120,48 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
                   RaftTexts.subject(stage),
                   outcome.steps()));
     }
-    return outcome.failure();
+    return outcome;
   }
 
-  /** Repeats the step, to get what the program prints in it. */
-  private static List<String> debugOutput(Transition step, ProgramProcess program)
-      throws InterruptedException {
-    if (!step.input().reachesProgram()) {
-      return List.of();
+  private void warn(Collection<RaftSearch.Warning> warnings) {
+    if (warnings.isEmpty()) {
+      return;
     }
-    var unused = step.before().step(program, step.input());
-    return program.standardError();
+    List<String> lines = new ArrayList<>();
+    for (RaftSearch.Warning warning : warnings) {
+      lines.add(Style.WARN.of("warning, unlike the paper: ") + warning.difference());
+      lines.add(Style.DIM.of("     " + StepSentences.of(warning.step().transition())));
+    }
+    lines.add("The search continued from such steps, and found no run in which they do harm.");
+    context.result(
+        "raft-warnings",
+        Map.of(
+            "warnings", warnings.stream().map(warning -> warning.difference().toString()).toList()),
+        lines);
   }
 
-  private void report(FailedRun failure, ProgramProcess program) throws InterruptedException {
+  /** After the end of the faults, only the steps that a lead cites or that print something. */
+  private static List<String> stepLines(FailedRun failure, FailureText text) {
+    List<String> lines = new ArrayList<>();
+    List<String> numbered = numbered(text.steps());
+    for (Simulation.Played step : failure.steps().subList(0, numbered.size())) {
+      if (step.number() <= failure.chosenSteps()
+          || text.cites(step.number())
+          || !step.printed().isEmpty()) {
+        lines.add(numbered.get(step.number() - 1));
+      }
+      if (!step.crashed()) {
+        step.printed()
+            .forEach(line -> lines.add(Style.DIM.of("     stderr: " + Style.sanitize(line))));
+      }
+      if (step.number() == failure.chosenSteps() && failure.lacksProgress()) {
+        lines.add("     The faults end here. exercise walk also shows the steps after them.");
+      }
+    }
+    return lines;
+  }
+
+  private void report(FailedRun failure) {
     FailureText text = new FailureText(failure);
     List<String> steps = text.steps();
     RunScript script = failure.script();
@@ -133,19 +176,13 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
                     + " on "
                     + script.nodes()
                     + " nodes; undelivered messages are lost"));
-    List<String> numbered = numbered(steps);
-    for (Simulation.Played step : failure.steps()) {
-      List<String> printed = debugOutput(step.transition(), program);
-      if (step.number() <= failure.chosenSteps() || !printed.isEmpty()) {
-        lines.add(numbered.get(step.number() - 1));
-      }
-      printed.forEach(line -> lines.add(Style.DIM.of("     stderr: " + Style.sanitize(line))));
-      if (step.number() == failure.chosenSteps() && failure.lacksProgress()) {
-        lines.add("     The faults end here. exercise walk also shows the steps after them.");
-      }
-    }
+    lines.addAll(stepLines(failure, text));
     lines.add(Style.BAD.of(failure.violation().toString()));
     text.leads().forEach(lead -> lines.add(Style.WARN.of("unlike the paper: ") + lead));
+    if (text.leads().isEmpty() && !failure.crashed()) {
+      lines.add(
+          "No step breaks a rule that the lab can check, so follow your own variables in exercise walk.");
+    }
     lines.add(
         Style.DIM.of(
             RaftFolder.SCRIPT + " has the JSON of each step; exercise replay uses real processes"));
@@ -167,6 +204,9 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
             "differences",
             text.leads()),
         lines);
+    if (failure.crashed()) {
+      showDetails(context, failure.run().crashDetails());
+    }
   }
 
   static List<String> numbered(List<String> steps) {

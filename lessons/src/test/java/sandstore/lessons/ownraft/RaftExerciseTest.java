@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Iterables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import sandstore.TestNodes;
 import sandstore.lab.CommandSource;
 import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.ownraft.report.SavedRun;
+import sandstore.ownraft.search.Simulation;
 
 /** The actions of {@code exercise} that need no node. */
 @Tag("slow")
@@ -49,7 +52,11 @@ class RaftExerciseTest {
     assertThat(lab.run(0, "exercise start raft --language " + language)).contains("stage 1 of 4");
     assertThat(lab.run(2, "exercise start raft --language " + language)).contains("already exists");
     assertThat(lab.run(1, "exercise run"))
-        .contains("search in memory", "no node became leader", "at step 1, node1 timed out");
+        .contains(
+            "search in memory",
+            "no node became leader",
+            "at step 1, node1 timed out",
+            "1  node1 times out");
   }
 
   @Test
@@ -140,5 +147,22 @@ class RaftExerciseTest {
             "json.loads(line); print('I am', parsed['node'], file=sys.stderr, flush=True)"));
     assertThat(lab.run(1, "exercise run --rules 'python3 debug.py counts-old-vote'"))
         .containsPattern("2  node2 gets .*\n +stderr: I am node2\n +3  ");
+  }
+
+  @Test
+  void aCrashIsSavedWithItsOutputAndASyntaxErrorDoesNotReplaceIt() throws Exception {
+    String program = Files.readString(folder.resolve("mistakes.py"));
+    Files.writeString(
+        folder.resolve("raft.py"), program.replace("1 <= index <= len(self.log)", "index"));
+    assertThat(lab.run(1, "exercise run --stage replication"))
+        .contains("The contract is broken", "IndexError");
+    Files.writeString(folder.resolve("raft.py"), "def");
+    assertThat(lab.run(1, "exercise run")).contains("SyntaxError", "the earlier failure");
+    assertThat(lab.run(0, "exercise walk")).contains("becomes leader", "no valid answer");
+    Simulation.Played last =
+        Iterables.getLast(
+            SavedRun.parse(Files.readAllLines(folder.resolve(RaftFolder.SCRIPT))).steps());
+    assertThat(last.crashed()).isTrue();
+    assertThat(last.printed()).anyMatch(line -> line.contains("IndexError"));
   }
 }

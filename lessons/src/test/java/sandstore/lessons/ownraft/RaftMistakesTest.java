@@ -26,8 +26,7 @@ class RaftMistakesTest {
 
   private Optional<FailedRun> search(String command, long stepsPerStage) throws Exception {
     ExerciseLab.copyProgram(command.split(" ", 3)[1], folder);
-    try (ProgramProcess program = new ProgramProcess(command, folder)) {
-      RaftSearch search = new RaftSearch(program);
+    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder))) {
       for (RaftStage stage : RaftStage.values()) {
         Optional<FailedRun> failure = search.search(stage, stepsPerStage, 1, steps -> {}).failure();
         if (failure.isPresent()) {

@@ -111,7 +111,18 @@ public record ContractReader(String node, List<String> nodes) {
         number(memory, "memory", "commitIndex"),
         byFollower(memory.path("nextIndex")),
         byFollower(memory.path("matchIndex")),
+        voters(memory.path("votes")),
         memory.toString());
+  }
+
+  private List<String> voters(JsonNode votes) {
+    List<String> found = new ArrayList<>();
+    for (JsonNode vote : votes) {
+      if (votes.isArray() && nodes.contains(vote.asText())) {
+        found.add(vote.asText());
+      }
+    }
+    return found;
   }
 
   private Map<String, Long> byFollower(JsonNode indexes) {
@@ -161,6 +172,7 @@ public record ContractReader(String node, List<String> nodes) {
         append ? entries(message.path("entries"), name + ".entries") : List.of(),
         append ? number(message, name, "leaderCommit") : 0,
         type.isReply() && message.path(flag).asBoolean(),
+        isNumber(message.path("matchIndex")) ? message.path("matchIndex").asLong() : -1,
         ((ObjectNode) message).put("from", from).toString());
   }
 

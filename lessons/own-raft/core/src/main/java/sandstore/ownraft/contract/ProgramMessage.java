@@ -11,6 +11,7 @@ import sandstore.rules.LogPosition;
  *
  * @param position the end of a candidate's log, or the entry before the new entries
  * @param accepted whether a reply grants the vote or reports success
+ * @param matchIndex the program's own field of that name; -1 if the message has none
  * @param json the whole object as the receiver gets it, with the program's own fields
  */
 public record ProgramMessage(
@@ -22,6 +23,7 @@ public record ProgramMessage(
     List<ProgramEntry> entries,
     long leaderCommit,
     boolean accepted,
+    long matchIndex,
     String json) {
   /** The two requests of the paper's Figure 2, and their replies. */
   public enum Type {

@@ -138,6 +138,7 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
   }
 
   /** The first and last lines that the program wrote to its standard error in the last step. */
+  @Override
   public List<String> standardError() {
     return errors.lines();
   }

@@ -20,6 +20,7 @@ public record ProgramState(long term, String votedFor, List<ProgramEntry> log, M
    *
    * @param nextIndex by follower; like {@code matchIndex}, it is empty if the program does not use
    *     that name
+   * @param votes the nodes in a list of that name, if the program has one
    * @param json the whole object, with the program's own fields
    */
   public record Memory(
@@ -27,11 +28,17 @@ public record ProgramState(long term, String votedFor, List<ProgramEntry> log, M
       long commitIndex,
       Map<String, Long> nextIndex,
       Map<String, Long> matchIndex,
+      List<String> votes,
       String json) {
     /** The memory after a start. */
     public static final Memory EMPTY =
         new Memory(
-            PeerRole.FOLLOWER, 0, Map.of(), Map.of(), "{\"role\":\"follower\",\"commitIndex\":0}");
+            PeerRole.FOLLOWER,
+            0,
+            Map.of(),
+            Map.of(),
+            List.of(),
+            "{\"role\":\"follower\",\"commitIndex\":0}");
   }
 
   /** The last entry of the log. */
@@ -39,5 +46,10 @@ public record ProgramState(long term, String votedFor, List<ProgramEntry> log, M
     return log.isEmpty()
         ? LogPosition.START
         : new LogPosition(log.size(), log.get(log.size() - 1).term());
+  }
+
+  /** The term of an entry; 0 for entry 0, and -1 if the log ends before it. */
+  public long termAt(long index) {
+    return index == 0 ? 0 : index > log.size() ? -1 : log.get((int) index - 1).term();
   }
 }

@@ -13,7 +13,18 @@ public interface RaftProgram {
   record Request(String node, List<String> nodes, ProgramState state, ProgramInput input) {}
 
   /** The new state, and the messages to send after it is saved. */
-  record Answer(ProgramState state, List<ProgramMessage> messages) {}
+  record Answer(ProgramState state, List<ProgramMessage> messages) {
+    private static final int ENTRY_CHARACTERS = 20;
+
+    /** About the length of its JSON. */
+    public long characters() {
+      long length = state.memory().json().length() + ENTRY_CHARACTERS * (state.log().size() + 3L);
+      for (ProgramMessage message : messages) {
+        length += message.json().length();
+      }
+      return length;
+    }
+  }
 
   /**
    * Computes one step.
@@ -30,4 +41,12 @@ public interface RaftProgram {
 
   /** Ends the node, if it has a process of its own. */
   default void kill(String node) throws InterruptedException {}
+
+  /** What the program printed in its last step. The lines can contain control characters. */
+  default List<String> standardError() {
+    return List.of();
+  }
+
+  /** Ends the program, if it is a process. */
+  default void close() {}
 }

@@ -24,9 +24,12 @@ public record Transition(
   /** The reply to the request that arrived, if the step sent one. */
   public Optional<ProgramMessage> reply() {
     ProgramMessage request = input.message();
-    return messages.stream()
-        .filter(message -> request != null && message.answers(request))
-        .findFirst();
+    for (ProgramMessage message : messages) {
+      if (request != null && message.answers(request)) {
+        return Optional.of(message);
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -6,47 +6,95 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.ownraft.contract.ContractWriter;
-import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftMove;
+import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.Simulation;
 import sandstore.proto.Event;
 
 /** The texts of a failed run. Pure. */
-public record FailureText(FailedRun failure) {
-  private static final int MAX_LEADS = 3;
+public final class FailureText {
+  /** A cluster that makes no progress repeats itself, so these steps are enough to see it. */
+  private static final int RECOVERY_STEPS = 40;
 
-  /** One sentence for each step. */
+  private final FailedRun failure;
+  private final List<FailureCause> causes;
+  private final List<Simulation.Played> shown;
+
+  /** Looks for the causes of the failure. */
+  public FailureText(FailedRun failure) {
+    this.failure = failure;
+    causes = FailureCause.of(failure);
+    int last =
+        causes.stream()
+            .mapToInt(FailureCause::step)
+            .reduce(failure.chosenSteps() + RECOVERY_STEPS, Math::max);
+    shown = failure.steps().stream().limit(last).toList();
+  }
+
+  /** One sentence for each step, up to at least the last one that a lead cites. */
   public List<String> steps() {
+    List<String> sentences = sentences(shown);
+    int chosen = failure.chosenSteps();
+    if (chosen > 0 && chosen < sentences.size()) {
+      sentences.set(chosen, "(the faults end) " + sentences.get(chosen));
+    }
+    return sentences;
+  }
+
+  private static List<String> sentences(List<Simulation.Played> steps) {
     Set<RaftMove> played = new HashSet<>();
     List<String> sentences = new ArrayList<>();
-    for (Simulation.Played step : failure.steps()) {
+    for (Simulation.Played step : steps) {
       boolean duplicate = !played.add(step.move()) && step.delivered() != null;
-      boolean recovers = step.number() == failure.chosenSteps() + 1 && step.number() > 1;
+      boolean preVote = step.observed().startsPreVote() || step.observed().receivesPreVote();
       sentences.add(
-          (duplicate ? "(a duplicate) " : recovers ? "(the faults end) " : "")
-              + StepSentences.of(step.transition()));
+          (duplicate ? "(a duplicate) " : "")
+              + (preVote ? "(pre-vote) " : "")
+              + (step.crashed()
+                  ? StepSentences.ofCrash(step.transition())
+                  : StepSentences.of(step.transition())));
     }
     return sentences;
   }
 
   /**
-   * The first steps that differ from the paper, such as {@code at step 6, node2 voted although
-   * ...}.
+   * For each step of any run: its sentence, and a further line for each difference from the paper.
    */
+  public static List<String> notes(List<Simulation.Played> steps, RaftStage stage) {
+    return withDifferences(sentences(steps), steps, stage, List.of());
+  }
+
+  private static List<String> withDifferences(
+      List<String> sentences,
+      List<Simulation.Played> steps,
+      RaftStage stage,
+      List<FailureCause> causes) {
+    return steps.stream()
+        .map(
+            step ->
+                sentences.get(step.number() - 1)
+                    + Stream.concat(
+                            step.differences(stage).stream(),
+                            causes.stream()
+                                .filter(cause -> cause.step() == step.number())
+                                .map(FailureCause::difference))
+                        .distinct()
+                        .map(difference -> "\n" + difference)
+                        .collect(Collectors.joining()))
+        .toList();
+  }
+
+  /** The likely causes, such as {@code at step 6, node2 voted although ...}. */
   public List<String> leads() {
-    Set<String> kinds = new HashSet<>();
-    List<String> leads = new ArrayList<>();
-    PaperComparison.differences(failure.steps())
-        .forEach(
-            (step, clause) -> {
-              if (kinds.add(clause.replaceAll("[0-9]+", "")) && leads.size() < MAX_LEADS) {
-                leads.add("at step " + step + ", " + clause);
-              }
-            });
-    return leads;
+    return causes.stream().map(FailureCause::toString).toList();
+  }
+
+  /** Whether a lead names this step. */
+  public boolean cites(int step) {
+    return causes.stream().anyMatch(cause -> cause.citedSteps().contains(step));
   }
 
   /**
@@ -54,37 +102,29 @@ public record FailureText(FailedRun failure) {
    * wrong.
    */
   public List<Event> events() {
-    List<String> notes = new ArrayList<>(steps());
-    notes.add(
-        0, "A search in memory found this run of your Raft. At its end, " + failure.violation());
-    PaperComparison.differences(failure.steps())
-        .forEach((step, clause) -> notes.set(step, notes.get(step) + "\n" + clause));
-    notes.set(notes.size() - 1, Iterables.getLast(notes) + "\n" + failure.violation());
-    List<Simulation.Played> all = failure.run().steps();
+    List<String> notes = new ArrayList<>(withDifferences(steps(), shown, failure.stage(), causes));
+    notes.add(0, "A search in memory found this run of your Raft. " + failure.violation());
+    List<Simulation.Played> later = failure.steps().subList(shown.size(), failure.steps().size());
+    notes.set(
+        notes.size() - 1,
+        Iterables.getLast(notes)
+            + "\n"
+            + (later.isEmpty() ? "" : "The run ends at step " + failure.steps().size() + ". ")
+            + failure.violation());
     List<Simulation.Sent> deliveredLater =
-        all.subList(failure.steps().size(), all.size()).stream()
-            .flatMap(step -> Stream.ofNullable(step.delivered()))
-            .toList();
-    return new RunEvents(failure.run().names(), failure.steps(), deliveredLater, notes).events();
+        later.stream().flatMap(step -> Stream.ofNullable(step.delivered())).distinct().toList();
+    return new RunEvents(failure.run().names(), shown, deliveredLater, notes).events();
   }
 
-  /** The text that {@link RunScript#parse} reads. Its comments have the JSON of each step. */
+  /** The text that {@link RunScript#parse} and {@link SavedRun#parse} read. */
   public List<String> script() {
     List<String> lines =
         new ArrayList<>(List.of("# " + failure.violation(), failure.script().header()));
     List<String> sentences = steps();
-    for (Simulation.Played step : failure.steps()) {
-      Transition transition = step.transition();
-      lines.add("");
-      lines.add("# step " + step.number() + ": " + sentences.get(step.number() - 1));
-      if (step.number() <= failure.chosenSteps()) {
-        lines.add(step.move().toString());
-      }
-      if (transition.input().reachesProgram()) {
-        lines.add(
-            "# in:  " + ContractWriter.request(transition.before().request(transition.input())));
-        lines.add("# out: " + ContractWriter.answer(transition.answer()));
-      }
+    for (Simulation.Played step : shown) {
+      lines.addAll(
+          SavedRun.linesOf(
+              step, sentences.get(step.number() - 1), step.number() <= failure.chosenSteps()));
     }
     return lines;
   }

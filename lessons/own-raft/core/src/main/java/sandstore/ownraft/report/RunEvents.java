@@ -101,8 +101,10 @@ public final class RunEvents {
     }
     Sent delivered = step.delivered();
     RpcHeld call = delivered == null ? RpcHeld.getDefaultInstance() : deliver(delivered);
-    STEPS.changes(transition, false).forEach(event -> report(transition.node(), event));
-    if (delivered != null) {
+    STEPS.changes(transition, false).stream()
+        .filter(event -> !event.hasVoteCast() || !step.observed().receivesPreVote())
+        .forEach(event -> report(transition.node(), event));
+    if (delivered != null && !step.crashed()) {
       report(
           transition.node(),
           StepEvents.decision(transition, call.getKind(), call.getReply() ? 0 : call.getId()));

@@ -14,6 +14,7 @@ import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.Transition;
+import sandstore.ownraft.paper.PaperComparison;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
 import sandstore.proto.ReplicatorMoved;
@@ -126,10 +127,7 @@ public record StepEvents(Function<ProgramEntry, String> labels) {
    */
   public static Event.Builder decision(Transition step, String kind, long id) {
     ProgramMessage message = Objects.requireNonNull(step.input().message());
-    Optional<RaftDecision> paper =
-        PaperComparison.decision(step)
-            .filter(
-                decision -> step.reply().isPresent() && PaperComparison.difference(step).isEmpty());
+    Optional<RaftDecision> paper = PaperComparison.followedDecision(step);
     return Event.newBuilder()
         .setRuleApplied(
             RuleApplied.newBuilder()

@@ -19,6 +19,15 @@ public final class StepSentences {
 
   /** Such as {@code node1 times out: it enters term 1, becomes a candidate, sends RequestVote}. */
   public static String of(Transition step) {
+    return input(step) + (step.input().reachesProgram() ? ": " + effects(step) : "");
+  }
+
+  /** For a step in which the program broke the contract. */
+  static String ofCrash(Transition step) {
+    return input(step) + ": the program gives no valid answer";
+  }
+
+  private static String input(Transition step) {
     String node = step.node();
     return switch (step.input().kind()) {
       case RESTART ->
@@ -30,16 +39,10 @@ public final class StepSentences {
               + ", "
               + logEnd(step.after().state().end());
       case KILL -> node + " is killed, and remains down";
-      case TIMEOUT -> node + " times out: " + effects(step);
-      case HEARTBEAT -> node + "'s heartbeat timer fires: " + effects(step);
-      case PROPOSAL ->
-          node + " gets write " + step.input().id() + " from a client: " + effects(step);
-      case MESSAGE ->
-          node
-              + " gets "
-              + message(Objects.requireNonNull(step.input().message()))
-              + ": "
-              + effects(step);
+      case TIMEOUT -> node + " times out";
+      case HEARTBEAT -> node + "'s heartbeat timer fires";
+      case PROPOSAL -> node + " gets write " + step.input().id() + " from a client";
+      case MESSAGE -> node + " gets " + message(Objects.requireNonNull(step.input().message()));
     };
   }
 

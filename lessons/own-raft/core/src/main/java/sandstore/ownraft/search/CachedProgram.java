@@ -1,38 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.ProgramException;
+import sandstore.ownraft.contract.ProgramInput;
+import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 
 /**
- * Remembers the answers of a program, because runs share many steps. It repeats some requests to
- * detect a program that is not a pure function.
+ * Remembers the answers and the crashes of a program, because runs share many steps. It starts the
+ * program again after a crash, and repeats some requests to detect hidden state.
  */
 final class CachedProgram implements RaftProgram {
   private static final long MAX_CHARACTERS = 8 << 20;
   private static final int REPEAT_EVERY = 50;
   private static final Duration SPARE_TIME = Duration.ofSeconds(40);
   private static final Duration TIME_PER_CALL = Duration.ofMillis(10);
+  private static final Duration TIME_FOR_CRASHES = Duration.ofSeconds(10);
 
-  private final RaftProgram program;
-  private final Cache<Request, Answer> answers =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumWeight(MAX_CHARACTERS)
-          .weigher((Request request, Answer answer) -> ContractWriter.answer(answer).length())
-          .build();
+  private final ProgramLauncher launcher;
+  private final Map<Request, Answer> answers = new HashMap<>();
+  private final Map<Request, ProgramException> crashes = new HashMap<>();
+  private @Nullable RaftProgram program;
+  private long characters;
   private long steps;
-  private Duration timeLeft = SPARE_TIME;
+  private long nanosLeft = SPARE_TIME.toNanos();
+  private long crashNanos;
 
-  CachedProgram(RaftProgram program) {
-    this.program = program;
+  CachedProgram(ProgramLauncher launcher) {
+    this.launcher = launcher;
   }
 
   /** The number of steps so far, with those from the cache. */
@@ -40,48 +44,101 @@ final class CachedProgram implements RaftProgram {
     return steps;
   }
 
+  /** A hang takes seconds, and so does the start of a program that is compiled. */
+  boolean hasTimeForCrashes() {
+    return crashNanos < TIME_FOR_CRASHES.toNanos();
+  }
+
   @Override
   public Answer step(Request request) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    Answer known = answers.getIfPresent(request);
-    return ++steps % REPEAT_EVERY == 0 || known == null ? ask(request) : known;
+    steps++;
+    Answer known = answers.get(request);
+    if (known != null) {
+      if (steps % REPEAT_EVERY == 0 && program != null) {
+        HiddenState.repeat(this::call, request, known);
+      }
+      return known;
+    }
+    if (!crashes.isEmpty() && crashes.containsKey(request)) {
+      throw crashes.get(request);
+    }
+    Answer answer = call(request);
+    characters += answer.characters();
+    if (characters > MAX_CHARACTERS) {
+      answers.clear();
+      characters = 0;
+    }
+    answers.put(request, answer);
+    return answer;
   }
 
-  /** Calls the program, and compares its answer with the earlier one. */
-  Answer ask(Request request) throws InterruptedException {
+  private Answer call(Request request) throws InterruptedException {
+    RaftProgram running = program == null ? start() : program;
     long began = System.nanoTime();
-    Answer answer = program.step(request);
-    timeLeft = timeLeft.plus(TIME_PER_CALL).minusNanos(System.nanoTime() - began);
-    if (timeLeft.isNegative()) {
-      throw new ProgramException(
+    Answer answer;
+    try {
+      answer = running.step(request);
+    } catch (ProgramException e) {
+      close();
+      crashNanos += System.nanoTime() - began;
+      crashes.put(request, e);
+      throw e;
+    }
+    nanosLeft += TIME_PER_CALL.toNanos() - (System.nanoTime() - began);
+    if (nanosLeft < 0) {
+      throw ProgramException.ofWholeProgram(
           "the program is too slow for a search: it needs more than "
               + TIME_PER_CALL.toMillis()
               + " ms for an average step",
           List.of("its last input: " + ContractWriter.request(request)));
     }
-    Answer known = answers.asMap().putIfAbsent(request, answer);
-    if (known != null && !known.equals(answer) && !unordered(known).equals(unordered(answer))) {
-      throw new ProgramException(
-          "the program gave two different answers to the same input; put all state into saved or memory, and use no global variable, clock or random number",
-          List.of(
-              "its input: " + ContractWriter.request(request),
-              "its first answer: " + ContractWriter.answer(known),
-              "its second answer: " + ContractWriter.answer(answer)));
-    }
     return answer;
   }
 
-  /**
-   * In some languages, the order of a map changes by itself, and so does the order of fields and
-   * messages.
-   */
-  private static List<Object> unordered(Answer answer) {
-    return List.of(
-        ContractReader.parse(ContractWriter.answer(new Answer(answer.state(), List.of()))),
-        answer.messages().stream()
-            .map(message -> ContractReader.parse(message.json()))
-            .collect(Collectors.toSet()));
+  /** The first answer of a process may take long, so a new process first gets a known request. */
+  private RaftProgram start() throws InterruptedException {
+    long began = System.nanoTime();
+    try {
+      RaftProgram started = launcher.start();
+      program = started;
+      if (!answers.isEmpty()) {
+        var known = answers.entrySet().iterator().next();
+        HiddenState.repeat(started, known.getKey(), known.getValue());
+      }
+      crashNanos += System.nanoTime() - began;
+      return started;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether the program answers any input. One with a syntax error does not. */
+  boolean answersAnything() throws InterruptedException {
+    if (!answers.isEmpty() || !hasTimeForCrashes()) {
+      return !answers.isEmpty();
+    }
+    List<String> nodes = List.of("node1", "node2", "node3");
+    ProgramInput vote =
+        new ContractReader("node1", nodes)
+            .input(
+"""
+{"type":"RequestVote","from":"node2","to":"node1","term":1,"lastLogIndex":0,"lastLogTerm":0}""");
+    try {
+      var unused = step(new Request("node1", nodes, ProgramState.INITIAL, vote));
+      return true;
+    } catch (ProgramException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (program != null) {
+      program.close();
+      program = null;
+    }
   }
 }

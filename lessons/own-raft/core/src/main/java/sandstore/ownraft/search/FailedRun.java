@@ -11,9 +11,6 @@ import java.util.Optional;
  *     steps: they follow the end of the faults
  */
 public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
-  /** A cluster that makes no progress repeats itself, so these steps are enough to see it. */
-  private static final int MAX_RECOVERY_STEPS = 40;
-
   /**
    * Ends the faults of the run, unless it has failed already. Returns empty if the cluster
    * recovers.
@@ -40,9 +37,14 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
     return violation().property() == RaftProperty.PROGRESS;
   }
 
-  /** The steps to show to the learner. */
+  /** Whether the program gave no valid answer in the last step. */
+  public boolean crashed() {
+    return violation().property() == RaftProperty.CONTRACT;
+  }
+
+  /** With those after the end of the faults. */
   public List<Simulation.Played> steps() {
-    return run.steps().stream().limit((long) chosenSteps + MAX_RECOVERY_STEPS).toList();
+    return run.steps();
   }
 
   /** The moves that repeat this failure. */

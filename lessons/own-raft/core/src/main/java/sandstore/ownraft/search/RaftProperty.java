@@ -18,13 +18,18 @@ public enum RaftProperty {
   STATE_MACHINE_SAFETY("State Machine Safety", "5.4.3", RaftStage.COMMIT),
   LEADER_COMPLETENESS("Leader Completeness", "5.4", RaftStage.COMMIT),
   STORED_BY_MAJORITY("Commit on a Majority", "5.3", RaftStage.COMMIT),
-  PROGRESS("Progress", "section 2", RaftStage.ELECTION);
+  PROGRESS("Progress", "section 2", RaftStage.ELECTION),
+  /** The program answers each input, and its answer is valid. */
+  CONTRACT("The contract", "", RaftStage.ELECTION);
 
   /** A property that does not hold, with the facts that show it. */
   public record Violation(RaftProperty property, String facts) {
     @Override
     public String toString() {
-      return property.title + " (Raft " + property.section + ") is broken: " + facts;
+      return property.title
+          + (property == CONTRACT ? "" : " (Raft " + property.section + ")")
+          + " is broken: "
+          + facts;
     }
   }
 
@@ -43,7 +48,8 @@ public enum RaftProperty {
     return title;
   }
 
-  static List<RaftProperty> of(RaftStage stage) {
+  /** The properties that a run of this stage must have. */
+  public static List<RaftProperty> of(RaftStage stage) {
     return Stream.of(values()).filter(property -> stage.includes(property.firstStage)).toList();
   }
 }

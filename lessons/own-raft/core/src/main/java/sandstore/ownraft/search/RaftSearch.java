@@ -1,99 +1,111 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
-import com.google.common.collect.Lists;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.LongConsumer;
-import sandstore.ownraft.contract.RaftProgram;
+import sandstore.ownraft.contract.ProgramException;
+import sandstore.ownraft.paper.PaperDifference;
 
 /**
- * Searches for a short run that breaks a program: first without faults, then in directed scenarios,
- * then in seeded runs. The same seed gives the same result.
+ * Searches for a run that breaks a program, shrinks that run, and confirms it in a new process. The
+ * same seed gives the same verdict.
  */
-public final class RaftSearch {
+public final class RaftSearch implements AutoCloseable {
   /** After a longer failure, the search continues for a shorter one. */
   private static final int SHORT_ENOUGH = 30;
 
   private static final int MAX_FAILURES = 6;
 
+  private final ProgramLauncher launcher;
   private final CachedProgram program;
 
-  /** The caller closes the program. */
-  public RaftSearch(RaftProgram program) {
-    this.program = new CachedProgram(program);
+  /** Starts the program when it is first needed, after each crash, and to confirm a failure. */
+  public RaftSearch(ProgramLauncher launcher) {
+    this.launcher = launcher;
+    program = new CachedProgram(launcher);
   }
+
+  /** A broken rule of Figure 2, with a step that shows it. */
+  public record Warning(PaperDifference difference, Simulation.Played step) {}
 
   /**
    * The result for one stage.
    *
    * @param steps of all runs and side branches, without those of shrinking
+   * @param warnings one for each rule that any step has broken
    */
-  public record Outcome(int runs, long steps, Optional<FailedRun> failure) {}
+  public record Outcome(
+      int runs, long steps, Optional<FailedRun> failure, List<Warning> warnings) {}
 
   /**
    * Searches one stage. The directed scenarios always run.
    *
    * @param budget the number of steps after which no further seeded run begins
    * @param progress gets the number of steps after each run
-   * @throws ProgramException if the program breaks the contract
+   * @throws ProgramException if the program does not start, is too slow, or has hidden state
    */
   public Outcome search(RaftStage stage, long budget, long seed, LongConsumer progress)
-      throws InterruptedException {
-    List<DirectedScenario> scenarios =
-        DirectedScenario.ALL.stream().filter(scenario -> scenario.stage() == stage).toList();
-    Random random = new Random(seed * RaftStage.values().length + stage.number());
+      throws IOException, InterruptedException {
     List<FailedRun> failures = new ArrayList<>();
-    replay(new RunScript(stage, 3, List.of())).ifPresent(failures::add);
-    long steps = 0;
     int runs = 0;
-    for (; (runs < scenarios.size() || steps < budget) && !isEnough(failures); runs++) {
+    for (int nodes = 3; nodes <= 5 && failures.isEmpty(); nodes++, runs++) {
+      shrink(new RunScript(stage, nodes, List.of()).play(program)).ifPresent(failures::add);
+    }
+    StageSearch search = new StageSearch(program, stage, seed);
+    long steps = 0;
+    for (; (search.hasScenarios() || steps < budget) && !isEnough(failures); runs++) {
       long before = program.steps();
-      boolean directed = runs < scenarios.size();
-      int nodes = directed ? scenarios.get(runs).nodes() : runs % 4 == 0 ? 5 : 3;
-      RunDirector director =
-          new RunDirector(new Simulation(program, nodes, RaftProperty.of(stage)));
-      if (directed) {
-        scenarios.get(runs).play(director);
-      } else {
-        new RandomRun(director, stage, random).play();
-      }
-      Optional<FailedRun> failure = FailedRun.of(stage, director.run());
+      Optional<FailedRun> failure = search.playRun();
       steps += program.steps() - before;
       progress.accept(steps);
-      if (failure.isPresent()) {
-        failures.add(shrink(failure.get()));
-      }
+      shrink(failure).ifPresent(failures::add);
     }
     return new Outcome(
-        runs + 1, steps, failures.stream().min(Comparator.comparingInt(FailedRun::chosenSteps)));
+        runs,
+        steps,
+        confirm(failures.stream().min(Comparator.comparingInt(FailedRun::chosenSteps))),
+        search.warnings());
   }
 
   private static boolean isEnough(List<FailedRun> failures) {
     return failures.size() >= MAX_FAILURES
-        || failures.stream().anyMatch(failure -> failure.chosenSteps() <= SHORT_ENOUGH);
-  }
-
-  /** Plays a saved run, and shrinks it if it fails. */
-  public Optional<FailedRun> replay(RunScript script) throws InterruptedException {
-    Optional<FailedRun> failure = script.play(program);
-    return failure.isPresent() ? Optional.of(shrink(failure.get())) : failure;
+        || failures.stream()
+            .anyMatch(failure -> failure.crashed() || failure.chosenSteps() <= SHORT_ENOUGH);
   }
 
   /**
-   * Also repeats each step without the cache, last one first, because hidden state would make the
-   * failure misleading.
+   * Plays a saved run. If it fails, it is shrunk and confirmed like a failure of {@link #search}.
    */
-  private FailedRun shrink(FailedRun failure) throws InterruptedException {
-    FailedRun shortest = RunShrinker.shrink(failure);
-    for (Simulation.Played step : Lists.reverse(shortest.steps())) {
-      if (step.transition().input().reachesProgram()) {
-        var unused = program.ask(step.transition().before().request(step.transition().input()));
-      }
+  public Optional<FailedRun> replay(RunScript script) throws IOException, InterruptedException {
+    return confirm(shrink(script.play(program)));
+  }
+
+  private Optional<FailedRun> shrink(Optional<FailedRun> found) throws InterruptedException {
+    if (found.isEmpty()) {
+      return found;
     }
-    return shortest;
+    FailedRun failure = found.get();
+    if (!program.answersAnything()) {
+      throw ProgramException.ofWholeProgram(
+          failure.violation().facts(), failure.run().crashDetails());
+    }
+    return Optional.of(RunShrinker.shrink(failure, program::hasTimeForCrashes));
+  }
+
+  private Optional<FailedRun> confirm(Optional<FailedRun> failure)
+      throws IOException, InterruptedException {
+    return failure.isPresent()
+        ? Optional.of(HiddenState.confirm(failure.get(), launcher))
+        : failure;
+  }
+
+  /** Ends the program. */
+  @Override
+  public void close() {
+    program.close();
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.ownraft.paper.PaperRule;
 
 /** The stages of the exercise. Each includes the moves and the properties of the earlier ones. */
 public enum RaftStage {
@@ -37,6 +38,15 @@ public enum RaftStage {
   /** How many steps a search of this stage takes by default. */
   public int defaultSteps() {
     return steps;
+  }
+
+  /** The last part of Raft that a program must have in this stage. */
+  public PaperRule.Topic topic() {
+    return switch (this) {
+      case ELECTION -> PaperRule.Topic.TERMS;
+      case REPLICATION -> PaperRule.Topic.LOGS;
+      case COMMIT, RESTART -> PaperRule.Topic.COMMITS;
+    };
   }
 
   /** Whether this is that stage or a later one. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -8,11 +9,11 @@ import java.util.Random;
 import sandstore.ownraft.search.RunDirector.Tactic;
 
 /**
- * Plays one seeded run. Each run draws its own weights, so that some runs have many elections and
- * others many duplicates.
+ * Continues a run with seeded actions. Each run draws its own weights, so that some runs have many
+ * elections and others many duplicates.
  */
 final class RandomRun {
-  private static final int MAX_ACTIONS = 60;
+  private static final int MAX_BURST = 11;
   private static final int RECENT_MESSAGES = 6;
 
   private enum Action {
@@ -20,6 +21,7 @@ final class RandomRun {
     TIMEOUT,
     PROPOSAL,
     REPLICATION,
+    CONSEQUENCES,
     HEARTBEAT,
     RECENT_MESSAGE,
     ANY_MESSAGE,
@@ -43,7 +45,8 @@ final class RandomRun {
             case ELECTION -> 1 + random.nextInt(4);
             case PROPOSAL -> stage.includes(RaftStage.REPLICATION) ? 2 + random.nextInt(6) : 0;
             case RESTART -> stage.includes(RaftStage.RESTART) ? 1 + random.nextInt(3) : 0;
-            case REPLICATION, HEARTBEAT, ANY_MESSAGE, DUPLICATE -> random.nextInt(5);
+            case REPLICATION -> 1 + random.nextInt(5);
+            case CONSEQUENCES, HEARTBEAT, ANY_MESSAGE, DUPLICATE -> random.nextInt(5);
             case RECENT_MESSAGE -> random.nextInt(4) * random.nextInt(8);
             case TIMEOUT, DELAYED_MESSAGES -> random.nextInt(2);
           };
@@ -51,10 +54,28 @@ final class RandomRun {
     }
   }
 
-  void play() throws InterruptedException {
-    for (int left = MAX_ACTIONS / 2 + random.nextInt(MAX_ACTIONS / 2); left > 0; left--) {
+  void play(int count) throws InterruptedException {
+    for (int i = 0; i < count && director.run().violation().isEmpty(); i++) {
       act(pick(actions));
+      director.tryRareDeliveries();
     }
+  }
+
+  /** Delivers most messages of the last step, and then their replies. */
+  void deliverConsequences() throws InterruptedException {
+    Simulation run = director.run();
+    List<Simulation.Sent> messages =
+        run.steps().isEmpty() ? List.of() : Iterables.getLast(run.steps()).sent();
+    for (Simulation.Sent sent : Iterables.limit(messages, RECENT_MESSAGES)) {
+      if (random.nextInt(4) > 0) {
+        director.play(RaftMove.deliver(sent.name()));
+        deliverOneOf(Iterables.getLast(run.steps()).sent());
+      }
+    }
+  }
+
+  /** Kills a minority, or fewer nodes. */
+  void killSome() throws InterruptedException {
     while (random.nextBoolean()) {
       director.apply(Tactic.KILL, pick(director.run().names()), List.of());
     }
@@ -68,9 +89,10 @@ final class RandomRun {
     int quorum = run.names().size() / 2;
     switch (action == Action.PROPOSAL && leaders.isEmpty() ? Action.ELECTION : action) {
       case ELECTION -> director.apply(Tactic.ELECT, node, peers(node, quorum));
-      case TIMEOUT -> director.apply(Tactic.TIMEOUT, node, List.of());
+      case TIMEOUT -> director.play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+      case CONSEQUENCES -> deliverConsequences();
       case RESTART -> director.apply(Tactic.RESTART, node, List.of());
-      case PROPOSAL -> director.apply(Tactic.PROPOSE, leader, List.of());
+      case PROPOSAL -> propose(leader);
       case REPLICATION ->
           director.apply(
               random.nextInt(4) == 0 ? Tactic.COPY : Tactic.REPLICATE,
@@ -81,6 +103,14 @@ final class RandomRun {
       case DUPLICATE -> deliverOneOf(recent(run.network()));
       case ANY_MESSAGE -> deliverOneOf(run.network());
       case DELAYED_MESSAGES -> director.tryDelayedMessages(node);
+    }
+  }
+
+  /** Some mistakes need a log that is longer than a batch, or an index with two digits. */
+  private void propose(String leader) throws InterruptedException {
+    boolean burst = random.nextInt(20) == 0 && director.run().node(leader).log().size() < MAX_BURST;
+    for (int left = burst ? 1 + random.nextInt(MAX_BURST) : 1; left > 0; left--) {
+      director.apply(Tactic.PROPOSE, leader, List.of());
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.paper.ObservedStep;
 
 /**
  * Steers a run with tactics, such as "elect node1 with the vote of node2". A tactic reacts to the
@@ -19,10 +20,11 @@ final class RunDirector {
   private static final int MAX_TIMEOUTS = 3;
   private static final int MAX_ROUNDS = 12;
   private static final int MAX_DELAYED = 40;
+  private static final int MAX_SCANNED = 150;
 
   /** Each tactic has one acting node and any number of peers. */
   enum Tactic {
-    /** The node times out. */
+    /** The node times out, and wins its pre-vote if it has one. */
     TIMEOUT,
     /** The peers get the node's RequestVote, and their replies are delayed. */
     ASK,
@@ -46,15 +48,17 @@ final class RunDirector {
     KILL
   }
 
+  private final SearchGuide guide;
   private final boolean branches;
   private Simulation run;
 
-  RunDirector(Simulation run) {
-    this(run, true);
+  RunDirector(Simulation run, SearchGuide guide) {
+    this(run, guide, true);
   }
 
-  private RunDirector(Simulation run, boolean branches) {
+  private RunDirector(Simulation run, SearchGuide guide, boolean branches) {
     this.run = run;
+    this.guide = guide;
     this.branches = branches;
   }
 
@@ -64,7 +68,7 @@ final class RunDirector {
 
   void apply(Tactic tactic, String node, List<String> peers) throws InterruptedException {
     switch (tactic) {
-      case TIMEOUT -> play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+      case TIMEOUT -> startElection(node);
       case PROPOSE -> play(RaftMove.on(RaftMove.Kind.PROPOSE, node));
       case HEARTBEAT -> play(RaftMove.on(RaftMove.Kind.HEARTBEAT, node));
       case RESTART -> play(RaftMove.on(RaftMove.Kind.RESTART, node));
@@ -94,6 +98,25 @@ final class RunDirector {
     }
   }
 
+  private void startElection(String node) throws InterruptedException {
+    long term = run.node(node).term();
+    play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+    ObservedStep timeout = run.lastStepOf(node);
+    if (timeout == null || !timeout.startsPreVote()) {
+      return;
+    }
+    for (String peer : run.names()) {
+      if (!peer.equals(node) && run.node(node).term() == term) {
+        // A follower may refuse pre-votes until its own timer has expired.
+        if (!run.node(peer).leader().isEmpty()) {
+          play(RaftMove.on(RaftMove.Kind.TIMEOUT, peer));
+        }
+        deliver(ProgramMessage.Type.VOTE, node, peer);
+        deliver(ProgramMessage.Type.VOTE_REPLY, peer, node);
+      }
+    }
+  }
+
   private void raiseTerm(String node, List<String> voters) throws InterruptedException {
     // A RequestVote deposes an old leader, and leaves its log unchanged.
     Optional<Simulation.Sent> newer =
@@ -101,13 +124,14 @@ final class RunDirector {
             sent ->
                 sent.name().type() == ProgramMessage.Type.VOTE
                     && sent.name().to().equals(node)
-                    && sent.message().term() > run.node(node).term());
+                    && sent.message().term() > run.node(node).term()
+                    && !run.originOf(sent).startsPreVote());
     if (newer.isPresent()) {
       play(RaftMove.deliver(newer.get().name()));
     }
     long highest = voters.stream().mapToLong(voter -> run.node(voter).term()).max().orElse(0);
     for (int i = 0; i == 0 || (i < MAX_TIMEOUTS && run.node(node).term() <= highest); i++) {
-      play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+      startElection(node);
     }
   }
 
@@ -136,7 +160,7 @@ final class RunDirector {
   }
 
   private Optional<Simulation.Sent> waiting(ProgramMessage.Type type, String from, String to) {
-    return run.newest(type, from, to).filter(run.waiting()::contains);
+    return run.newest(type, from, to).filter(run::isWaiting);
   }
 
   private void deliver(ProgramMessage.Type type, String from, String to)
@@ -153,14 +177,14 @@ final class RunDirector {
    */
   void play(RaftMove move) throws InterruptedException {
     int before = run.committed().size();
-    run.play(move);
+    guide.play(run, move);
     if (!branches || run.committed().size() == before) {
       return;
     }
     SafetyJudge.Commit commit = run.committed().get(run.committed().size() - 1);
     for (HostedNode node : run.nodes()) {
       if (!commit.isIn(node)) {
-        RunDirector branch = new RunDirector(run.fork(), false);
+        RunDirector branch = new RunDirector(run.fork(), guide, false);
         branch.apply(
             Tactic.ELECT,
             node.name(),
@@ -180,11 +204,26 @@ final class RunDirector {
       if (sent.name().to().equals(node)
           && tried.size() < MAX_DELAYED
           && tried.add(sent.message().json())) {
-        RunDirector branch = new RunDirector(run.fork());
-        branch.play(RaftMove.deliver(sent.name()));
-        adoptIfFailed(branch);
+        tryDelivery(sent);
       }
     }
+  }
+
+  /** Tries each message that would put its receiver into a rare situation, in a side branch. */
+  void tryRareDeliveries() throws InterruptedException {
+    List<Simulation.Sent> network = run.network();
+    for (Simulation.Sent sent :
+        network.subList(Math.max(0, network.size() - MAX_SCANNED), network.size())) {
+      if (guide.isRare(run, sent)) {
+        tryDelivery(sent);
+      }
+    }
+  }
+
+  private void tryDelivery(Simulation.Sent sent) throws InterruptedException {
+    RunDirector branch = new RunDirector(run.fork(), guide);
+    branch.play(RaftMove.deliver(sent.name()));
+    adoptIfFailed(branch);
   }
 
   private void adoptIfFailed(RunDirector branch) {

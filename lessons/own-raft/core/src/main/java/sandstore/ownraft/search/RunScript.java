@@ -12,7 +12,7 @@ import sandstore.ownraft.contract.RaftProgram;
 /** The moves of a run, which any program can play. As text, it names no program. */
 public record RunScript(RaftStage stage, int nodes, List<RaftMove> moves) {
   private static final Pattern HEADER =
-      Pattern.compile("(?iU)stage\\s+(\\w+)\\s+on\\s+([35])\\s+nodes");
+      Pattern.compile("(?iU)stage\\s+(\\w+)\\s+on\\s+([345])\\s+nodes");
   private static final int MAX_MOVES = 5_000;
 
   /**

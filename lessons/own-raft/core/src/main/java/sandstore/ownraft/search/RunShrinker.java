@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.Lists;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sandstore.ownraft.search.Simulation.Played;
@@ -30,20 +33,43 @@ final class RunShrinker {
     NEWEST
   }
 
+  private final BooleanSupplier hasTime;
   private FailedRun best;
   private int spentSteps;
 
-  private RunShrinker(FailedRun failure) {
+  private RunShrinker(FailedRun failure, BooleanSupplier hasTime) {
     best = failure;
+    this.hasTime = hasTime;
   }
 
-  static FailedRun shrink(FailedRun failure) throws InterruptedException {
-    RunShrinker shrinker = new RunShrinker(failure);
+  static FailedRun shrink(FailedRun failure, BooleanSupplier hasTime) throws InterruptedException {
+    RunShrinker shrinker = new RunShrinker(failure, hasTime);
+    if (failure.crashed()) {
+      shrinker.removeUnrelated();
+    }
     boolean shorter = true;
     while (shorter) {
       shorter = shrinker.removeBlocks() || shrinker.removePair();
     }
     return shrinker.best;
+  }
+
+  /**
+   * Each try costs a new process, so the first one removes all that cannot affect the last step.
+   */
+  private void removeUnrelated() throws InterruptedException {
+    Set<String> nodes = new HashSet<>();
+    Set<Integer> causes = new HashSet<>(Set.of(best.chosenSteps()));
+    Set<Integer> unrelated = new HashSet<>();
+    for (Played step : Lists.reverse(best.steps())) {
+      if (causes.contains(step.number()) || nodes.contains(step.move().node())) {
+        nodes.add(step.move().node());
+        Optional.ofNullable(step.delivered()).ifPresent(sent -> causes.add(sent.step()));
+      } else {
+        unrelated.add(step.number());
+      }
+    }
+    var unused = tryWithout(unrelated);
   }
 
   private boolean removeBlocks() throws InterruptedException {
@@ -71,7 +97,7 @@ final class RunShrinker {
 
   private boolean tryWithout(Set<Integer> removed) throws InterruptedException {
     for (Match match : Match.values()) {
-      if (spentSteps > MAX_STEPS) {
+      if (spentSteps > MAX_STEPS || !hasTime.getAsBoolean()) {
         return false;
       }
       Simulation run = replay(removed, match);

@@ -47,7 +47,8 @@ record SafetyJudge(
         allVotes = allVotes.plus(new Vote(node.term(), node.name(), sent.to()));
       }
     }
-    List<Commit> commits = new ArrayList<>(committed);
+    List<Commit> commits =
+        node.committed() > committed.size() ? new ArrayList<>(committed) : committed;
     while (commits.size() < Math.min(node.committed(), node.log().size())) {
       commits.add(
           new Commit(commits.size() + 1, node.log().get(commits.size()), node.name(), node.term()));
@@ -58,6 +59,14 @@ record SafetyJudge(
         allVotes,
         commits,
         Math.max(proposals, step.input().id()));
+  }
+
+  /** Most steps change nothing that a property depends on. */
+  static boolean needsCheck(Transition step) {
+    return step.won()
+        || step.after().term() < step.before().term()
+        || step.after().committed() != step.before().committed()
+        || !step.after().log().equals(step.before().log());
   }
 
   /** Returns the facts that break the property. The judge and the nodes must include the step. */
@@ -81,7 +90,7 @@ record SafetyJudge(
       case STATE_MACHINE_SAFETY -> differentCommit(step);
       case LEADER_COMPLETENESS -> incompleteLeader(nodes);
       case STORED_BY_MAJORITY -> tooFewCopies(nodes, step.after().majority());
-      case PROGRESS -> Optional.empty();
+      case PROGRESS, CONTRACT -> Optional.empty();
     };
   }
 
@@ -196,7 +205,10 @@ record SafetyJudge(
 
   private Optional<String> tooFewCopies(Collection<HostedNode> nodes, int majority) {
     for (Commit commit : committed) {
-      long copies = nodes.stream().filter(commit::isIn).count();
+      int copies = 0;
+      for (HostedNode node : nodes) {
+        copies += commit.isIn(node) ? 1 : 0;
+      }
       if (copies < majority) {
         return Optional.of(commit + ", is in only " + copies + " of " + nodes.size() + " logs");
       }

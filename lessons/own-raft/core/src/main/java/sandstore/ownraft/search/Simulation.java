@@ -18,6 +18,9 @@ import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.contract.Transition;
+import sandstore.ownraft.paper.ObservedStep;
+import sandstore.ownraft.paper.PaperComparison;
+import sandstore.ownraft.paper.PaperDifference;
 
 /**
  * One run of a cluster, move by move. It ends at the first violation of a property. Not
@@ -25,7 +28,6 @@ import sandstore.ownraft.contract.Transition;
  */
 public final class Simulation {
   private static final long MAX_CHARACTERS = 32 << 20;
-  private static final int ENTRY_CHARACTERS = 20;
 
   /**
    * A message in the network.
@@ -39,13 +41,31 @@ public final class Simulation {
    *
    * @param number from 1
    * @param delivered null unless the move delivered a message
+   * @param printed the standard error of the program in this step
+   * @param crashed whether the program gave no valid answer. The step then changes nothing
    */
   public record Played(
       int number,
       RaftMove move,
       @Nullable Sent delivered,
-      Transition transition,
-      List<Sent> sent) {}
+      ObservedStep observed,
+      List<Sent> sent,
+      List<String> printed,
+      boolean crashed) {
+    public Transition transition() {
+      return observed.transition();
+    }
+
+    /** What the program read. */
+    public RaftProgram.Request request() {
+      return transition().before().request(transition().input());
+    }
+
+    /** Where the step differs from the rules that a program must have in this stage. */
+    public List<PaperDifference> differences(RaftStage stage) {
+      return crashed ? List.of() : PaperComparison.differences(observed, stage.topic());
+    }
+  }
 
   private final RaftProgram program;
   private final List<RaftProperty> properties;
@@ -55,16 +75,25 @@ public final class Simulation {
   private final List<Sent> waiting = new ArrayList<>();
   private final List<Played> steps = new ArrayList<>();
   private final Set<String> killed = new HashSet<>();
+  private final Set<String> formerLeaders = new HashSet<>();
   private SafetyJudge judge = SafetyJudge.START;
   private RaftProperty.@Nullable Violation violation;
+  private List<String> crashDetails = List.of();
   private long characters;
 
   /** Begins a run of so many new nodes, and judges these properties after each step. */
   public Simulation(RaftProgram program, int size, List<RaftProperty> properties) {
-    this.program = program;
-    this.properties = properties;
-    names = IntStream.rangeClosed(1, size).mapToObj(number -> "node" + number).toList();
+    this(
+        program,
+        IntStream.rangeClosed(1, size).mapToObj(number -> "node" + number).toList(),
+        properties);
     names.forEach(name -> nodes.add(HostedNode.started(name, names, ProgramState.INITIAL)));
+  }
+
+  private Simulation(RaftProgram program, List<String> names, List<RaftProperty> properties) {
+    this.program = program;
+    this.names = names;
+    this.properties = properties;
   }
 
   /** A new run of the same program and size. */
@@ -74,12 +103,14 @@ public final class Simulation {
 
   /** An independent run that continues from here. */
   Simulation fork() {
-    Simulation copy = fromStart();
-    Collections.copy(copy.nodes, nodes);
+    Simulation copy = new Simulation(program, names, properties);
+    copy.nodes.addAll(nodes);
+    copy.crashDetails = crashDetails;
     copy.network.addAll(network);
     copy.waiting.addAll(waiting);
     copy.steps.addAll(steps);
     copy.killed.addAll(killed);
+    copy.formerLeaders.addAll(formerLeaders);
     copy.judge = judge;
     copy.violation = violation;
     copy.characters = characters;
@@ -98,23 +129,26 @@ public final class Simulation {
           case TIMEOUT -> !node(move.node()).leads();
           case HEARTBEAT, PROPOSE -> node(move.node()).leads();
           case RESTART -> true;
-          case KILL -> killed.size() < names.size() / 2;
+          case KILL -> killed.size() < (names.size() - 1) / 2;
           case DELIVER, DROP -> messageOf(move).isPresent();
         };
   }
 
   /**
-   * Plays a move. One that is not possible changes nothing.
+   * Plays a move. One that is not possible changes nothing. A crash of the program ends the run.
    *
    * @return the step, if a node took one
-   * @throws ProgramException if the program breaks the contract
+   * @throws ProgramException for a problem of the whole program
    */
   public Optional<Played> play(RaftMove move) throws InterruptedException {
     if (!isPossible(move)) {
       return Optional.empty();
     }
     Optional<Sent> message = messageOf(move);
-    waiting.removeIf(sent -> sent.name().equals(move.message()));
+    message.ifPresent(
+        gone ->
+            waiting.removeIf(
+                sent -> sent.step() == gone.step() && sent.name().equals(gone.name())));
     if (move.kind() == RaftMove.Kind.DROP) {
       return Optional.empty();
     }
@@ -127,30 +161,86 @@ public final class Simulation {
           case PROPOSE -> ProgramInput.proposal(judge.proposals() + 1);
           case DELIVER, DROP -> ProgramInput.of(message.orElseThrow().message());
         };
-    Transition transition = node(move.node()).step(program, input);
+    Transition transition = stepOrCrash(node(move.node()), input);
     limitMemory(transition);
     if (move.kind() == RaftMove.Kind.KILL) {
       killed.add(move.node());
     }
+    if (transition.before().leads() && !transition.after().leads()) {
+      formerLeaders.add(move.node());
+    }
     nodes.set(names.indexOf(move.node()), transition.after());
+    int number = steps.size() + 1;
     Played step =
         new Played(
-            steps.size() + 1, move, message.orElse(null), transition, send(transition.messages()));
+            number,
+            move,
+            message.orElse(null),
+            new ObservedStep(
+                number,
+                transition,
+                lastStepOf(move.node()),
+                message.map(this::originOf).orElse(null)),
+            send(transition.messages()),
+            input.reachesProgram() ? program.standardError() : List.of(),
+            violation != null);
     steps.add(step);
     judge = judge.after(transition);
-    for (RaftProperty property : properties) {
-      judge.check(property, transition, nodes).ifPresent(facts -> fail(property, facts));
+    if (SafetyJudge.needsCheck(transition)) {
+      for (RaftProperty property : properties) {
+        judge.check(property, transition, nodes).ifPresent(facts -> fail(property, facts));
+      }
     }
     return Optional.of(step);
   }
 
+  private Transition stepOrCrash(HostedNode node, ProgramInput input) throws InterruptedException {
+    try {
+      return node.step(program, input);
+    } catch (ProgramException e) {
+      if (e.endsSearch()) {
+        throw e;
+      }
+      fail(RaftProperty.CONTRACT, String.valueOf(e.getMessage()));
+      crashDetails = e.details();
+      return new Transition(node, input, node, List.of());
+    }
+  }
+
+  /** Null if the node has taken no step. */
+  @Nullable ObservedStep lastStepOf(String node) {
+    for (int i = steps.size() - 1; i >= 0; i--) {
+      if (steps.get(i).move().node().equals(node)) {
+        return steps.get(i).observed();
+      }
+    }
+    return null;
+  }
+
+  /** The step that sent the message. */
+  ObservedStep originOf(Sent sent) {
+    return steps.get(sent.step() - 1).observed();
+  }
+
+  /** About how many characters the program has written in this run. */
+  long characters() {
+    return characters;
+  }
+
+  /** Whether the node has led a term, and has lost that role. */
+  boolean hasLed(String node) {
+    return formerLeaders.contains(node);
+  }
+
+  /** The input, the output and the standard error of a crash; empty without one. */
+  public List<String> crashDetails() {
+    return crashDetails;
+  }
+
   private void limitMemory(Transition step) {
-    characters +=
-        step.after().state().memory().json().length()
-            + (long) ENTRY_CHARACTERS * step.after().log().size();
-    step.messages().forEach(message -> characters += message.json().length());
+    characters += step.answer().characters();
     if (characters > MAX_CHARACTERS) {
-      throw new ProgramException(
+      throw ProgramException.ofWholeProgram(
           "the program wrote more than "
               + (MAX_CHARACTERS >> 20)
               + " MiB in one short run; its log, its memory or its messages grow without a limit",
@@ -186,10 +276,15 @@ public final class Simulation {
     }
   }
 
-  private Optional<Sent> messageOf(RaftMove move) {
-    return move.message() == null
+  Optional<Sent> messageOf(RaftMove move) {
+    RaftMove.MessageName name = move.message();
+    return name == null
         ? Optional.empty()
-        : newestMatch(sent -> sent.name().equals(move.message()));
+        : newestMatch(
+            sent ->
+                sent.name().number() == name.number()
+                    && sent.name().type() == name.type()
+                    && sent.name().equals(name));
   }
 
   /** The last message of this type on this link. */
@@ -218,6 +313,15 @@ public final class Simulation {
   /** The messages that no move has delivered or dropped, oldest first. */
   public List<Sent> waiting() {
     return Collections.unmodifiableList(waiting);
+  }
+
+  boolean isWaiting(Sent sent) {
+    for (int i = waiting.size() - 1; i >= 0 && waiting.get(i).step() >= sent.step(); i--) {
+      if (waiting.get(i).name().equals(sent.name())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   List<SafetyJudge.Commit> committed() {

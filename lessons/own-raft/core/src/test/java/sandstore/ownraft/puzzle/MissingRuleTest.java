@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.SavedRun;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftSearch;
@@ -25,8 +26,8 @@ import sandstore.ownraft.search.RunScript;
 class MissingRuleTest {
   private static final RaftProgram CORRECT = PuzzleRaft.without(Set.of());
 
-  private static Optional<FailedRun> search(RaftProgram program) throws InterruptedException {
-    RaftSearch search = new RaftSearch(program);
+  private static Optional<FailedRun> search(RaftProgram program) throws Exception {
+    RaftSearch search = new RaftSearch(() -> program);
     for (RaftStage stage : RaftStage.values()) {
       Optional<FailedRun> failure = search.search(stage, 500, 1, steps -> {}).failure();
       if (failure.isPresent()) {
@@ -57,6 +58,7 @@ class MissingRuleTest {
     assertThat(failure.steps()).hasSizeLessThanOrEqualTo(30);
     FailureText text = new FailureText(failure);
     assertThat(text.leads()).isNotEmpty();
+    assertThat(SavedRun.parse(text.script()).steps()).hasSameSizeAs(text.steps());
     assertThat(RunScript.parse(text.script()).play(program).map(FailedRun::violation))
         .contains(failure.violation());
   }

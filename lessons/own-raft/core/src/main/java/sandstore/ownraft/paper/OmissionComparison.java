@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.paper;
+
+import java.util.List;
+import java.util.Optional;
+import sandstore.ownraft.contract.HostedNode;
+import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.Transition;
+
+/**
+ * Finds the work that a step leaves undone. A program may postpone it, so an omission matters only
+ * in a cluster that has stopped making progress.
+ */
+record OmissionComparison(ObservedStep observed, Transition step, StepDifferences found) {
+  void compare() {
+    if (step.heardLeader() && step.reply().isEmpty()) {
+      found.add(PaperRule.NO_REPLY, "did not reply to the AppendEntries of its leader");
+    }
+    HostedNode node = step.after();
+    if (!node.leads()) {
+      return;
+    }
+    ObservedStep origin = observed.origin();
+    Optional<ProgramMessage> reply =
+        step.received(ProgramMessage.Type.APPEND_REPLY)
+            .filter(message -> message.term() == node.term());
+    if (origin != null && reply.isPresent()) {
+      origin
+          .transition()
+          .received(ProgramMessage.Type.APPEND)
+          .ifPresent(
+              request -> {
+                if (reply.get().accepted()) {
+                  compareSuccess(request);
+                } else {
+                  compareRefusal(request);
+                }
+              });
+    }
+    step.messages().stream()
+        .filter(sent -> sent.type() == ProgramMessage.Type.APPEND)
+        .forEach(this::compareRequest);
+  }
+
+  private void compareRequest(ProgramMessage sent) {
+    HostedNode node = step.after();
+    if (sent.entries().isEmpty() && sent.lastIndex() < node.log().size()) {
+      found.add(
+          PaperRule.UNSENT_ENTRIES,
+          "sent %s no entries after entry %s although its log ended at entry %s"
+              .formatted(sent.to(), sent.lastIndex(), node.log().size()));
+    }
+    if (sent.leaderCommit()
+        < Math.min(step.before().committed(), observed.replies().confirmedBy(sent.to()))) {
+      found.add(
+          PaperRule.LOW_LEADER_COMMIT,
+          "sent leaderCommit %s although its commitIndex was %s"
+              .formatted(sent.leaderCommit(), node.committed()));
+    }
+    if (step.input().message() != null
+        && !step.won()
+        && node.committed() == step.before().committed()
+        && observed.replies().confirmedBy(sent.to()) >= node.log().size()) {
+      found.add(
+          PaperRule.NEEDLESS_REQUEST,
+          "reacted with another AppendEntries although " + sent.to() + " lacked no entry");
+    }
+  }
+
+  private void compareSuccess(ProgramMessage request) {
+    HostedNode node = step.after();
+    String peer = request.to();
+    long last = request.lastIndex();
+    long match = node.state().memory().matchIndex().getOrDefault(peer, last);
+    long next = node.state().memory().nextIndex().getOrDefault(peer, last + 1);
+    if (match < last || next <= last) {
+      found.add(
+          PaperRule.IGNORED_SUCCESS,
+          "has %s for %s although that node had just confirmed entry %s"
+              .formatted(match < last ? "matchIndex " + match : "nextIndex " + next, peer, last));
+    }
+    List<String> holders = observed.replies().holders(node, last);
+    if (last > node.committed()
+        && node.state().termAt(last) == node.term()
+        && holders.size() >= node.majority()) {
+      found.add(
+          PaperRule.LATE_LEADER_COMMIT,
+          "did not commit entry %s of its own term although %s of %s nodes had confirmed it"
+              .formatted(last, holders.size(), node.nodes().size()));
+    }
+  }
+
+  private void compareRefusal(ProgramMessage request) {
+    String peer = request.to();
+    long refused = request.position().index();
+    long retry =
+        step.messages().stream()
+            .filter(sent -> sent.type() == ProgramMessage.Type.APPEND && sent.to().equals(peer))
+            .mapToLong(sent -> sent.position().index())
+            .min()
+            .orElse(step.after().state().memory().nextIndex().getOrDefault(peer, refused + 1) - 1);
+    if (retry >= refused) {
+      found.add(
+          PaperRule.NO_RETRY,
+          "did not go back to an earlier entry although %s had refused prevLogIndex %s"
+              .formatted(peer, refused),
+          observed.replyStep());
+    }
+  }
+}

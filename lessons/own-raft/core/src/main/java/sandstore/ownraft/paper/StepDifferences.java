@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.paper;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the differences of one step: the first one for each rule. */
+final class StepDifferences {
+  private final String node;
+  private final PaperRule.Topic lastTopic;
+  private final List<PaperDifference> found = new ArrayList<>();
+
+  /** Ignores the rules of later topics. */
+  StepDifferences(String node, PaperRule.Topic lastTopic) {
+    this.node = node;
+    this.lastTopic = lastTopic;
+  }
+
+  void add(PaperRule rule, String action) {
+    add(rule, action, 0);
+  }
+
+  void add(PaperRule rule, String action, int replyStep) {
+    if (rule.topic().compareTo(lastTopic) <= 0
+        && found.stream().noneMatch(known -> known.rule() == rule)) {
+      found.add(new PaperDifference(rule, node, action, replyStep));
+    }
+  }
+
+  List<PaperDifference> list() {
+    return found;
+  }
+}

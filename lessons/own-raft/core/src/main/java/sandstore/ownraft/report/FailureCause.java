@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.ownraft.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import sandstore.ownraft.paper.PaperComparison;
+import sandstore.ownraft.paper.PaperDifference;
+import sandstore.ownraft.paper.PaperRule;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftStage;
+import sandstore.ownraft.search.Simulation;
+
+/**
+ * A step that may have caused a failure.
+ *
+ * @param step from 1
+ */
+public record FailureCause(int step, PaperDifference difference) {
+  private static final int MAX_CAUSES = 3;
+
+  /** A cluster without progress repeats itself, so its last steps show what it never does. */
+  private static final int LAST_STEPS = 40;
+
+  /** The first step for each rule, with the most likely cause first. */
+  public static List<FailureCause> of(FailedRun failure) {
+    boolean unsafe = !failure.lacksProgress() && !failure.crashed();
+    RaftStage stage = failure.stage();
+    List<FailureCause> all = new ArrayList<>();
+    for (Simulation.Played step : failure.steps()) {
+      step.differences(stage).stream()
+          .filter(difference -> !unsafe || difference.rule().severity() != PaperRule.Severity.SLOW)
+          .forEach(difference -> all.add(new FailureCause(step.number(), difference)));
+    }
+    if (failure.lacksProgress()) {
+      all.addAll(lastingOmissions(failure));
+    }
+    Set<PaperRule> rules = EnumSet.noneOf(PaperRule.class);
+    return all.stream()
+        .filter(cause -> rules.add(cause.difference.rule()))
+        .limit(MAX_CAUSES)
+        .toList();
+  }
+
+  /** The omissions after the end of the faults that the last heartbeat interval still has. */
+  private static List<FailureCause> lastingOmissions(FailedRun failure) {
+    List<Simulation.Played> steps = failure.steps();
+    int lastInterval = steps.size() - LAST_STEPS;
+    List<FailureCause> all = new ArrayList<>();
+    for (Simulation.Played step : steps.subList(failure.chosenSteps(), steps.size())) {
+      if (step.delivered() == null) {
+        lastInterval = Math.max(lastInterval, step.number());
+      }
+      PaperComparison.omissions(step.observed(), failure.stage().topic())
+          .forEach(omission -> all.add(new FailureCause(step.number(), omission)));
+    }
+    Set<String> lasting = new HashSet<>();
+    for (FailureCause cause : all) {
+      if (cause.step >= lastInterval) {
+        lasting.add(cause.difference.toString());
+      }
+    }
+    return all.stream()
+        .filter(cause -> lasting.contains(cause.difference.toString()))
+        .sorted(Comparator.comparing(cause -> cause.difference.rule()))
+        .toList();
+  }
+
+  /** This step, and the one that sent its reply if the mistake can also be there. */
+  public List<Integer> citedSteps() {
+    return difference.replyStep() == 0 ? List.of(step) : List.of(difference.replyStep(), step);
+  }
+
+  /** Such as {@code at step 6, node2 voted although ...}. */
+  @Override
+  public String toString() {
+    return "at step "
+        + step
+        + ", "
+        + difference
+        + (difference.replyStep() == 0 ? "" : "; the reply is from step " + difference.replyStep());
+  }
+}
