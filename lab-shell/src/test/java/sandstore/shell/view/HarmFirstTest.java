@@ -126,7 +126,7 @@ final class HarmFirstTest {
                 "lab",
                 "fault_set { node_rule { node: 'node2' disk_full: true skew_millis: 300000 } }")
             .reports("node3", "draining_set { index: 5 node: 'node4' on: true }");
-    assertThat(String.join("\n", lines(scene, "all").subList(4, 10)))
+    assertThat(String.join("\n", lines(scene, "all").subList(4, 11)))
         .contains("cut off", "disk full", "clock +5m", "draining");
     assertThat(lines(scene, "all").get(1)).contains("node1 and node3 both");
   }

@@ -14,6 +14,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.event.LabEvent;
 import sandstore.shell.view.Moment;
@@ -116,9 +117,15 @@ public final class LastMessages {
 
   /** The election of the first term belongs to the start of the cluster. */
   private static boolean matters(RpcCall call, LongPredicate isBookkeeping) {
-    return (call.asksForVote() && call.asked.getTerm() > 1)
+    return wasHeldByRule(call.requestWait)
+        || wasHeldByRule(call.replyWait)
+        || (call.asksForVote() && call.asked.getTerm() > 1)
         || call.kind.matches("InstallSnapshot|TimeoutNow|CommitFile")
         || !LongStream.rangeClosed(1, call.asked.getEntries())
             .allMatch(i -> isBookkeeping.test(call.asked.getPreviousIndex() + i));
+  }
+
+  private static boolean wasHeldByRule(RpcCall.@Nullable Wait wait) {
+    return wait != null && !wait.since.event().getRpcHeld().getForClock();
   }
 }
