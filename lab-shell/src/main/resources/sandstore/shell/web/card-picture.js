@@ -67,7 +67,7 @@ const hasIndex = ({first, last}, {index = -1}) => first <= index && index <= las
  * @param {Card} card
  */
 function viewForCard(view, {picture, asks}) {
-  const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', 'chunks'];
+  const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', ...Object.keys(view.chunks ?? {}).length ? ['chunks'] : []];
   const cluster = asks && view.cluster ? {...view.cluster, sides: view.cluster.sides.map((/** @type {object} */ side) => ({...side, title: ''}))} : view.cluster;
   return {...view, cluster, parts, marks: new CardMarks(picture.marks), flat: innerWidth >= 960 && parts.some(part => part !== 'nodes')};
 }

@@ -40,8 +40,10 @@
  */
 
 const TICKS = {ticked: ['✔', 'done'], open: ['', 'open'], broken: ['✘', 'must not happen']};
-/** A long card may shrink its letters to this share of their size. */
-const SMALLEST_SCALE = 0.64;
+/** A long card may shrink its letters to this percentage of their size. */
+const SMALLEST_PERCENT = 64;
+/** Below this one, the votes lose the texts of their choices. */
+const CROWDED_PERCENT = 76;
 
 /** @type {(nodes: Prose) => Child[]} */
 const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
@@ -57,7 +59,7 @@ function drawCard(card, reader) {
     h('div', {class: 'heading'}, h('h2', {}, card.title), number > 0 && h('span', {}, card.earlier && '↶ ', number, card.count > 0 && ` of ${card.count}`)),
     h('progress', {value: card.count && number, max: card.count || 1, 'aria-hidden': 'true'}),
     h('div', {id: 'card-body', 'aria-live': 'polite'},
-      verdict && h('div', {class: `ruling ${verdict.ruling}`}, prose(verdict.headline)),
+      verdict && h('div', {class: `ruling ${card.tally.length ? '' : verdict.ruling}`}, prose(verdict.headline)),
       verdict && h('div', {class: 'evidence'}, prose(verdict.evidence)),
       h('div', {class: 'situation'}, prose(card.situation)),
       h('div', {}, prose(card.text)),
@@ -117,7 +119,8 @@ function drawCardButtons({suggestion, help, back, forward, presented}, {run, mov
  * @param {HTMLElement} body
  */
 function fitCard(body) {
-  for (let percent = 100; percent >= 100 * SMALLEST_SCALE; percent -= 4) {
+  for (let percent = 100; percent >= SMALLEST_PERCENT; percent -= 4) {
+    body.classList.toggle('crowded', percent < CROWDED_PERCENT);
     body.style.fontSize = `max(14px, ${percent}%)`;
     if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
   }

@@ -81,7 +81,7 @@ class CommandRunner {
   async #send(line, echo) {
     this.#jobRepliesRead ??= this.#source.jobReplies;
     this.#running++;
-    if (!this.keepsReplies) this.#output = '';
+    if (!this.keepsReplies || line.includes('--present')) this.#output = '';
     this.print(echo);
     /** @type {Record<string, string>[]} */
     const replies = await this.#source.execute(line).catch(() => [{outcome: 'unknown', message: 'The lab did not answer. The command may have happened.'}]);

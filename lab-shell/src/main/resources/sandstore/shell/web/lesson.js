@@ -4,6 +4,9 @@
 /** The tabs for the terminal's views that a card can name. */
 const CARD_VIEWS = {log: 'Logs', messages: 'Messages', chunks: 'Chunks', metrics: 'Metrics'};
 
+/** The next card may reach the page this long after the reply to its line. */
+const TURN_MILLIS = 3000;
+
 class LessonPage {
   #source;
   #player;
@@ -12,6 +15,8 @@ class LessonPage {
   #course;
   #hasSelected = false;
   #moves = false;
+  /** The card that was turned last, and when its line ended. */
+  #turned = {};
   #showsMoment = false;
 
   /**
@@ -81,7 +86,7 @@ class LessonPage {
 
   /** @param {Card | undefined} card */
   #drawCard(card) {
-    const modes = {learning: card, presenting: card?.presented, asking: card?.asks, sketching: card?.picture.sketch, guided: card?.picture.parts.length};
+    const modes = {learning: card, presenting: card?.presented, asking: card?.asks, working: card?.kind === 'task', sketching: card?.picture.sketch, guided: card?.picture.parts.length};
     for (const mode in modes) document.body.classList.toggle(mode, Boolean(modes[mode]));
     $('lesson').hidden = !card && !this.#runner;
     render($('card'), card && drawCard(card, this.#reader(card)));
@@ -120,10 +125,14 @@ class LessonPage {
    * @param {string} line
    */
   async #move(line) {
-    if (!line || this.#moves) return;
+    if (line === 'course') return this.#openCourse();
+    const {card} = this;
+    const stale = line !== 'show' && card === this.#turned.card && performance.now() - this.#turned.at < TURN_MILLIS;
+    if (!line || this.#moves || stale) return;
     if (document.activeElement?.closest('#lesson')) document.activeElement.blur();
     this.#moves = true;
     await this.#runner.turnCard(line);
+    this.#turned = {card, at: performance.now()};
     this.#moves = false;
   }
 

@@ -17,8 +17,8 @@ function ringLayout(view) {
   const {sites, sides} = view.cluster;
   if (sites || sides.length > 1) return siteLayout(sites ?? sides, BOX, view.flat ? 2 : 3);
   const ids = Object.keys(view.nodes ?? {}).sort(byName);
-  const ry = Math.max(view.flat ? 95 : 140, (view.flat ? 20 : 26) * ids.length);
-  const rx = ry * (view.flat ? 2.6 : innerWidth < 640 ? 1.1 : 1.3);
+  const ry = Math.max(view.flat ? 95 : 140, (view.flat ? 23 : 26) * ids.length);
+  const rx = ry * (view.flat ? 2.4 : innerWidth < 640 ? 1.1 : 1.3);
   const places = new Map(ids.map((id, i) => {
     const angle = 2 * Math.PI * i / ids.length;
     return [id, {x: rx * Math.sin(angle), y: -ry * Math.cos(angle)}];
@@ -267,7 +267,7 @@ function drawFlight(flight, picked, at, actions) {
   const left = placeOf(flight, at).x < 0;
   // The name stands outside the ring, or above the dot where a box is beside it.
   const steep = Math.abs(at(flight.to).y - at(flight.from).y) > BOX.height;
-  const label = steep ? {class: `halo ${left ? 'leftward' : 'rightward'}`, x: left ? -24 : 24, y: 4} : {class: 'halo', y: -26};
+  const label = steep ? {class: `halo ${left ? 'leftward' : 'rightward'}`, x: left ? -24 : 24, y: 4} : {class: `halo ${at(flight.to).x < at(flight.from).x ? 'leftward' : 'rightward'}`, y: -26};
   return drawDot(flight, at, handlers, h('circle', {r: 19, class: 'target'}), picked && [h('circle', {r: 19, class: 'picked'}), h('text', label, name)]);
 }
 

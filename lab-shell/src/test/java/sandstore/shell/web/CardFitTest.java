@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.ClassPoll;
 import sandstore.lab.card.Card;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.card.CardSplitter;
@@ -83,7 +84,9 @@ return JSON.parse(cards).flatMap(card => {
             .position("lesson 1/4 ?")
             .place(12, 34)
             .actions(List.of("hint", "undo", "retry", "solution", "skip"));
-    return new CardFields(shown.build(), Optional.empty(), false, Optional.empty()).toMap();
+    ClassPoll prediction = new ClassPoll("What happens?", Map.of("a", "This.", "b", "That."));
+    prediction.close(card.kind() == Card.Kind.TASK ? Map.of("a", 70, "b", 50) : Map.of());
+    return new CardFields(shown.build(), Optional.of(prediction), false, Optional.empty()).toMap();
   }
 
   /** Of each kind, those with the most letters and those with the most lines. */

@@ -19,6 +19,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * A lesson that a learner takes, from {@code lesson start} to {@code lesson quit} or the end of the
@@ -476,7 +477,12 @@ public final class LessonSession implements SessionExtension {
    * @throws UsageException if there is no class, or no such line
    */
   public synchronized void show(CommandContext context) throws InterruptedException {
-    player.type(context, audience.nextSolutionLine(lesson, learnersTask()));
+    ScreenPart.Task task = learnersTask();
+    TypedLine line;
+    do { // a line that only waits is no step for the class
+      line = audience.nextSolutionLine(lesson, task);
+      player.type(context, line);
+    } while (context.showsCards() && !line.isShown() && audience.canShowLine(lesson, task));
   }
 
   private ScreenPart.Task learnersTask() {
