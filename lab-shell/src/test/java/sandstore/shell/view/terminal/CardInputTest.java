@@ -113,7 +113,8 @@ final class CardInputTest {
       type("x" + LEFT + RIGHT + "\177" + LEFT); // only the last arrow finds an empty line
       sees("Freeze time.", "◂ recorded");
       type(RIGHT);
-      sees("What is one and one?", "● live");
+      sees("What is one and one?");
+      assertThat(session.options().frozen()).isFalse();
       click("Three");
       sees("You said b", "So it is.");
 
