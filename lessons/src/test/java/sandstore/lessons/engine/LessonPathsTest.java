@@ -2,12 +2,10 @@ package sandstore.lessons.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Streams;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
@@ -22,21 +20,17 @@ import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.script.Lesson;
-import sandstore.lessons.script.ScreenPart;
 
 /**
- * Each lesson's solutions reach its goals, and its wrong paths do not. So a check that is always
- * true fails here. The nodes run inside this JVM. Each wrong path needs a cluster of its own, so
- * only a share of them runs here; {@link LessonsOnRealProcessesTest} plays all with {@code
- * -Pprove}.
+ * The wrong paths of a lesson do not reach its goals; {@code EveryCardTest} plays the solutions. So
+ * a check that is always true fails here. The nodes run inside this JVM. Each wrong path needs a
+ * cluster of its own, so only a share of them runs here; {@link LessonsOnRealProcessesTest} plays
+ * all with {@code -Pprove}.
  */
 @Execution(ExecutionMode.CONCURRENT) // a wrong path mostly waits
 @Tag("slow")
 class LessonPathsTest {
   private static final int NODES_AT_ONCE = 9;
-  private static final Pattern NEEDS_A_PROCESS =
-      Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
-
   private static final Set<String> WITH_WRONG_PATHS =
       Set.of("elections", "stale-reads", "lock", "ghost-write");
 
@@ -52,13 +46,13 @@ class LessonPathsTest {
   }
 
   @TestFactory
-  Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
+  Stream<DynamicContainer> wrongPathsFail() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
     assertThat(LessonCatalog.graded()).map(Lesson::id).containsAll(WITH_WRONG_PATHS);
-    Predicate<Lesson> embedded = lesson -> !needsProcesses(lesson);
-    Predicate<Lesson> whole = lesson -> WITH_WRONG_PATHS.contains(lesson.id());
-    return Stream.concat(
-        play(trial, embedded.and(whole), true), play(trial, embedded.and(whole.negate()), false));
+    return play(
+        trial,
+        lesson -> WITH_WRONG_PATHS.contains(lesson.id()) && !LessonTrial.needsProcesses(lesson),
+        false);
   }
 
   /** One short lesson. Its resets also start the S3 server again. */
@@ -78,26 +72,19 @@ class LessonPathsTest {
         .isEmpty();
   }
 
-  /** Whether a line of the lesson pauses a node, cuts its power, or uses its log file. */
-  static boolean needsProcesses(Lesson lesson) {
-    return Streams.concat(
-            lesson.ways().stream().flatMap(way -> way.lines().stream()),
-            lesson.puzzle().stream().flatMap(puzzle -> puzzle.setup().stream()),
-            lesson.screens().stream()
-                .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
-                .flatMap(typing -> typing.lines().stream()))
-        .anyMatch(line -> NEEDS_A_PROCESS.matcher(line.text()).find());
-  }
-
   /** One test for each path of the chosen lessons, except those of {@link LessonsWithLoadTest}. */
   static Stream<DynamicContainer> play(
-      LessonTrial trial, Predicate<Lesson> chosen, boolean wrongPaths) {
+      LessonTrial trial, Predicate<Lesson> chosen, boolean withSolutions) {
     return LessonCatalog.graded().stream()
         .filter(chosen.and(lesson -> !LessonTrial.needsIdleProcessors(lesson)))
         .map(
             lesson ->
                 DynamicContainer.dynamicContainer(
-                    lesson.id(), tests(trial.walks(lesson.withSeed(1), wrongPaths))));
+                    lesson.id(),
+                    tests(
+                        trial.walks(lesson.withSeed(1), true).stream()
+                            .skip(withSolutions ? 0 : 1)
+                            .toList())));
   }
 
   static Stream<DynamicTest> tests(List<LessonTrial.Walk> walks) {

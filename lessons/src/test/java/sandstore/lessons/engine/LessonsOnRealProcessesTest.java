@@ -16,8 +16,8 @@ import sandstore.OnProcesses;
 import sandstore.TestNodes;
 
 /**
- * Plays the lessons that {@link LessonPathsTest} cannot play inside this JVM. {@code lesson test
- * --all --times 20} plays all lessons on processes, more often.
+ * Plays the paths of all lessons on processes. {@code lesson test --all --times 20} plays them more
+ * often.
  */
 @Isolated
 @Tag("slow")
@@ -27,14 +27,6 @@ class LessonsOnRealProcessesTest {
   private static final int NODES_AT_ONCE = 9;
 
   @TempDir static Path scratch;
-
-  @TestFactory
-  Stream<DynamicContainer> solutionsReachTheGoals() {
-    return LessonPathsTest.play(
-        new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE),
-        LessonPathsTest::needsProcesses,
-        false);
-  }
 
   @TestFactory
   @Tag("prove")

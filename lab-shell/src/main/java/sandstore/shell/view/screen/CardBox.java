@@ -83,7 +83,18 @@ final class CardBox {
     return card.kind() == Card.Kind.TASK && card.onward().isEmpty();
   }
 
+  /** Whether the learner has just completed the task of this card. */
+  static boolean isDone(Card card) {
+    return card.kind() == Card.Kind.TASK
+        && !card.earlier()
+        && card.onward().equals("next")
+        && card.checklist().stream().allMatch(tick -> tick.state() == Card.TickState.TICKED);
+  }
+
   private Ink border() {
+    if (isDone(card)) {
+      return Ink.GOOD;
+    }
     return switch (card.verdict().map(Card.Judgement::ruling).orElse(Card.Ruling.UNGRADED)) {
       case RIGHT -> Ink.GOOD;
       case WRONG -> Ink.WARN;

@@ -35,6 +35,8 @@ record CardKeys(Card card, boolean typing, boolean cut, boolean longReply) {
     }
     if (card.asks()) {
       all.add(new KeyButton("type the letter", "and Enter, or click", CardControl.LINE));
+    } else if (CardBox.isDone(card)) {
+      all.add(new KeyButton("done: Enter", "or type next", CardControl.ONWARD));
     } else if (!card.onward().isEmpty()) {
       all.add(
           new KeyButton(

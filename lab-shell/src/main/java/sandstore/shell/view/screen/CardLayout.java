@@ -26,6 +26,7 @@ public record CardLayout(FrameSize size, boolean pictured) {
 
   private static final FrameSize LEAST_WIDE = new FrameSize(120, 30);
   private static final int USUAL_PICTURE_ROWS = 13;
+  private static final int SMALL_PICTURE_ROWS = 11;
 
   /** A long reply leaves the top sentence and the names of the nodes. */
   private static final int LEAST_PICTURE_ROWS = 3;
@@ -63,6 +64,14 @@ public record CardLayout(FrameSize size, boolean pictured) {
         size.rows() / 3,
         Ints.constrainToRange(
             size.rows() - 1 - USUAL_PICTURE_ROWS, LEAST_LOWER_ROWS, ROOMY_LOWER_ROWS));
+  }
+
+  /**
+   * How many of these rows can be kept free from the start, so that a card does not move when the
+   * learner acts.
+   */
+  int reserve(int rows) {
+    return isWide() ? 0 : Math.min(rows, size.rows() - 1 - SMALL_PICTURE_ROWS);
   }
 
   /** The rows below the picture, given the rows that the card, the replies and the line want. */

@@ -7,6 +7,7 @@ import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.combined.CombinedView;
+import sandstore.shell.view.combined.OfferedActions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 
@@ -15,6 +16,9 @@ import sandstore.shell.view.draw.FrameSize;
  */
 public final class CardScreen {
   private static final int ACTION_ROWS = 4;
+
+  /** If the picture is lower, the menu of the breakpoints covers a part of the card. */
+  private static final int MENU_ROWS = 8;
 
   private final ReplyArea replies;
 
@@ -74,7 +78,10 @@ public final class CardScreen {
     boolean actions = !typing && !layout.hasActionsInPicture() && hasActions(moment, options);
     int lineRows = actions ? ACTION_ROWS : line.height();
     int replyRows = actions ? 0 : replies.wantedRows(layout.replyColumns());
-    int lower = layout.lowerRows(box.height(), replyRows, lineRows);
+    boolean acts =
+        options.card().kind() == Card.Kind.TASK || options.card().practice() != Card.Practice.NONE;
+    int reserved = acts ? layout.reserve(box.height() + ACTION_ROWS) : 0;
+    int lower = Math.max(reserved, layout.lowerRows(box.height(), replyRows, lineRows));
     top = size.rows() - lower;
     Canvas screen =
         Frame.draw(
@@ -92,7 +99,11 @@ public final class CardScreen {
             0,
             layout.cardColumns(),
             Math.min(box.height(), text.height() - (layout.isWide() ? 0 : Math.min(2, replyRows))));
-    drawCard(card, options.card(), typing, lower > layout.lowerRows(box.height(), 2, lineRows));
+    drawCard(
+        card,
+        options.card(),
+        typing,
+        lower > Math.max(reserved, layout.lowerRows(box.height(), 2, lineRows)));
     Canvas bottom = screen.rows(size.rows() - lineRows, lineRows);
     if (actions) {
       CombinedView.drawActions(bottom, moment, options);
@@ -102,6 +113,10 @@ public final class CardScreen {
               ? text.part(card.width() + 1, 0, layout.replyColumns(), text.height())
               : text.rows(card.height(), text.height()));
       bottom.copy(line);
+    }
+    if (options.mode() == ViewOptions.Mode.CHOOSING && top <= MENU_ROWS) {
+      BreakpointMenu.draw(
+          screen.rows(1, MENU_ROWS), new OfferedActions(moment, options).breakpoints());
     }
     return screen;
   }

@@ -3,7 +3,10 @@ package sandstore.shell.view.screen;
 
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Style;
 import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.draw.Canvas;
@@ -20,6 +23,9 @@ public final class ReplyArea {
   private static final int MAX_LINES = 1_000;
 
   private final List<ReplyBlock> blocks = new ArrayList<>();
+
+  /** What the lesson's own commands have replied, by the title and the number of their card. */
+  private final Map<List<Object>, List<String>> ofCards = new HashMap<>();
 
   /** Counts the moves from card to card. */
   private int turns;
@@ -75,6 +81,22 @@ public final class ReplyArea {
   public void turn() {
     turns++;
     begin("");
+  }
+
+  /** A move has ended at this card. A card that is read again gets its own replies again. */
+  public void arrive(Card card) {
+    if (failed || blocks.isEmpty() || card.number() == 0) {
+      return;
+    }
+    List<Object> key = List.of(card.title(), card.number());
+    ReplyBlock last = Iterables.getLast(blocks);
+    if (last.lines.isEmpty() && ofCards.containsKey(key)) {
+      turns += 2; // the replies of other cards would mislead
+      open("");
+      add(ofCards.get(key));
+    } else if (last.command.isEmpty()) {
+      ofCards.put(key, List.copyOf(last.lines));
+    }
   }
 
   /** The command has ended. If it has failed, the end of its reply matters most. */

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.terminal;
 
+import java.util.List;
 import java.util.Optional;
 import sandstore.lab.card.Card;
 import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.screen.CardControl;
@@ -26,8 +28,12 @@ record CardInput(ViewState state, CommandBar bar, CardScreen screen) {
               ? CardControl.SCROLL_UP
               : key.is(KeyPress.Key.PAGE_DOWN) ? CardControl.SCROLL_DOWN : null);
     }
+    // A view that the learner has chosen may need Enter for its details.
+    boolean ownView =
+        List.of(ViewCatalog.FIRST, options.card().picture().view()).contains(options.view());
     boolean goesOn =
-        key.is(']') || (key.is(KeyPress.Key.ENTER) && !options.card().onward().isEmpty());
+        key.is(']')
+            || (key.is(KeyPress.Key.ENTER) && ownView && !options.card().onward().isEmpty());
     return Optional.ofNullable(goesOn ? CardControl.ONWARD : key.is('[') ? CardControl.BACK : null)
         .filter(control -> options.mode() == Mode.LOOKING);
   }

@@ -235,6 +235,7 @@ public final class CommandBar implements AutoCloseable {
       Objects.requireNonNull(running).done().complete(true);
       running = null;
       left |= finished.leaves();
+      output.arrive(card);
     } else if (message instanceof ScreenMessage.Announced announced) {
       output.announce(announced.reply());
     } else if (message instanceof ScreenMessage.CardChanged changed) {

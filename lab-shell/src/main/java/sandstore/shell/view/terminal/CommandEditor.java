@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ import sandstore.wire.transport.DaemonThreads;
  */
 final class CommandEditor implements AutoCloseable {
   private static final int MAX_PASTED = 500;
+  private static final String ERASE_LINE = "\025";
+
+  /** Left, right and Backspace leave an empty line empty. */
+  private static final Pattern NO_TEXT = Pattern.compile("\\e[\\[O][CD]|[\b\177]");
 
   private final MemoryTerminal terminal;
   private final Function<Terminal, LineReader> readers;
@@ -56,7 +61,10 @@ final class CommandEditor implements AutoCloseable {
 
   void type(String keys) {
     begun.append(keys);
-    if (keys.endsWith("\r") || keys.endsWith("\n")) {
+    if (keys.endsWith("\r")
+        || keys.endsWith("\n")
+        || keys.equals(ERASE_LINE)
+        || NO_TEXT.matcher(begun).matches()) {
       begun.setLength(0);
     }
     keys.codePoints().forEach(terminal::type);

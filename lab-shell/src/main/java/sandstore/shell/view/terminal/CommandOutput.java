@@ -36,6 +36,9 @@ final class CommandOutput {
   /** The prompt shows all replies afterwards, also those outside a lesson. */
   private boolean keepsAll;
 
+  /** The last command has only led to another card. */
+  private boolean turning;
+
   private boolean inLesson;
 
   private String command = "";
@@ -86,7 +89,8 @@ final class CommandOutput {
     } else {
       echo(line, this::keep);
     }
-    command = turns && line.matches("next|(answer )?.") ? "the lesson is running" : line;
+    turning = turns;
+    command = turns && line.matches("next|(answer )?.") ? "one moment" : line;
     jobReplies.hold();
     announcements.hold();
   }
@@ -107,12 +111,19 @@ final class CommandOutput {
     announcements.release();
     failure = ReplyPrinter.failure(outcome).stream().map(Style::strip).toList();
     ReplyPrinter.failure(outcome).forEach(this::add);
-    if (outcome.status() == 0 && answer.isEmpty()) {
+    if (outcome.status() == 0 && answer.isEmpty() && !turning) {
       answer.add("done: " + command);
     }
     replies.end(outcome.status() != 0);
     command = "";
     progress = "";
+  }
+
+  /** All that was entered has run, and this card is shown. */
+  void arrive(Card card) {
+    if (turning) {
+      replies.arrive(card);
+    }
   }
 
   void announce(Reply reply) {

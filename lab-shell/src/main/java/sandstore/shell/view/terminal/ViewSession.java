@@ -170,11 +170,7 @@ final class ViewSession {
         options()
             .showing(notice(moment), guided ? Card.NONE : options().card())
             .with(Flag.GUIDED, guided);
-    if (bar != null
-        && state.showsCard()
-        && !guided
-        && !coversBottom()
-        && shown.mode() != Mode.CHOOSING) {
+    if (bar != null && state.showsCard() && !guided && !coversBottom()) {
       Canvas line = bar.drawLine(size.columns(), state.isTyping());
       editorTop = size.rows() - line.height();
       return cardScreen.draw(lesson.layout(size, moment, bar.isBusy()), moment, shown, line);

@@ -88,6 +88,20 @@ final class CardScreenTest {
   }
 
   @Test
+  void aCardThatIsReadAgainHasItsOwnReplies() {
+    for (int number : List.of(1, 2)) {
+      replies.turn();
+      replies.add(List.of("of card " + number));
+      replies.end(false);
+      replies.arrive(Stories.task().toBuilder().place(number, 2).build());
+    }
+    replies.turn();
+    replies.end(false);
+    replies.arrive(Stories.task().toBuilder().place(1, 2).build());
+    assertThat(draw("140x45")).containsOnlyOnce("of card 1").doesNotContain("of card 2");
+  }
+
+  @Test
   void aWideScreenHasTheRepliesBesideTheCard() {
     reply(1, false);
     assertThat(draw("140x45")).containsPattern("Kill node1.*│ reply 1");
