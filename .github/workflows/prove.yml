@@ -31,7 +31,7 @@ jobs:
       options: --init
     timeout-minutes: 35
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
+      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps golang-go
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # UpgradeTest builds a released commit

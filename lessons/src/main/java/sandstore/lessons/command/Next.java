@@ -2,11 +2,13 @@ package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.course.Review;
 import sandstore.lessons.drill.Quiz;
 import sandstore.lessons.engine.LessonSession;
 
@@ -21,7 +23,10 @@ import sandstore.lessons.engine.LessonSession;
 public final class Next implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    if (!Quiz.in(context.lab()).map(quiz -> quiz.next(context)).orElse(false)) {
+    Optional<Review> review = Review.in(context.lab());
+    if (review.isPresent()) {
+      review.get().next(context);
+    } else if (!Quiz.in(context.lab()).map(quiz -> quiz.next(context)).orElse(false)) {
       LessonSession.in(context.lab()).next(context);
     }
   }

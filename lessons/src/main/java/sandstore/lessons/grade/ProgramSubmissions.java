@@ -7,12 +7,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
@@ -28,12 +31,13 @@ import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.wire.error.ErrorText;
 
 /**
- * The programs that a class has handed in: one file for each learner, in a folder or a zip file, or
- * in zip files inside those.
+ * The programs that a class has handed in: one file or one folder for each learner, in a folder or
+ * a zip file, or in zip files inside those.
  */
 public final class ProgramSubmissions {
   private static final int MAX_PROGRAM_BYTES = 256 << 10;
   private static final int MAX_ZIP_BYTES = 16 << 20;
+  private static final int MAX_FILES = 50;
   private static final int MAX_PROGRAMS = 1_000;
   private static final Pattern TOOL_FILES =
       Pattern.compile("(^|/)(\\.|node_modules/|venv/|__pycache__/)");
@@ -43,12 +47,12 @@ public final class ProgramSubmissions {
 
   /** Runs one program. */
   public interface Judge {
-    /** The source has Unix line ends and no byte-order mark. */
-    Grade judge(ProgramLanguage language, String source) throws IOException, InterruptedException;
+    /** Returns a grade also if the program does not start. */
+    Grade judge(SubmittedProgram program) throws IOException, InterruptedException;
   }
 
-  /** Without a language, the text says why the submission cannot be graded. */
-  private record Found(@Nullable ProgramLanguage language, String text) {}
+  /** Without a program, {@code problem} says why the submission cannot be graded. */
+  private record Found(@Nullable SubmittedProgram program, String problem) {}
 
   /** By the parts of their paths. */
   private final Map<List<String>, Found> found = new LinkedHashMap<>();
@@ -70,10 +74,10 @@ public final class ProgramSubmissions {
           name + " is neither a folder nor an intact zip file",
           "exercise run raft tests one program");
     }
-    if (all.found.values().stream().allMatch(program -> program.language() == null)) {
+    if (all.found.values().stream().allMatch(one -> one.program() == null)) {
       throw new UsageException(
           name + " has no readable program",
-          "a program is a text file whose name ends in .py, .java or .mjs");
+          "a program is a text file whose name ends in .py, .java, .mjs or .go");
     }
     return all;
   }
@@ -87,7 +91,20 @@ public final class ProgramSubmissions {
                     name -> name.substring(0, name.lastIndexOf('/') + 1),
                     TreeMap::new,
                     Collectors.toList()));
+    Set<String> taken = new HashSet<>();
     for (Map.Entry<String, List<String>> folder : folders.entrySet()) {
+      if (taken.contains(folder.getKey())) {
+        continue;
+      }
+      SortedMap<String, List<String>> below =
+          folders.subMap(folder.getKey(), folder.getKey() + Character.MAX_VALUE);
+      Optional<Found> whole =
+          (prefix + folder.getKey()).isEmpty() ? Optional.empty() : readFolder(tree, below);
+      if (whole.isPresent()) {
+        add(prefix + folder.getKey(), whole.get());
+        taken.addAll(below.keySet());
+        continue;
+      }
       int before = size();
       for (String name : folder.getValue()) {
         Optional<ProgramLanguage> language = ProgramLanguage.ofFile(name);
@@ -101,19 +118,60 @@ public final class ProgramSubmissions {
               new Found(null, "JavaScript must be a module, like the skeleton raft.mjs"));
         }
       }
-      boolean hasSubfolders =
-          folders.subMap(folder.getKey(), folder.getKey() + Character.MAX_VALUE).size() > 1;
-      if (size() == before && !hasSubfolders && !(prefix + folder.getKey()).isEmpty()) {
-        add(prefix + folder.getKey(), new Found(null, "it has no .py, .java or .mjs file"));
+      if (size() == before && below.size() == 1 && !(prefix + folder.getKey()).isEmpty()) {
+        add(prefix + folder.getKey(), new Found(null, "it has no .py, .java, .mjs or .go file"));
       }
     }
   }
 
+  /** Reads a folder and its subfolders as one program; empty if they are none. */
+  private static Optional<Found> readFolder(
+      FileTree tree, SortedMap<String, List<String>> folders) {
+    List<String> names =
+        folders.values().stream()
+            .flatMap(List::stream)
+            .filter(
+                name ->
+                    ProgramLanguage.ofFile(name).isPresent()
+                        || name.endsWith(".js")
+                        || name.endsWith("go.mod"))
+            .toList();
+    if (names.size() < 2) {
+      return Optional.empty();
+    }
+    SortedMap<String, String> files = new TreeMap<>();
+    List<String> problems = new ArrayList<>();
+    if (names.size() > MAX_FILES) {
+      problems.add("it has more than " + MAX_FILES + " source files");
+    }
+    List<String> nearest =
+        names.stream().sorted(Comparator.comparingInt(String::length)).limit(MAX_FILES).toList();
+    for (String name : nearest) {
+      String relative = name.substring(folders.firstKey().length());
+      try {
+        files.put(relative, text(tree, name, relative));
+      } catch (IOException | BadTextException e) {
+        files.put(relative, "");
+        problems.add(ErrorText.of(e));
+      }
+    }
+    return SubmittedProgram.ofFolder(files)
+        .map(
+            program ->
+                problems.isEmpty() ? new Found(program, "") : new Found(null, problems.get(0)));
+  }
+
   private static Found read(FileTree tree, String name, ProgramLanguage language) {
-    try (InputStream in = tree.open(name)) {
-      return new Found(language, TextFile.read("the program", in, MAX_PROGRAM_BYTES).text());
+    try {
+      return new Found(SubmittedProgram.ofOne(language, text(tree, name, "the program")), "");
     } catch (IOException | BadTextException e) {
       return new Found(null, ErrorText.of(e));
+    }
+  }
+
+  private static String text(FileTree tree, String name, String label) throws IOException {
+    try (InputStream in = tree.open(name)) {
+      return TextFile.read(label, in, MAX_PROGRAM_BYTES).text();
     }
   }
 
@@ -169,15 +227,15 @@ public final class ProgramSubmissions {
     for (Map.Entry<List<String>, Found> entry : found.entrySet()) {
       progress.accept(all.size());
       String who = Style.sanitize(names.getOrDefault(entry.getKey(), ""));
-      Found program = entry.getValue();
-      ProgramLanguage language = program.language();
+      Found submission = entry.getValue();
+      SubmittedProgram program = submission.program();
       Grade grade =
-          language == null
-              ? new Grade(List.of(), List.of("not graded: " + program.text()))
-              : judge.judge(language, program.text());
+          program == null
+              ? new Grade(List.of(), List.of("not graded: " + submission.problem()))
+              : judge.judge(program);
       List<String> remarks = new ArrayList<>(grade.remarks());
-      String owner = firstOwners.putIfAbsent(program, who);
-      if (owner != null && language != null) {
+      String owner = firstOwners.putIfAbsent(submission, who);
+      if (owner != null && program != null) {
         remarks.add("the same program as " + owner + "'s");
       }
       all.add(

@@ -22,9 +22,11 @@ import sandstore.lessons.page.MarkdownText;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.StepDetails;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.Simulation;
 import sandstore.proto.Event;
 import sandstore.wire.settings.OwnRaftSettings;
 
@@ -155,11 +157,25 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     if (notes.isEmpty()) {
       throw RaftFolder.noFailure();
     }
+    List<Simulation.Played> steps = folder().savedRun().steps();
+    List<String> numbered = RaftVerdict.numbered(notes);
+    List<String> text = new ArrayList<>();
+    for (int i = 0; i < numbered.size(); i++) {
+      numbered.get(i).lines().map(Style::sanitize).forEach(text::add);
+      if (i < steps.size()) {
+        StepDetails.lines(steps.get(i))
+            .forEach(line -> text.add("     " + Style.DIM.of(Style.sanitize(line))));
+      }
+    }
+    boolean hasProgram = options.rules != null || folder().savedAt() > 0;
+    if (options.rules != null) {
+      context.requireRightToRunPrograms();
+    }
     context.result(
-        new ScreenResult.OpenWalk(file.toString(), ""),
+        new ScreenResult.OpenWalk(file.toString(), hasProgram ? folder().command(options) : ""),
         "raft-walk",
         Map.of("file", file.toString()),
-        RaftVerdict.numbered(notes).stream().flatMap(String::lines).map(Style::sanitize).toList());
+        text);
   }
 
   private void replay() throws IOException, InterruptedException {

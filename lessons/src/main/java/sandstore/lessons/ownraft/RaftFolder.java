@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,9 @@ import sandstore.lab.text.TextFile;
 import sandstore.lab.view.ClusterView;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.SavedRun;
 import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.proto.Event;
 
@@ -54,7 +57,9 @@ public record RaftFolder(Path path) {
         .language()
         .or(this::newest)
         .filter(language -> Files.isRegularFile(file(language)))
-        .map(ProgramLanguage::command)
+        .map(
+            language ->
+                hasSeveralFiles(language) ? language.commandForSeveralFiles() : language.command())
         .orElseThrow(
             () ->
                 new UsageException(
@@ -62,12 +67,32 @@ public record RaftFolder(Path path) {
                         + options
                             .language()
                             .map(ProgramLanguage::fileName)
-                            .orElse("raft.py, Raft.java or raft.mjs"),
+                            .orElse("raft.py, Raft.java, raft.mjs or raft.go"),
                     "exercise start raft writes a skeleton; --rules COMMAND names another program"));
   }
 
-  /** The files that a command names. */
+  /** The files of the other exercises are Java too, and do not count. */
+  private boolean hasSeveralFiles(ProgramLanguage language) {
+    return sources(language).filter(file -> !file.toString().endsWith("Rule.java")).count() > 1;
+  }
+
+  private Stream<Path> sources(ProgramLanguage language) {
+    return Stream.ofNullable(path.toFile().list())
+        .flatMap(Stream::of)
+        .filter(name -> ProgramLanguage.ofFile(name).equals(Optional.of(language)))
+        .map(path::resolve);
+  }
+
+  /**
+   * The files that a command names. For a skeleton, these are all files of its language in this
+   * folder.
+   */
   List<Path> filesOf(String command) {
+    for (ProgramLanguage language : ProgramLanguage.values()) {
+      if (command.equals(language.commandForSeveralFiles())) {
+        return sources(language).toList();
+      }
+    }
     return CommandLineParser.parse(command).stream()
         .flatMap(statement -> statement.words().stream())
         .map(word -> path.resolve(word.text()))
@@ -98,6 +123,18 @@ public record RaftFolder(Path path) {
     } catch (IllegalArgumentException e) {
       throw new UsageException(
           SCRIPT + " cannot be played: " + e.getMessage(), "correct the file, or delete it");
+    }
+  }
+
+  /**
+   * The steps of the saved failure with the program's recorded answers. It runs no program. If the
+   * script is missing or damaged, there are no steps.
+   */
+  public SavedRun savedRun() throws IOException {
+    try {
+      return SavedRun.parse(TextFile.read(path.resolve(SCRIPT), MAX_SCRIPT_BYTES).lines());
+    } catch (NoSuchFileException | IllegalArgumentException e) {
+      return new SavedRun(RaftStage.ELECTION, 3, List.of());
     }
   }
 

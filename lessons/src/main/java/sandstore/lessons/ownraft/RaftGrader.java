@@ -18,14 +18,15 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.ProgramSubmissions;
+import sandstore.lessons.grade.SubmittedProgram;
 import sandstore.ownraft.contract.ProgramException;
-import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
+import sandstore.wire.error.ErrorText;
 
 /**
  * The action {@code exercise grade}: it searches the program of each submission, and writes the
@@ -39,7 +40,7 @@ record RaftGrader(CommandContext context, RaftOptions options) {
     context.requireRightToRunPrograms();
     if (submissions == null || options.rules != null) {
       throw new UsageException(
-          "name a folder or zip file with programs in Python, Java or JavaScript",
+          "name a folder or zip file with programs in Python, Java, JavaScript or Go",
           "exercise grade downloads --report grades.csv");
     }
     if (!options.runPrograms) {
@@ -65,15 +66,21 @@ record RaftGrader(CommandContext context, RaftOptions options) {
    * The program runs in an empty folder, and under its usual name, so a file's own name never
    * reaches the shell.
    */
-  private ProgramSubmissions.Grade judge(ProgramLanguage language, String source)
+  private ProgramSubmissions.Grade judge(SubmittedProgram submitted)
       throws IOException, InterruptedException {
     Path folder =
         Files.createTempDirectory(
             Files.createDirectories(LabHome.trials(context.lab().home())), "grade");
-    Files.writeString(folder.resolve(language.fileName()), source);
+    try {
+      submitted.writeTo(folder);
+    } catch (IOException e) {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+      return new ProgramSubmissions.Grade(List.of(), List.of("not graded: " + ErrorText.of(e)));
+    }
     List<String> passed = new ArrayList<>();
     Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
-    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(language.command(), folder))) {
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess(submitted.command(), folder))) {
       for (RaftStage stage : options.stages()) {
         RaftSearch.Outcome outcome = options.search(search, stage, steps -> {});
         outcome

@@ -39,7 +39,7 @@ public final class RaftOptions {
       names = "--language",
       paramLabel = "LANGUAGE",
       completionCandidates = Languages.class,
-      description = "raft: python (the default), java or javascript")
+      description = "raft: python (the default), java, javascript or go")
   @Nullable String language;
 
   @Option(

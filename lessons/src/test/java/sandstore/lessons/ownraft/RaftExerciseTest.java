@@ -45,7 +45,7 @@ class RaftExerciseTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "GO") // see GoSkeletonTest
   void aSkeletonRunsAndFailsTheFirstStage(ProgramLanguage language, @TempDir Path other)
       throws Exception {
     ExerciseLab.copyProgram(language.fileName(), other);

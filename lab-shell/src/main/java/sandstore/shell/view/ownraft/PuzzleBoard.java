@@ -1,34 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.ownraft;
 
-import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import sandstore.lab.event.EventLog;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
-import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.EventFold;
 import sandstore.lessons.ownraft.RaftExercise;
+import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.ownraft.puzzle.PuzzleGame;
-import sandstore.ownraft.report.RunEvents;
-import sandstore.ownraft.report.StepSentences;
 import sandstore.ownraft.search.RaftMove;
-import sandstore.ownraft.search.Simulation;
-import sandstore.proto.Event;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.terminal.SteppedSource;
-import sandstore.wire.NodeId;
 
 /**
  * A puzzle about a missing rule. The player selects a node or a message in the picture, and chooses
@@ -37,27 +27,21 @@ import sandstore.wire.NodeId;
 public final class PuzzleBoard implements SteppedSource {
   private static final int ROWS = 7;
 
-  private record Button(char key, String label) {}
-
   private PuzzleGame game;
-  private RunEvents run;
-  private EventLog events;
+  private MovePicker picker;
+  private boolean wasSolved;
   private boolean showsHint;
 
   public PuzzleBoard(MissingRule rule) {
     game = new PuzzleGame(rule);
-    run = game.events();
-    events = fold(run.events());
+    picker = new MovePicker(game.position());
   }
 
-  private static EventLog fold(List<Event> all) {
-    EventLog log = new EventLog(all.size(), ClusterView.EMPTY);
-    ClusterView view = ClusterView.EMPTY;
-    for (Event event : all) {
-      view = EventFold.fold(view, event);
-      log.add(new LabEvent(log.last() + 1, event.getNanos(), event), view);
+  /** Saves for the course map that the player has solved the puzzle, if that is so. */
+  void saveProgress(Path home) throws IOException {
+    if (wasSolved) {
+      new PracticeProgress(home).finish(game.rule().toString());
     }
-    return log;
   }
 
   /** The lines for the prompt after the player has left. */
@@ -80,7 +64,7 @@ public final class PuzzleBoard implements SteppedSource {
 
   @Override
   public Moment newest() {
-    return Moment.at(events, events.last());
+    return picker.moment();
   }
 
   @Override
@@ -111,12 +95,10 @@ public final class PuzzleBoard implements SteppedSource {
       pane.paragraph(
           game.choices().isEmpty()
               ? "A puzzle has at most " + PuzzleGame.MAX_MOVES + " moves. Undo some."
-              : describe(options.selection()),
+              : picker.describe(options.selection()),
           Ink.PLAIN);
     }
-    movesOn(options.selection())
-        .map(PuzzleBoard::button)
-        .forEach(button -> pane.button(button.key(), button.label()));
+    picker.addButtons(pane, options.selection());
     pane.button('u', "undo");
     pane.button('i', "hint");
     pane.button('q', "leave");
@@ -125,88 +107,20 @@ public final class PuzzleBoard implements SteppedSource {
     return pane.canvas();
   }
 
-  private String describe(@Nullable Selection selection) {
-    return message(selection)
-        .map(sent -> "To " + sent.name().to() + ": " + StepSentences.message(sent.message()))
-        .or(
-            () ->
-                game.nodes().stream()
-                    .filter(node -> select(node.name()).equals(selection))
-                    .findFirst()
-                    .map(StepSentences::state))
-        .orElse("Click a node or a held message, or select the next one with n, m or arrows.");
-  }
-
-  private static Button button(RaftMove move) {
-    return switch (move.kind()) {
-      case TIMEOUT -> new Button('t', "time out");
-      case PROPOSE -> new Button('w', "write");
-      case HEARTBEAT -> new Button('h', "heartbeat");
-      case RESTART -> new Button('r', "restart");
-      case KILL -> new Button('k', "kill");
-      case DELIVER -> new Button('d', "deliver");
-      case DROP -> new Button('x', "drop");
-    };
-  }
-
-  private static Selection select(String node) {
-    return new Selection.OfNode(new NodeId(node));
-  }
-
-  private Optional<Simulation.Sent> message(@Nullable Selection selection) {
-    return game.waiting().stream()
-        .filter(sent -> new Selection.OfHeld(run.heldId(sent)).equals(selection))
-        .findFirst();
-  }
-
-  private Stream<RaftMove> movesOn(@Nullable Selection selection) {
-    RaftMove.MessageName selected = message(selection).map(Simulation.Sent::name).orElse(null);
-    return game.choices().stream()
-        .filter(
-            move ->
-                move.message() == null
-                    ? select(move.node()).equals(selection)
-                    : Objects.equals(move.message(), selected));
-  }
-
   @Override
   public Optional<ViewOptions> handle(KeyPress key, ViewOptions options) {
-    if (key.is('n') || key.is('m')) {
-      List<Selection> all =
-          key.is('n')
-              ? game.nodes().stream().map(node -> select(node.name())).toList()
-              : game.waiting().stream()
-                  .<Selection>map(sent -> new Selection.OfHeld(run.heldId(sent)))
-                  .toList();
-      int present = Iterables.indexOf(all, one -> one.equals(options.selection()));
-      return Optional.of(
-          all.isEmpty() ? options : options.select(all.get((present + 1) % all.size())));
-    }
     if (key.is('i')) {
       showsHint = !showsHint;
       return Optional.of(options);
     }
-    Optional<RaftMove> move =
-        movesOn(options.selection()).filter(choice -> key.is(button(choice).key())).findFirst();
+    Optional<RaftMove> move = picker.move(key, options.selection());
     if (move.isEmpty() && !key.is('u')) {
-      return Optional.empty();
+      return picker.selectNext(key, options);
     }
     game = move.flatMap(game::after).orElseGet(game::undo);
-    run = game.events();
-    events = fold(run.events());
+    picker = new MovePicker(game.position());
+    wasSolved |= game.verdict().isPresent();
     showsHint = false;
-    return Optional.of(options.select(move.map(this::selectionAfter).orElse(null)));
-  }
-
-  /** The reply of a delivered request is the likely next move. */
-  private Selection selectionAfter(RaftMove move) {
-    return game.waiting().stream()
-        .filter(
-            sent ->
-                move.kind() == RaftMove.Kind.DROP
-                    || (move.message() != null && sent.step() == game.steps().size()))
-        .findFirst()
-        .<Selection>map(sent -> new Selection.OfHeld(run.heldId(sent)))
-        .orElse(select(move.node()));
+    return Optional.of(options.select(move.map(picker::selectionAfter).orElse(null)));
   }
 }

@@ -2,11 +2,22 @@
 package sandstore.shell.view.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.RequiredTool;
 import sandstore.ownraft.puzzle.MissingRule;
+import sandstore.ownraft.puzzle.ProgramGame;
+import sandstore.ownraft.report.SavedRun;
+import sandstore.ownraft.search.RaftStage;
+import sandstore.ownraft.search.RunScript;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -72,7 +83,12 @@ class SteppedSourceTest {
   void aWalkGoesForwardAndBackInEveryView() {
     PuzzleBoard board = new PuzzleBoard(MissingRule.NO_SAVED_VOTE);
     press(open(board), "ntmddwr");
-    ViewSession session = open(new FailureWalk(board.newest().timeline()));
+    ViewSession session =
+        open(
+            new FailureWalk(
+                board.newest().timeline(),
+                new SavedRun(RaftStage.RESTART, 3, List.of()),
+                Optional.empty()));
     assertThat(press(session, ",")).contains("step 0 of 5", "no leader");
     assertThat(press(session, "....")).contains("step 4 of 5", "★ node1", "1 write 1");
     assertThat(press(session, ">")).contains("crashes and restarts", "no leader", "append entry 1");
@@ -83,5 +99,54 @@ class SteppedSourceTest {
           .contains("in memory")
           .doesNotContain("cannot be drawn");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void aWalkShowsVariablesAndOutputAndPlaysOtherMoves(@TempDir Path folder) throws Exception {
+    RequiredTool.check(
+        new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0,
+        "python3 is not installed");
+    Files.writeString(
+        folder.resolve("raft.py"),
+        Files.readString(Path.of("../lessons/src/test/resources/raft-programs/raft.py"))
+            .replace(
+                "node.on_timeout()",
+                "node.on_timeout(); print('I am', node.name, file=sys.stderr, flush=True)")
+            .replace("node.on_proposal(", "node.misspelled("));
+    try (ProgramGame game = new ProgramGame("python3 raft.py", folder)) {
+      var run =
+          game.play(
+              RunScript.parse(
+                  List.of("stage commit on 3 nodes", "timeout node1", "timeout node2")));
+      PuzzleBoard same = new PuzzleBoard(MissingRule.NO_SAVED_VOTE);
+      press(open(same), "ntnt");
+      ViewSession session =
+          open(
+              new FailureWalk(
+                  same.newest().timeline(),
+                  new SavedRun(RaftStage.COMMIT, 3, run.steps()),
+                  Optional.of(game)));
+      assertThat(press(session, ".")).contains("term 0 → 1", "[\"node1\"]", "printed: I am node1");
+      assertThat(play(session, "omdmd")).contains("2 moves after step 1");
+      assertThat(play(session, "uumdd")).contains("★ node1", "matchIndex.node2");
+      assertThat(play(session, "w") + play(session, "v") + play(session, "v"))
+          .contains("misspelled");
+      assertThat(play(session, "unh"))
+          .contains("3 moves after step 1")
+          .doesNotContain("misspelled");
+      assertThat(play(session, "o.")).contains("step 2 of 2", "printed: I am node2");
+    }
+  }
+
+  /** Waits for the program after each key. */
+  private static String play(ViewSession session, String keys) {
+    keys.chars()
+        .forEach(
+            key -> {
+              press(session, Character.toString(key));
+              await().pollInSameThread().until(() -> !press(session, "").contains("Waiting for"));
+            });
+    return press(session, "");
   }
 }

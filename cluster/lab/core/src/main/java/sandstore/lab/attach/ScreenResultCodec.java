@@ -28,7 +28,7 @@ final class ScreenResultCodec {
               text(fields, "theme"),
               flag(fields, "sized", true));
       case "as" -> new ScreenResult.ShowBeliefs(text(fields, "node"));
-      case "raft-walk" -> new ScreenResult.OpenWalk(text(fields, "file"), text(fields, "command"));
+      case "raft-walk" -> new ScreenResult.OpenWalk(text(fields, "file"), "");
       case "raft-puzzle" ->
           fields.get("moves") instanceof List<?> moves && moves.isEmpty()
               ? new ScreenResult.OpenPuzzle(text(fields, "name"))

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 public enum ProgramLanguage {
   PYTHON("python3", "raft.py"),
   JAVA("java", "Raft.java"),
-  JAVASCRIPT("node", "raft.mjs");
+  JAVASCRIPT("node", "raft.mjs"),
+  GO("go run", "raft.go");
 
   private final String interpreter;
   private final String fileName;
@@ -39,6 +40,16 @@ public enum ProgramLanguage {
   /** The line that runs the file in its folder. */
   public String command() {
     return interpreter + " " + fileName;
+  }
+
+  /** Like {@link #command}, if the file uses other source files in or below its folder. */
+  public String commandForSeveralFiles() {
+    return switch (this) {
+      case PYTHON, JAVASCRIPT -> command();
+      case JAVA ->
+          "javac -encoding UTF-8 -d raft-classes -cp . Raft.java && java -cp raft-classes Raft";
+      case GO -> "GO111MODULE=auto go run ."; // works with and without go.mod
+    };
   }
 
   @Override

@@ -31,10 +31,14 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
    */
   private static final int START_FACTOR = 5;
 
+  /** The first {@code go run} on a machine also compiles the standard library. */
+  private static final int GO_START_FACTOR = 36;
+
   private static final long SLICE_MILLIS = 20;
 
   private final Process process;
   private final Duration timeout;
+  private final Duration startTimeout;
   private final StandardErrorBuffer errors;
   private final byte[] buffer = new byte[64 << 10];
 
@@ -55,6 +59,8 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
         .environment()
         .put("PYTHONHASHSEED", "0"); // the order of a set is then equal in all processes
     this.timeout = timeout;
+    startTimeout =
+        timeout.multipliedBy(command.contains("go run") ? GO_START_FACTOR : START_FACTOR);
     process = builder.start();
     errors = new StandardErrorBuffer(process.getErrorStream());
   }
@@ -111,7 +117,7 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
 
   /** Waits in slices, so that a pause of this process does not count against the program. */
   private String await(Future<String> output) throws InterruptedException {
-    Duration limit = hasAnswered ? timeout : timeout.multipliedBy(START_FACTOR);
+    Duration limit = hasAnswered ? timeout : startTimeout;
     for (long waited = SLICE_MILLIS; ; waited += SLICE_MILLIS) {
       try {
         return output.get(SLICE_MILLIS, TimeUnit.MILLISECONDS);

@@ -40,26 +40,7 @@ public final class PuzzleGame {
 
   /** The moves that the player can choose now. */
   public List<RaftMove> choices() {
-    Stream<RaftMove> onNodes =
-        run.names().stream()
-            .flatMap(
-                node ->
-                    Stream.of(
-                            RaftMove.Kind.TIMEOUT,
-                            RaftMove.Kind.PROPOSE,
-                            RaftMove.Kind.HEARTBEAT,
-                            RaftMove.Kind.RESTART)
-                        .map(kind -> RaftMove.on(kind, node)));
-    Stream<RaftMove> onMessages =
-        run.waiting().stream()
-            .map(Simulation.Sent::name)
-            .flatMap(
-                name ->
-                    Stream.of(
-                        RaftMove.deliver(name), new RaftMove(RaftMove.Kind.DROP, name.to(), name)));
-    return moves.size() >= MAX_MOVES
-        ? List.of()
-        : Stream.concat(onNodes, onMessages).filter(run::isPossible).toList();
+    return moves.size() >= MAX_MOVES ? List.of() : GamePosition.possibleMoves(run);
   }
 
   /** The game after this move; empty if it is not one of the {@link #choices}. */
@@ -86,9 +67,9 @@ public final class PuzzleGame {
     return run.nodes();
   }
 
-  /** The messages that the player can deliver, oldest first. */
-  public List<Simulation.Sent> waiting() {
-    return run.waiting();
+  /** What the player sees and can do now. */
+  public GamePosition position() {
+    return new GamePosition(nodes(), run.waiting(), choices(), run.steps().size(), events());
   }
 
   /** One sentence for each step. A drop is no step. */

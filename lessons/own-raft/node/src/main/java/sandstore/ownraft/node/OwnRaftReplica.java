@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.JournalEvents;
@@ -31,6 +32,9 @@ import sandstore.wire.settings.OwnRaftSettings;
  * the steps; any thread may read the state.
  */
 final class OwnRaftReplica implements Closeable {
+  /** What the program prints goes to the node's text log, which the command {@code logs} shows. */
+  private static final Logger PROGRAM_LOG = LoggerFactory.getLogger("sandstore.program");
+
   private static final String ERROR_FILE = "program-error.txt";
 
   private final JournalContext context;
@@ -71,6 +75,7 @@ final class OwnRaftReplica implements Closeable {
   /** The new state is durable on return. {@code forced} means that a command caused the timeout. */
   Transition step(ProgramInput input, boolean forced) throws IOException, InterruptedException {
     Transition step = node.step(program, input);
+    program.standardError().forEach(line -> PROGRAM_LOG.info("{}", line));
     if (!scripted) { // a replay must reach its failure, and applies nothing
       requireApplicable(step);
     }

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.grade;
+
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import sandstore.ownraft.contract.ProgramLanguage;
+
+/**
+ * The source of one learner's program.
+ *
+ * @param command the line of {@code sh} that runs it in its folder. No submitted name is a part of
+ *     it
+ * @param files texts with Unix line ends and no byte-order mark, by relative path
+ */
+public record SubmittedProgram(String command, Map<String, String> files) {
+  private static final Pattern READS_INPUT =
+      Pattern.compile("(?i)stdin|System\\.in\\b|\\binput\\(");
+
+  /** Spare versions and tests may read the input too, but belong to the same learner. */
+  private static final Pattern SAME_AUTHOR =
+      Pattern.compile(
+          "(?i)((raft|main)([ _-]*(old|backup|copy|v?[0-9]|\\([0-9]\\)))?|tests?[_/].*|\\w*test)\\.\\w+");
+
+  /** A program of one file. It gets the name of the skeleton. */
+  static SubmittedProgram ofOne(ProgramLanguage language, String text) {
+    return new SubmittedProgram(language.command(), Map.of(language.fileName(), text));
+  }
+
+  /**
+   * The files in and below a folder as one program. It is empty if the folder has no main file, or
+   * if it holds the programs of several learners: each of those reads the standard input itself.
+   *
+   * @param files by their paths from that folder
+   */
+  static Optional<SubmittedProgram> ofFolder(SortedMap<String, String> files) {
+    long others =
+        files.entrySet().stream()
+            .filter(
+                file ->
+                    !SAME_AUTHOR.matcher(file.getKey()).matches()
+                        && READS_INPUT.matcher(file.getValue()).find())
+            .count();
+    for (String stem : List.of("main", "raft")) {
+      for (ProgramLanguage language : ProgramLanguage.values()) {
+        String usual = stem.equals("main") ? asMain(language.fileName()) : language.fileName();
+        Optional<String> name = files.keySet().stream().filter(usual::equalsIgnoreCase).findFirst();
+        if (name.isEmpty()) {
+          continue;
+        }
+        Map<String, String> renamed = new TreeMap<>(files);
+        String main = Objects.requireNonNull(renamed.remove(name.get()));
+        renamed.put(usual, main);
+        String command = files.size() == 1 ? language.command() : language.commandForSeveralFiles();
+        return others > (READS_INPUT.matcher(main).find() ? 0 : 1)
+            ? Optional.empty()
+            : Optional.of(
+                new SubmittedProgram(stem.equals("main") ? asMain(command) : command, renamed));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String asMain(String text) {
+    return text.replace("raft", "main").replace("Raft", "Main");
+  }
+
+  /**
+   * Writes the files into an empty folder.
+   *
+   * @throws IOException also if a path leads out of the folder
+   */
+  public void writeTo(Path folder) throws IOException {
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path target = folder.resolve(file.getKey().replace('\0', '_')).normalize();
+      if (!target.startsWith(folder.normalize())) {
+        throw new IOException("the path " + file.getKey() + " leads out of the submission");
+      }
+      MoreFiles.createParentDirectories(target);
+      Files.writeString(target, file.getValue());
+    }
+  }
+}
