@@ -72,10 +72,7 @@ final class LessonCards {
   }
 
   private Card waiting() {
-    return Card.builder(Card.Kind.TEXT, "")
-        .title(lesson.screens().get(screen).title())
-        .text(CardDraft.WAITING)
-        .build();
+    return Card.builder(Card.Kind.TEXT, "").title(lesson.title()).text(CardDraft.WAITING).build();
   }
 
   /** A learner who returns to a lesson can read its earlier cards, too. */

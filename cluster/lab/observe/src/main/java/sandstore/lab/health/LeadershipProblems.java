@@ -53,7 +53,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                     + " has the newest term and can commit")
             : new Problem(
                 ProblemKind.SPLIT_BRAIN,
-                names + " are " + all + " primary",
+                names + " are primary",
                 "acknowledged writes will be lost: "
                     + names
                     + " are "
