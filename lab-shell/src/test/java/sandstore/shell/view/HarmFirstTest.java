@@ -172,4 +172,13 @@ final class HarmFirstTest {
         .extracting(ChunkRow::summary)
         .containsExactly("1 of 3 copies");
   }
+
+  @Test
+  void aReadThatFailsInItsLookupReplacesTheLastOk() {
+    String failed = "operation_failed { id: 9 kind: 'stat' path: '/b' failure { code: %s } }";
+    assertThat(picture(Stories.calm().reports("client", failed.formatted("NOT_FOUND"))))
+        .contains("✔ OK");
+    assertThat(picture(Stories.calm().reports("client", failed.formatted("NO_LEADER"))))
+        .contains("read /b", "✘ failed");
+  }
 }

@@ -19,6 +19,7 @@ import sandstore.lab.view.LogTerms;
 import sandstore.proto.ChunkSent;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
+import sandstore.proto.Failure;
 import sandstore.proto.OperationInvoked;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -97,18 +98,18 @@ final class ClientStory {
 
   private void addOwn(LabEvent at) {
     Event event = at.event();
+    if (isFailedLookup(event) && (operation.getId() == 0 || hasEnded())) {
+      begin(
+          OperationInvoked.newBuilder()
+              .setId(event.getOperationFailed().getId())
+              .setKind("read")
+              .setPath(event.getOperationFailed().getPath())
+              .build());
+    }
     // Commands make these two calls for their own output.
     if (event.hasOperationInvoked()
         && !event.getOperationInvoked().getKind().matches("stat|manifest")) {
-      operation = event.getOperationInvoked();
-      request = null;
-      endOrder = 0;
-      end = Event.getDefaultInstance();
-      lastChunk = ChunkSent.getDefaultInstance();
-      sending.clear();
-      stored.clear();
-      index = 0;
-      firstTerm = 0;
+      begin(event.getOperationInvoked());
     } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
       lastChunk = event.getChunkSent();
       sending.put(lastChunk.getId().getIndex(), new HashSet<>(lastChunk.getNodesList()));
@@ -122,6 +123,27 @@ final class ClientStory {
       endOrder = at.order();
       endNanos = at.receivedNanos();
     }
+  }
+
+  /**
+   * A read begins with a lookup. If the store cannot answer that, no other event reports the
+   * failure.
+   */
+  private static boolean isFailedLookup(Event event) {
+    return event.getOperationFailed().getKind().equals("stat")
+        && event.getOperationFailed().getFailure().getCode() != Failure.Code.NOT_FOUND;
+  }
+
+  private void begin(OperationInvoked next) {
+    operation = next;
+    request = null;
+    endOrder = 0;
+    end = Event.getDefaultInstance();
+    lastChunk = ChunkSent.getDefaultInstance();
+    sending.clear();
+    stored.clear();
+    index = 0;
+    firstTerm = 0;
   }
 
   private boolean writes() {

@@ -146,13 +146,17 @@ final class MessageArrows {
             content.card().isEmpty() ? 0 : waiting());
     int spare = canvas.height() - pinned.size() - reserved;
     int y = 0;
-    if (spare > 0
-        && !content.client().steps().isEmpty()
+    // Beside a card, the faults matter more than the messages that come and go.
+    int faults = content.card().isEmpty() ? 0 : otherLinks().size();
+    if (spare > faults
+        && hasProgress()
         && (canvas.height() > 2 || links.size() + all.size() < canvas.height())) {
       progress(canvas.rows(y++, 1));
     }
     int forLinks =
-        Math.min(spare - y, all.isEmpty() ? spare : (canvas.height() - y + 1) / 3 - pinned.size());
+        Math.min(
+            spare - y,
+            all.isEmpty() || faults > 0 ? spare : (canvas.height() - y + 1) / 3 - pinned.size());
     for (MessageRow row :
         Iterables.concat(pinned, Iterables.limit(otherLinks(), Math.max(0, forLinks)))) {
       arrow(canvas.rows(y++, 1), row);
@@ -174,7 +178,16 @@ final class MessageArrows {
     return VisibleRows.choose(all, room, chosen, this::marksOn, IntStream.range(first, all.size()));
   }
 
+  /** Beside a card, the steps of an old operation would distract. */
+  private boolean hasProgress() {
+    return !content.client().steps().isEmpty()
+        && (content.card().isEmpty() || content.client().ink() != Ink.DIM);
+  }
+
   void progress(Canvas line) {
+    if (!hasProgress()) {
+      return;
+    }
     line.fitted(1, 0, content.client().steps(), line.width() - 1, content.client().ink());
   }
 

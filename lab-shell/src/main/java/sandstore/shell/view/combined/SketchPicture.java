@@ -29,7 +29,7 @@ public final class SketchPicture {
     Canvas canvas =
         whole.part(
             (whole.width() - width) / 2,
-            Math.max(0, whole.height() - 12) / 2,
+            Math.max(0, whole.height() - 10) / 2,
             width,
             whole.height());
     int own = Math.min(30, width * 2 / 5);

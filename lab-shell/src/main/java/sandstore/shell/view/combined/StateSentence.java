@@ -118,6 +118,9 @@ public final class StateSentence {
                 node ->
                     node.term() == term && node.votedFor().equals(Optional.of(candidates.get(0))))
             .size();
+    if (votes == 0) {
+      return asking; // it has not reported its own vote yet
+    }
     long waiting =
         view.heldMessages().held().stream()
             .filter(held -> held.to().equals(candidates.get(0)) && grantsVote(held.message(), term))

@@ -83,18 +83,11 @@ public final class MessageRows {
     RpcHeld message = held.message();
     return new MessageRow(
         new Selection.OfHeld(held.id()),
-        message.getReply() ? replyLabel(message) : requestLabel(message),
+        message.getReply() ? replyLabel(message) : label(message.getKind(), message.getDetail()),
         message.getRoutine() ? Ink.DIM : Ink.WARN,
         held.from(),
         Map.of(held.to(), ""),
         held.id() + " is on its way: " + HeldMessageSentences.message(message) + compared(message));
-  }
-
-  private static String requestLabel(RpcHeld request) {
-    RpcDetail detail = request.getDetail();
-    return request.getKind().equals("AppendEntries") && detail.getEntries() == 0
-        ? "have entry " + detail.getPreviousIndex() + "?"
-        : label(request.getKind(), detail);
   }
 
   private static String replyLabel(RpcHeld reply) {
@@ -122,7 +115,10 @@ public final class MessageRows {
     List<MessageRow> rows = new ArrayList<>();
     for (Held held : view.heldMessages().held()) {
       RpcHeld message = held.message();
-      String label = message.getReply() ? heldReplyLabel(message) : requestLabel(message);
+      String label =
+          message.getReply()
+              ? heldReplyLabel(message)
+              : label(message.getKind(), message.getDetail());
       rows.add(
           new MessageRow(
               new Selection.OfHeld(held.id()),
@@ -219,6 +215,7 @@ public final class MessageRows {
     }
     return switch (kind) {
       case "RequestVote" -> "vote for me? t" + detail.getTerm();
+      case "AppendEntries" -> "have entry " + detail.getPreviousIndex() + "?";
       case "PreVote" -> "pre-vote t" + detail.getTerm();
       default -> kind;
     };
