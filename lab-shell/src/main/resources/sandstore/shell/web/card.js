@@ -122,6 +122,14 @@ function fitCard(body) {
   for (let percent = 100; percent >= SMALLEST_PERCENT; percent -= 4) {
     body.classList.toggle('crowded', percent < CROWDED_PERCENT);
     body.style.fontSize = `max(14px, ${percent}%)`;
+    body.querySelectorAll('pre').forEach(fitDiagram);
     if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
   }
+}
+
+/** @param {HTMLElement} diagram its lines cannot wrap, so it shrinks apart from the text */
+function fitDiagram(diagram) {
+  diagram.style.fontSize = '';
+  const share = diagram.clientWidth / diagram.scrollWidth;
+  if (share < 1) diagram.style.fontSize = `${Math.floor(2 * share * parseFloat(getComputedStyle(diagram).fontSize)) / 2}px`;
 }

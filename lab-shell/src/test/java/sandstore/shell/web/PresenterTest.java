@@ -38,7 +38,7 @@ This is the node.
 The oldest file is in the last row.
 ```lab
 repeat --quiet 14 put --text x /f$i
-ls /f14
+stat /f14
 ```
 
 <!-- card -->
@@ -89,7 +89,7 @@ kill node1
       forward(browser, "Reveal");
       browser.find(".ruling");
       forward(browser, "Continue");
-      browser.awaitText("#ballots", "0 votes");
+      browser.awaitText("#card", "0 votes");
       vote(browser, web);
       forward(browser, "Reveal");
       browser.find(".tally .right");
@@ -109,7 +109,7 @@ kill node1
 
   private static void predict(Browser browser, WebLab web) {
     forward(browser, "Continue");
-    browser.awaitText("#ballots", "0 votes");
+    browser.awaitText("#card", "0 votes");
     vote(browser, web);
     assertThat(browser.value("document.body.innerText"))
         .contains("node1 is the only node")
@@ -117,7 +117,7 @@ kill node1
     assertThat(browser.value("JSON.stringify(source.newest.view.lesson)"))
         .doesNotContain("counts", "votes", "ends the process");
     forward(browser, "Reveal");
-    browser.awaitText(".tally", "Yes. 0", "No. 1");
+    browser.awaitText(".tally", "Yes. 0", "No. 2");
     forward(browser, "Show the next step");
     forward(browser, "Continue");
     browser.awaitText(".tally .right", "No.");
@@ -136,7 +136,8 @@ kill node1
 
   private static void vote(Browser browser, WebLab web) {
     LessonSection.polls(web.lab).get(0).vote("a phone", "b");
-    browser.awaitText("#ballots", "1 vote");
+    LessonSection.polls(web.lab).get(0).vote("another phone", "b");
+    browser.awaitText("#ballots", "2 votes");
   }
 
   private static void forward(Browser browser, String label) {
