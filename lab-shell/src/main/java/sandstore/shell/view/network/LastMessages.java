@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.event.LabEvent;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewMemory;
+import sandstore.shell.view.draw.Ink;
+import sandstore.wire.NodeId;
 
 /**
  * Remembers the last calls on each link, because a card stays much longer than the arrow of a
@@ -70,6 +73,7 @@ public final class LastMessages {
   }
 
   private List<MessageRow> rows(List<CardMark.OfMessage> links, LongPredicate isBookkeeping) {
+    List<MessageRow> rows = new ArrayList<>();
     Map<String, List<NumberedCall>> alike = new LinkedHashMap<>();
     for (CardMark.OfMessage link : links) {
       newest(link, false, call -> matters(call, isBookkeeping))
@@ -82,18 +86,41 @@ public final class LastMessages {
           .or(() -> newest(link, true, call -> true))
           .or(() -> newest(link, false, call -> true))
           .ifPresent(
-              last ->
+              last -> {
+                if (last.call.to.equals(link.from()) && last.call.fate != RpcCall.Fate.ANSWERED) {
+                  rows.add(reply(last));
+                } else {
                   alike
                       .computeIfAbsent(
                           last.call.from + last.call.question(), unused -> new ArrayList<>())
-                      .add(last));
+                      .add(last);
+                }
+              });
     }
-    return alike.values().stream()
-        .map(
+    alike
+        .values()
+        .forEach(
             calls ->
-                MessageRows.ofCalls(
-                    calls.get(0).order, calls.stream().map(NumberedCall::call).toList()))
-        .toList();
+                rows.add(
+                    MessageRows.ofCalls(
+                        calls.get(0).order, calls.stream().map(NumberedCall::call).toList())));
+    return rows;
+  }
+
+  /**
+   * A reply that the caller has not reported gets its own arrow, so that a lost reply differs from
+   * a lost request.
+   */
+  private static MessageRow reply(NumberedCall last) {
+    RpcCall call = last.call;
+    boolean lost = call.fate == RpcCall.Fate.REPLY_DROPPED;
+    return new MessageRow(
+        new Selection.OfMessage(call.ended == null ? last.order : call.ended.order()),
+        "reply to " + call.from,
+        lost ? Ink.BAD : Ink.PLAIN,
+        new NodeId(call.to),
+        Map.of(new NodeId(call.from), lost ? MessageRow.LOST : ""),
+        call.to + " replied to " + call.question());
   }
 
   private Optional<NumberedCall> newest(

@@ -108,7 +108,12 @@ public final class MessageRows {
   private static String heldReplyLabel(RpcHeld reply) {
     String label = replyLabel(reply);
     int answer = label.indexOf(':');
-    return answer < 0 ? "reply " + reply.getKind() : "reply" + label.substring(answer);
+    if (answer >= 0) {
+      return "reply" + label.substring(answer);
+    }
+    return new NodeId(reply.getFrom()).isNode()
+        ? "reply " + reply.getKind()
+        : "reply to " + reply.getFrom();
   }
 
   private static List<MessageRow> held(ClusterView view, Function<RpcHeld, String> arrow) {
