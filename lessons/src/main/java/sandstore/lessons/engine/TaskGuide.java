@@ -38,6 +38,7 @@ final class TaskGuide {
   private final Guidance guidance;
   private final Map<Guidance.Step, ConditionWatch> conditions = new HashMap<>();
   private final MissingFiles files = new MissingFiles();
+  private final FlippedBytes flips = new FlippedBytes();
   private ObstacleWatch obstacles;
   private Optional<Obstacle> obstacle = Optional.empty();
 
@@ -59,7 +60,8 @@ final class TaskGuide {
     conditions.values().forEach(watch -> watch.setStart(now));
   }
 
-  void onEvent(Event event) {
+  void onEvent(Event event, boolean beforeTask) {
+    flips.observe(event, beforeTask);
     files.observe(event);
     conditions.values().forEach(watch -> watch.observe(event));
   }
@@ -82,6 +84,7 @@ final class TaskGuide {
     obstacle =
         obstacles
             .observe(view)
+            .or(() -> flips.obstacle(soFar, guidance.unaided()))
             .or(
                 () ->
                     files.isEmpty()
@@ -104,7 +107,7 @@ final class TaskGuide {
     return new Advice(
         obstacle.or(() -> obstacles.otherLeader(view).filter(o -> needsLeader)),
         check,
-        withoutDeadNodes(line, view));
+        flips.withoutRepeats(withoutDeadNodes(line, view)));
   }
 
   private static String openCheck(List<TaskWatch.CheckStatus> statuses) {
@@ -155,5 +158,10 @@ final class TaskGuide {
 
   boolean isStepUndone() {
     return obstacles.isStepUndone();
+  }
+
+  /** Whether the bytes that the step of this check has damaged are intact again. */
+  boolean isDamageUndone(String check) {
+    return flips.hasUndone(guidance.lines(check));
   }
 }

@@ -118,7 +118,7 @@ final class TaskWatch {
 
   void onEvent(Event event, long order) {
     begun |= order > reachedAt && isAction(event);
-    guide.onEvent(event);
+    guide.onEvent(event, order <= reachedAt);
     Iterables.concat(lines, deadEnds).forEach(l -> l.watch.observe(event));
   }
 
@@ -153,7 +153,10 @@ final class TaskWatch {
     }
     for (Line line : lines) {
       line.undone =
-          !done && line.ticked && guide.isStepUndone() && !line.watch.evaluate(view, jobs).isTrue();
+          !done
+              && line.ticked
+              && (guide.isDamageUndone(line.clause.name())
+                  || (guide.isStepUndone() && !line.watch.evaluate(view, jobs).isTrue()));
     }
     return skipped ? List.of() : results;
   }

@@ -210,4 +210,21 @@ final class Story {
             ? Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule))
             : Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setNodeRule(rule)));
   }
+
+  /** Flips bytes in the only chunk of /a. */
+  Story corrupts(int n) {
+    Event.Builder event = Event.newBuilder().setPath("/a");
+    event
+        .getBytesFlippedBuilder()
+        .setNode("node" + n)
+        .setFile("chunks/0123456789abcdef-0-0")
+        .setBytes(4);
+    return report("lab", event);
+  }
+
+  Story noticesDamage(int n) {
+    Event.Builder event = Event.newBuilder();
+    event.getReplicaCorruptBuilder().getIdBuilder().setUpload("0123456789abcdef");
+    return report("node" + n, event);
+  }
 }

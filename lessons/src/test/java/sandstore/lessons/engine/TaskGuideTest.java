@@ -10,6 +10,8 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonReader;
 
 class TaskGuideTest {
+  private static final String DAMAGE =
+      "check damaged: seen('BytesFlipped', event.node == 'node2')\nstep damaged: corrupt node1 /a; corrupt node2 /a";
   private static final String READ = "\ncheck read: seen('OperationOk', true)\nstep read: cat /a";
   private static final String TWO_DEAD =
       "check dead: !node('node4').alive && !node('node5').alive\ntype dead: kill node4 node5";
@@ -102,5 +104,32 @@ class TaskGuideTest {
     String heal = "\ncheck healed: seen('FaultCleared', true)\nstep healed: heal";
     assertThat(task(3, "", CUT + heal + READ).cuts(1, 3).heals(1, 3).ticks("t"))
         .containsExactly("cut", "healed");
+  }
+
+  @Test
+  void damageThatWasFlippedBackIsOpenUntilItIsRepeated() throws Exception {
+    Story story = task(3, "", DAMAGE + READ).corrupts(1).corrupts(2).corrupts(2);
+    assertThat(story.said).last().asString().contains("flipped the bytes back");
+    assertThat(story.ticks("t")).isEmpty();
+    assertThat(story.advises("t")).isEqualTo("corrupt node2 /a");
+    assertThat(story.corrupts(2).ticks("t")).containsExactly("damaged");
+    assertThat(story.advises("t")).isEqualTo("cat /a");
+  }
+
+  @Test
+  void aHintDoesNotFlipBytesBack() throws Exception {
+    assertThat(task(3, "", DAMAGE + READ).corrupts(1).advises("t")).isEqualTo("corrupt node2 /a");
+  }
+
+  @Test
+  void unplannedOrNoticedDamageMayBeFlippedAgain() throws Exception {
+    Story story = task(3, "", DAMAGE + READ).corrupts(3).corrupts(3);
+    assertThat(story.corrupts(2).noticesDamage(2).corrupts(2).advises("t")).isEqualTo("cat /a");
+  }
+
+  @Test
+  void anUnaidedTaskNeverAdvisesDamageThatCouldBeTooMuch() throws Exception {
+    assertThat(task(3, "aid=none", DAMAGE + READ).corrupts(2).corrupts(2).advises("t"))
+        .isEqualTo("retry");
   }
 }
