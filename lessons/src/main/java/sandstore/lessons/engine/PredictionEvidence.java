@@ -138,10 +138,11 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
               ? "a read of %s returned \"%s\"".formatted(ok.getPath(), ok.getShown())
               : "the write of \"%s\" to %s got an OK".formatted(ok.getShown(), ok.getPath()));
     }
-    // A read begins with the operation stat.
+    // A read begins with the operation stat. Its reply has already listed the error of each node.
     return EventSentence.of(event)
             .replaceFirst("^(stat|get) ", "a read of ")
             .replaceFirst(" \\(operation \\d+\\)", "")
+            .replaceFirst("(?<=be read) \\(node\\d+: .*; node\\d+: .*", "")
         + (ok.getRoundTrips() == 0
             ? ""
             : " after " + EventSentence.count(ok.getRoundTrips(), "round trip") + " between sites");
