@@ -27,6 +27,7 @@ public final class CardLines {
             verdict -> {
               add(rows, sign(verdict.ruling()) + " ", verdict.headline(), "", columns);
               add(rows, Style.DIM.of("Seen:") + " ", verdict.evidence(), "", columns);
+              rows.removeIf(row -> row.styled().isBlank());
             });
     add(rows, "", card.text(), "", columns);
     for (Card.Option choice : card.choices()) {

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.card;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 
@@ -24,17 +26,33 @@ final class TextBreaks {
       Pattern.compile(
           "(?sm)```.*?```|~~~.*?~~~|(?:^(?:\\|| {4})[^\\n]*\\n(?=\\|| {4}))*+^(?:\\|| {4})[^\\n]*|<in-(\\w+)>.*?</in-\\1>|`[^`]*`|\\*\\*.*?\\*\\*");
 
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?sm)^```[^`\\n]*\\n(.*?)^```$");
+
   private TextBreaks() {}
 
   /** The pieces, in order. A piece is too long only if it cannot be cut. */
   static List<String> pieces(String markdown, int firstRows) {
     List<String> pieces = new ArrayList<>();
-    for (String rest = markdown; !rest.isBlank(); ) {
+    for (String rest = withShortCodeBlocks(markdown); !rest.isBlank(); ) {
       int end = end(rest, pieces.isEmpty() ? firstRows : Card.ROWS);
       pieces.add(rest.substring(0, end).stripTrailing());
       rest = rest.substring(end);
     }
     return pieces;
+  }
+
+  /** Divides each code block that is longer than a card into blocks of similar length. */
+  private static String withShortCodeBlocks(String markdown) {
+    return CODE_BLOCK
+        .matcher(markdown)
+        .replaceAll(block -> Matcher.quoteReplacement(divided(block.group(1).lines().toList())));
+  }
+
+  private static String divided(List<String> lines) {
+    int blocks = Math.max(1, (lines.size() + Card.ROWS - 1) / Card.ROWS);
+    return Lists.partition(lines, Math.max(1, (lines.size() + blocks - 1) / blocks)).stream()
+        .map(some -> "```\n" + String.join("\n", some) + "\n```")
+        .collect(Collectors.joining("\n\n"));
   }
 
   private static int end(String text, int rows) {

@@ -4,6 +4,7 @@ package sandstore.lessons.card;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lessons.script.ScreenPart;
 
@@ -33,14 +34,18 @@ public final class VerdictCards {
               Card.Ruling.RIGHT, "**Right.** You said " + question.choice(right), evidence));
     }
     String said = "**Not quite.** You said ";
-    String choice = question.choice(answer.get()).replaceFirst("(?<![.!?])$", ".");
-    Card full =
-        card(question, new Card.Judgement(Card.Ruling.WRONG, said + choice + " " + was, evidence));
-    return CardLines.fits(full)
-        ? full
-        : card(
-            question,
-            new Card.Judgement(Card.Ruling.WRONG, said + answer.get() + ". " + was, evidence));
+    List<Card> forms =
+        Stream.of(
+                question.choice(answer.get()) + "\n\n",
+                question.choice(answer.get()).replaceFirst("(?<![.!?])$", ".") + " ",
+                answer.get() + ". ")
+            .map(
+                choice ->
+                    card(
+                        question,
+                        new Card.Judgement(Card.Ruling.WRONG, said + choice + was, evidence)))
+            .toList();
+    return forms.stream().filter(CardLines::fits).findFirst().orElse(forms.get(0));
   }
 
   /**

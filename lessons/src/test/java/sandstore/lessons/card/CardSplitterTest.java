@@ -113,6 +113,13 @@ final class CardSplitterTest {
   }
 
   @Test
+  void aLongCodeBlockContinuesOnTheNextCard() throws LessonException {
+    assertThat(cards(lesson(1, "```\n" + "$1\n".repeat(11) + "```\n")))
+        .extracting(card -> CardLines.height(card))
+        .containsExactly(6, 5);
+  }
+
+  @Test
   void lintWarnsOfALongCard() throws LessonException {
     String body = "Text.\n\n".repeat(3) + QUESTION;
     assertThat(CardWarnings.of(lesson(4, body)))

@@ -96,7 +96,7 @@ final class LessonCardsTest {
     assertThat(cards.get(3).verdict())
         .contains(
             new Card.Judgement(
-                Card.Ruling.WRONG, "**Not quite.** You said b) Three. It was **a) Two**", ""));
+                Card.Ruling.WRONG, "**Not quite.** You said b) Three\n\nIt was **a) Two**", ""));
     assertThat(after("back; back; back").choices())
         .extracting(Card.Option::chosen)
         .containsExactly(false, true);
