@@ -13,6 +13,7 @@
  * @property {Sketch} [sketch]
  */
 /** @typedef {{first: number, last: number, file?: string, cells?: Record<string, string>}} RangeRow */
+/** @typedef {{from: string, to: string, t: number, text: string, fate: string}} ListedCall */
 
 const LISTED_CALLS = 4;
 
@@ -69,7 +70,7 @@ const hasIndex = ({first, last}, {index = -1}) => first <= index && index <= las
 function viewForCard(view, {picture, asks}) {
   const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', ...Object.keys(view.chunks ?? {}).length ? ['chunks'] : []];
   const cluster = asks && view.cluster ? {...view.cluster, sides: view.cluster.sides.map((/** @type {object} */ side) => ({...side, title: ''}))} : view.cluster;
-  return {...view, cluster, parts, marks: new CardMarks(picture.marks), flat: innerWidth >= 960 && parts.some(part => part !== 'nodes')};
+  return {...view, cluster, parts, marks: new CardMarks(picture.marks), flat: innerWidth >= 960 && (parts.includes('logs') || parts.includes('chunks'))};
 }
 
 /**
@@ -95,15 +96,20 @@ function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, 
 }
 
 /**
- * The last call of each marked link, or else the last calls of all.
- * @param {{messages?: Record<string, {from: string, to: string, text: string, fate: string}>, marks: CardMarks}} view
+ * The last call of each marked link, and whether heartbeats have followed it. Without marks, the last calls between any nodes.
+ * @param {{messages?: Record<string, ListedCall>, heartbeats?: Record<string, ListedCall>, marks: CardMarks}} view
  */
-function drawLastCalls({messages = {}, marks}) {
-  const calls = Object.values(messages).reverse();
-  const marked = marks.links.map(({from, to}) => calls.find(call => call.from === from && call.to === to) ?? calls.find(call => call.from === to && call.to === from));
-  const listed = marks.links.length ? calls.filter(call => marked.includes(call)) : calls.slice(0, LISTED_CALLS);
-  return h('div', {id: 'calls'}, listed.length > 0 && scrolling('The last messages', h('table', {class: 'grid'}, listed.map(call =>
-    h('tr', {class: marked.includes(call) && 'marked'}, [`${call.from} → ${call.to}`, call.text, call.fate].map(text => h('td', {}, text)))))));
+function drawLastCalls({messages = {}, heartbeats = {}, marks}) {
+  const calls = Object.values(messages).filter(call => call.from !== 'lab').reverse();
+  const marked = marks.links.flatMap(({from, to}) => {
+    const sent = (/** @type {ListedCall} */ call) => call.from === from && call.to === to;
+    const last = calls.find(sent) ?? calls.find(call => call.from === to && call.to === from);
+    const beat = Object.values(heartbeats).find(call => sent(call) && call.t > (last?.t ?? 0));
+    return [...beat ? [{...beat, text: 'heartbeats', fate: ''}] : [], ...last ? [last] : []];
+  });
+  const listed = marks.links.length ? [...new Set(marked)] : calls.slice(0, LISTED_CALLS);
+  return h('div', {id: 'calls'}, listed.length > 0 && scrolling('The last messages', h('table', {class: 'grid'}, listed.map(({from, to, text, fate}) =>
+    h('tr', {class: marked.length > 0 && 'marked'}, [`${from} → ${to}`, text, fate === 'open' ? 'no reply yet' : fate].map(cell => h('td', {}, cell)))))));
 }
 
 /** Scrolls each list to its marked rows, if they have moved. Otherwise the reader's own scrolling stays. */

@@ -60,7 +60,9 @@ class LessonPage {
     const {card} = this;
     if (changed('turn', card?.title, card?.number, card?.kind)) this.#turn(card);
     if (changed('card view', card?.number, card?.picture.view) && card) shownView = CARD_VIEWS[card.picture.view] ?? 'Overview';
-    if (changed('moment', card?.number, card?.picture.moment?.e, this.#source.run)) this.#showMoment(card?.picture.moment);
+    // A card can arrive before the frame of its moment.
+    const moment = card?.picture.moment?.e <= this.#source.newest.e ? card.picture.moment : undefined;
+    if (changed('moment', card?.number, moment?.e, this.#source.run)) this.#showMoment(moment);
     const {story, health, cluster} = this.#player.moment.view;
     if (changed('headline', card, story, health)) {
       render($('headline'), card && !card.picture.sketch && cluster?.topology && h('strong', {class: !card.asks && health.harm && 'bad'}, card.asks ? story.facts : story.state));

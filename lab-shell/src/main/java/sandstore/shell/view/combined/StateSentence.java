@@ -48,6 +48,10 @@ public final class StateSentence {
 
   /** The sentence for an open question: the leaders and the faults, without their consequences. */
   public static String neutral(ClusterView view) {
+    return neutral(view, Problems.of(view, Optional.empty()));
+  }
+
+  static String neutral(ClusterView view, List<Problem> problems) {
     List<NodeId> leaders = view.leaders().stream().map(NodeView::id).toList();
     String leader =
         leaders.size() > 1
@@ -55,7 +59,7 @@ public final class StateSentence {
             : view.leader().map(StateSentence::leadership).orElse("no node leads");
     return Stream.concat(
             Stream.of(leader),
-            Problems.of(view, Optional.empty()).stream()
+            problems.stream()
                 .filter(problem -> CAUSES.contains(problem.kind()))
                 .map(Problem::headline))
         .collect(Collectors.joining("; "));

@@ -28,7 +28,7 @@ public final class StorySection implements PageSection {
             "state",
             StateSentence.of(view, health),
             "facts",
-            StateSentence.neutral(view),
+            StateSentence.neutral(view, health.problems()),
             "client",
             client.scene(view, nanos).steps()));
     state.replace(
