@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
@@ -107,6 +108,9 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
             steps ->
                 context.progress(stage.toString(), Math.min(steps, budget), budget, "steps", ""));
     if (outcome.failure().isEmpty()) {
+      if (budget >= stage.defaultSteps()) {
+        new PracticeProgress(context.lab().home()).finish(RaftExercise.progressName(stage));
+      }
       context.result(
           "raft-stage",
           Map.of("stage", stage.toString(), "runs", outcome.runs(), "steps", outcome.steps()),

@@ -177,15 +177,19 @@ public final class MessageRows {
     Map<NodeId, String> answers = new TreeMap<>();
     calls.forEach(
         call ->
-            answers.put(
+            answers.merge(
                 new NodeId(call.to),
                 switch (call.fate) {
                   case OPEN -> call.sent == null ? "" : "…"; // a client does not report the answers
 
                   case ANSWERED -> call.answer();
-                  case DROPPED, REPLY_DROPPED -> MessageRow.LOST;
+                  case DROPPED -> MessageRow.LOST;
+                  case REPLY_DROPPED -> "reply lost";
                   case FAILED -> MessageRow.FAILED;
-                }));
+                },
+                // A request has arrived if any of its copies has.
+                (earlier, later) ->
+                    later.equals(MessageRow.LOST) && arrived(calls, call.to) ? earlier : later));
     String sentence =
         first.from
             + " sent "
@@ -209,6 +213,10 @@ public final class MessageRows {
         new NodeId(first.from),
         answers,
         reasons.isEmpty() ? sentence : reasons + ". " + sentence);
+  }
+
+  private static boolean arrived(List<RpcCall> calls, String receiver) {
+    return calls.stream().anyMatch(call -> call.to.equals(receiver) && call.received != null);
   }
 
   private static String label(String kind, RpcDetail detail) {

@@ -10,7 +10,24 @@ public interface RaftProgram {
    *
    * @param nodes all nodes of the cluster, this one among them
    */
-  record Request(String node, List<String> nodes, ProgramState state, ProgramInput input) {}
+  record Request(String node, List<String> nodes, ProgramState state, ProgramInput input) {
+    /** A search hashes each request, so this uses the hashes that the JSON strings have cached. */
+    @Override
+    public int hashCode() {
+      ProgramMessage message = input.message();
+      long hash =
+          31L * node.hashCode() + (message == null ? input.id() : message.json().hashCode());
+      hash =
+          961 * hash
+              + state.memory().json().hashCode()
+              + 1_009 * state.term()
+              + state.votedFor().hashCode();
+      for (ProgramEntry entry : state.log()) {
+        hash = 31 * hash + 101 * entry.term() + entry.id();
+      }
+      return Long.hashCode(7 * hash + nodes.size());
+    }
+  }
 
   /** The new state, and the messages to send after it is saved. */
   record Answer(ProgramState state, List<ProgramMessage> messages) {

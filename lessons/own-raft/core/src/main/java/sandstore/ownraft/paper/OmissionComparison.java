@@ -2,6 +2,7 @@
 package sandstore.ownraft.paper;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
@@ -13,10 +14,19 @@ import sandstore.ownraft.contract.Transition;
  */
 record OmissionComparison(ObservedStep observed, Transition step, StepDifferences found) {
   void compare() {
-    if (step.heardLeader() && step.reply().isEmpty()) {
-      found.add(PaperRule.NO_REPLY, "did not reply to the AppendEntries of its leader");
+    if (step.received(ProgramMessage.Type.APPEND).isPresent() && step.reply().isEmpty()) {
+      if (step.heardLeader()) {
+        found.add(PaperRule.NO_REPLY, "did not reply to the AppendEntries of its leader");
+      } else {
+        found.add(
+            PaperRule.IGNORED_OLD_LEADER,
+            "did not reply to a deposed leader, which therefore does not learn the new term");
+      }
     }
     HostedNode node = step.after();
+    if (observed.receivesPreVote()) {
+      comparePreVote();
+    }
     if (!node.leads()) {
       return;
     }
@@ -40,6 +50,33 @@ record OmissionComparison(ObservedStep observed, Transition step, StepDifference
     step.messages().stream()
         .filter(sent -> sent.type() == ProgramMessage.Type.APPEND)
         .forEach(this::compareRequest);
+  }
+
+  private void comparePreVote() {
+    HostedNode node = step.after();
+    ObservedStep origin = Objects.requireNonNull(observed.origin());
+    HostedNode peer = origin.transition().after();
+    Optional<ProgramMessage> reply = step.reply();
+    if (step.received(ProgramMessage.Type.VOTE).isEmpty()) {
+      if (peer.term() > node.term()
+          && step.received(ProgramMessage.Type.VOTE_REPLY)
+              .filter(refusal -> refusal.term() == peer.term())
+              .isPresent()) {
+        found.add(
+            PaperRule.FAILED_PRE_VOTE,
+            "did not learn the higher term " + peer.term() + " from the reply to its pre-vote");
+      }
+    } else if (peer.term() < node.term()) {
+      if (reply.filter(sent -> sent.term() >= node.term()).isEmpty()) {
+        found.add(
+            PaperRule.FAILED_PRE_VOTE,
+            "did not report its higher term " + node.term() + " to " + peer.name());
+      }
+    } else if (step.vote().isEmpty() && !peer.state().end().isOlderThan(node.state().end())) {
+      found.add(
+          PaperRule.FAILED_PRE_VOTE,
+          "refused the pre-vote of " + peer.name() + ", whose term and log were up to date");
+    }
   }
 
   private void compareRequest(ProgramMessage sent) {

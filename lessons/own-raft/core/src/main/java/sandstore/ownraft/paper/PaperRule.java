@@ -47,6 +47,8 @@ public enum PaperRule {
   EARLY_FOLLOWER_COMMIT(Topic.COMMITS, Severity.BROKEN, "Figure 2"),
   LATE_FOLLOWER_COMMIT(Topic.COMMITS, Severity.BROKEN, "Figure 2"),
   LOWERED_COMMIT(Topic.COMMITS, Severity.BROKEN, "Figure 2"),
+  FAILED_PRE_VOTE(Topic.TERMS, Severity.SLOW, "thesis 9.6"),
+  IGNORED_OLD_LEADER(Topic.TERMS, Severity.SLOW, "5.1"),
   NEEDLESS_REQUEST(Topic.TERMS, Severity.SLOW, "5.3"),
   NO_REPLY(Topic.LOGS, Severity.SLOW, "Figure 2"),
   NO_RETRY(Topic.LOGS, Severity.SLOW, "5.3"),

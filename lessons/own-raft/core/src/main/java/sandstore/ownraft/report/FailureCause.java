@@ -11,6 +11,7 @@ import sandstore.ownraft.paper.PaperComparison;
 import sandstore.ownraft.paper.PaperDifference;
 import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.Simulation;
 
@@ -28,7 +29,9 @@ public record FailureCause(int step, PaperDifference difference) {
   /** The first step for each rule, with the most likely cause first. */
   public static List<FailureCause> of(FailedRun failure) {
     boolean unsafe = !failure.lacksProgress() && !failure.crashed();
-    RaftStage stage = failure.stage();
+    // The code for logs already runs in the first stage, if the program has any.
+    RaftStage stage =
+        !unsafe && failure.stage() == RaftStage.ELECTION ? RaftStage.REPLICATION : failure.stage();
     List<FailureCause> all = new ArrayList<>();
     for (Simulation.Played step : failure.steps()) {
       step.differences(stage).stream()
@@ -36,8 +39,12 @@ public record FailureCause(int step, PaperDifference difference) {
           .forEach(difference -> all.add(new FailureCause(step.number(), difference)));
     }
     if (failure.lacksProgress()) {
-      all.addAll(lastingOmissions(failure));
+      all.addAll(lastingOmissions(failure, stage));
     }
+    // The first stage needs no reply to a heartbeat.
+    all.removeIf(
+        cause ->
+            failure.stage() == RaftStage.ELECTION && cause.difference.rule() == PaperRule.NO_REPLY);
     Set<PaperRule> rules = EnumSet.noneOf(PaperRule.class);
     return all.stream()
         .filter(cause -> rules.add(cause.difference.rule()))
@@ -46,15 +53,17 @@ public record FailureCause(int step, PaperDifference difference) {
   }
 
   /** The omissions after the end of the faults that the last heartbeat interval still has. */
-  private static List<FailureCause> lastingOmissions(FailedRun failure) {
+  private static List<FailureCause> lastingOmissions(FailedRun failure, RaftStage stage) {
     List<Simulation.Played> steps = failure.steps();
     int lastInterval = steps.size() - LAST_STEPS;
     List<FailureCause> all = new ArrayList<>();
     for (Simulation.Played step : steps.subList(failure.chosenSteps(), steps.size())) {
-      if (step.delivered() == null) {
+      if (step.move().kind() == RaftMove.Kind.TIMEOUT) {
+        lastInterval = steps.size() - LAST_STEPS; // the nodes take turns in elections
+      } else if (step.delivered() == null) {
         lastInterval = Math.max(lastInterval, step.number());
       }
-      PaperComparison.omissions(step.observed(), failure.stage().topic())
+      PaperComparison.omissions(step.observed(), stage.topic())
           .forEach(omission -> all.add(new FailureCause(step.number(), omission)));
     }
     Set<String> lasting = new HashSet<>();

@@ -125,7 +125,7 @@ final class CachedProgram implements RaftProgram {
         new ContractReader("node1", nodes)
             .input(
 """
-{"type":"RequestVote","from":"node2","to":"node1","term":1,"lastLogIndex":0,"lastLogTerm":0}""");
+{"type":"RequestVoteReply","from":"node2","to":"node1","term":1,"voteGranted":false}""");
     try {
       var unused = step(new Request("node1", nodes, ProgramState.INITIAL, vote));
       return true;

@@ -10,9 +10,9 @@ import sandstore.ownraft.paper.PaperRule;
 /** The stages of the exercise. Each includes the moves and the properties of the earlier ones. */
 public enum RaftStage {
   ELECTION(4_000),
-  REPLICATION(8_000),
+  REPLICATION(5_000),
   COMMIT(30_000),
-  RESTART(12_000);
+  RESTART(6_000);
 
   private final int steps;
 

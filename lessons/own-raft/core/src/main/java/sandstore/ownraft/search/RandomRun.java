@@ -56,8 +56,11 @@ final class RandomRun {
 
   void play(int count) throws InterruptedException {
     for (int i = 0; i < count && director.run().violation().isEmpty(); i++) {
+      int before = director.run().steps().size();
       act(pick(actions));
-      director.tryRareDeliveries();
+      if (director.run().steps().size() > before) {
+        director.tryRareDeliveries();
+      }
     }
   }
 

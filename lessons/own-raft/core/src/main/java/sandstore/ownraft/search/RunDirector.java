@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.Iterables;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -209,12 +210,17 @@ final class RunDirector {
     }
   }
 
-  /** Tries each message that would put its receiver into a rare situation, in a side branch. */
+  /**
+   * Tries the messages of the last step and those to its node in side branches, if that is a rare
+   * situation.
+   */
   void tryRareDeliveries() throws InterruptedException {
+    Simulation.Played last = Iterables.getLast(run.steps());
     List<Simulation.Sent> network = run.network();
     for (Simulation.Sent sent :
         network.subList(Math.max(0, network.size() - MAX_SCANNED), network.size())) {
-      if (guide.isRare(run, sent)) {
+      if ((sent.step() == last.number() || sent.name().to().equals(last.move().node()))
+          && guide.isRare(run, sent)) {
         tryDelivery(sent);
       }
     }

@@ -3,12 +3,13 @@ package sandstore.ownraft.search;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.HostedNode;
@@ -28,6 +29,7 @@ import sandstore.ownraft.paper.PaperDifference;
  */
 public final class Simulation {
   private static final long MAX_CHARACTERS = 32 << 20;
+  private static final List<String> NAMES = List.of("node1", "node2", "node3", "node4", "node5");
 
   /**
    * A message in the network.
@@ -76,17 +78,15 @@ public final class Simulation {
   private final List<Played> steps = new ArrayList<>();
   private final Set<String> killed = new HashSet<>();
   private final Set<String> formerLeaders = new HashSet<>();
+  private final Map<String, ObservedStep> lastSteps = new HashMap<>();
   private SafetyJudge judge = SafetyJudge.START;
   private RaftProperty.@Nullable Violation violation;
   private List<String> crashDetails = List.of();
   private long characters;
 
-  /** Begins a run of so many new nodes, and judges these properties after each step. */
+  /** Begins a run of 3 to 5 new nodes, and judges these properties after each step. */
   public Simulation(RaftProgram program, int size, List<RaftProperty> properties) {
-    this(
-        program,
-        IntStream.rangeClosed(1, size).mapToObj(number -> "node" + number).toList(),
-        properties);
+    this(program, List.copyOf(NAMES.subList(0, size)), properties);
     names.forEach(name -> nodes.add(HostedNode.started(name, names, ProgramState.INITIAL)));
   }
 
@@ -111,6 +111,7 @@ public final class Simulation {
     copy.steps.addAll(steps);
     copy.killed.addAll(killed);
     copy.formerLeaders.addAll(formerLeaders);
+    copy.lastSteps.putAll(lastSteps);
     copy.judge = judge;
     copy.violation = violation;
     copy.characters = characters;
@@ -185,6 +186,7 @@ public final class Simulation {
             input.reachesProgram() ? program.standardError() : List.of(),
             violation != null);
     steps.add(step);
+    lastSteps.put(move.node(), step.observed());
     judge = judge.after(transition);
     if (SafetyJudge.needsCheck(transition)) {
       for (RaftProperty property : properties) {
@@ -209,12 +211,7 @@ public final class Simulation {
 
   /** Null if the node has taken no step. */
   @Nullable ObservedStep lastStepOf(String node) {
-    for (int i = steps.size() - 1; i >= 0; i--) {
-      if (steps.get(i).move().node().equals(node)) {
-        return steps.get(i).observed();
-      }
-    }
-    return null;
+    return lastSteps.get(node);
   }
 
   /** The step that sent the message. */
@@ -333,7 +330,7 @@ public final class Simulation {
   }
 
   public HostedNode node(String name) {
-    return nodes.get(names.indexOf(name));
+    return nodes.get(name.charAt(name.length() - 1) - '1');
   }
 
   public List<HostedNode> nodes() {

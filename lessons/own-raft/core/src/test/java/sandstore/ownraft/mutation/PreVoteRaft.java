@@ -29,7 +29,7 @@ class PreVoteRaft extends PipelinedRaft {
       super.onVote(request);
       return;
     }
-    boolean granted = role != PeerRole.LEADER && request.term() > term && isUpToDate(request);
+    boolean granted = request.term() > term && isUpToDate(request);
     sendVoteReply(request.from(), granted ? request.term() : term, granted, MARK);
   }
 
@@ -44,5 +44,14 @@ class PreVoteRaft extends PipelinedRaft {
         super.onTimeout();
       }
     }
+  }
+
+  /** A pre-vote raises no term, so only this reply can depose an old leader. */
+  @Override
+  void onAppend(Received request) {
+    if (request.term() < term) {
+      sendAppendReply(request.from(), false, Map.of("retryIndex", 1));
+    }
+    super.onAppend(request);
   }
 }

@@ -3,10 +3,10 @@ package sandstore.ownraft.mutation;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import sandstore.ownraft.contract.ProgramEntry;
@@ -20,7 +20,7 @@ import sandstore.rules.PeerRole;
 
 /**
  * One step of a Raft that runs inside the test's JVM. It has the variables of the learners'
- * skeletons, but parses no JSON, because the mutants take about 100 million steps.
+ * skeletons, but parses no JSON, because the mutants take tens of millions of steps.
  */
 abstract class RaftSkeleton {
   private static final int MAX_ITERATIONS = 10_000;
@@ -54,8 +54,8 @@ abstract class RaftSkeleton {
   int commitIndex;
   boolean preVoting;
   final Set<String> votes = new TreeSet<>();
-  final Map<String, Integer> nextIndex = new TreeMap<>();
-  final Map<String, Integer> matchIndex = new TreeMap<>();
+  final Map<String, Integer> nextIndex = new HashMap<>(8);
+  final Map<String, Integer> matchIndex = new HashMap<>(8);
   private final List<ProgramMessage> messages = new ArrayList<>();
   private int iterations;
 
@@ -135,24 +135,31 @@ abstract class RaftSkeleton {
   private RaftProgram.Answer answer() {
     requireValid(term >= 0 && commitIndex >= 0);
     log.forEach(entry -> requireValid(entry.term() > 0));
-    String json =
-        "{\"preVoting\":"
-            + preVoting
-            + ",\"state\":\""
-            + role
-            + commitIndex
-            + votes
-            + nextIndex
-            + matchIndex
-            + "\"}";
+    StringBuilder json =
+        new StringBuilder(128)
+            .append("{\"preVoting\":")
+            .append(preVoting)
+            .append(",\"state\":\"")
+            .append(role)
+            .append(commitIndex);
+    votes.forEach(json::append);
+    for (String peer : peers) {
+      json.append(' ').append(nextIndex.get(peer)).append('/').append(matchIndex.get(peer));
+    }
+    json.append("\"}");
     var memory =
         new ProgramState.Memory(
-            role, commitIndex, asLongs(nextIndex), asLongs(matchIndex), List.copyOf(votes), json);
+            role,
+            commitIndex,
+            asLongs(nextIndex),
+            asLongs(matchIndex),
+            List.copyOf(votes),
+            json.toString());
     return new RaftProgram.Answer(new ProgramState(term, votedFor, log, memory), messages);
   }
 
   private static Map<String, Long> asLongs(Map<String, Integer> indexes) {
-    Map<String, Long> longs = new TreeMap<>();
+    Map<String, Long> longs = new HashMap<>(8);
     indexes.forEach((peer, index) -> longs.put(peer, index.longValue()));
     return longs;
   }
