@@ -130,7 +130,7 @@ class SteppedSourceTest {
       assertThat(press(session, ".")).contains("term 0 → 1", "[\"node1\"]", "printed: I am node1");
       assertThat(play(session, "omdmd")).contains("2 moves after step 1");
       assertThat(play(session, "uumdd")).contains("★ node1", "matchIndex.node2");
-      assertThat(play(session, "w") + play(session, "v") + play(session, "v"))
+      assertThat(play(session, "nw") + play(session, "v") + play(session, "v"))
           .contains("misspelled");
       assertThat(play(session, "unh"))
           .contains("3 moves after step 1")
