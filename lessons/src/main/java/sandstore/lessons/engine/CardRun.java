@@ -80,6 +80,13 @@ public final class CardRun {
     if (!lab.card().notice().isEmpty()) {
       throw new TrialException("card " + card.number() + ": " + lab.card().notice());
     }
+    // A reader is slower than the last events of a scene.
+    if (session.hasOnlyTextLeft()
+        && (session.wanted().isEmpty() || card.kind() == Card.Kind.TASK)) {
+      for (String question : session.answered()) {
+        var unused = SolutionRun.awaitGrade(lesson, question, session.evaluator());
+      }
+    }
     type("next");
   }
 

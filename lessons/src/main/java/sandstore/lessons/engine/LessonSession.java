@@ -572,6 +572,13 @@ public final class LessonSession implements SessionExtension {
     return ids.filter(id -> !checks.evaluator().isOpen(id)).toList();
   }
 
+  /** Whether only text follows on this screen, after the open question or task. */
+  boolean hasOnlyTextLeft() {
+    return position.now().parts().stream()
+        .skip(position.part() + (wanted().isPresent() ? 1L : 0L))
+        .allMatch(ScreenPart.Prose.class::isInstance);
+  }
+
   /** The line that the hints lead to now; empty if the learner must wait. */
   String nextLine(ScreenPart.Task task) throws InterruptedException {
     checks.evaluator().catchUp(lab.view().order());

@@ -13,10 +13,11 @@ import sandstore.shell.view.draw.Glyphs;
  * Draws the keys that work now into the bottom border of a card, the most useful one first. Pure.
  *
  * @param typing whether the command line has the keys
+ * @param pictured whether the picture shows a cluster to act on
  * @param cut whether the card is higher than the terminal
  * @param longReply whether a reply takes room from the picture
  */
-record CardKeys(Card card, boolean typing, boolean cut, boolean longReply) {
+record CardKeys(Card card, boolean typing, boolean pictured, boolean cut, boolean longReply) {
   private record KeyButton(String key, String meaning, ClickTarget target) {}
 
   void draw(Canvas border) {
@@ -54,7 +55,9 @@ record CardKeys(Card card, boolean typing, boolean cut, boolean longReply) {
       all.add(new KeyButton(typing ? "←" : "[", "back", CardControl.BACK));
     }
     if (typing) {
-      all.add(new KeyButton("Esc", "picture", CardControl.PICTURE));
+      if (pictured) {
+        all.add(new KeyButton("Esc", "picture", CardControl.PICTURE));
+      }
       all.add(new KeyButton("F2", "plain prompt", KeyPress.of(KeyPress.Key.PLAIN_PROMPT)));
     } else {
       all.add(new KeyButton(":", "command", CardControl.LINE));

@@ -75,7 +75,11 @@ public final class CardScreen {
       scrolledRows = 0;
     }
     boolean typing = options.mode() == ViewOptions.Mode.COMMANDING;
-    boolean actions = !typing && !layout.hasActionsInPicture() && hasActions(moment, options);
+    boolean actions =
+        !typing
+            && !layout.hasActionsInPicture()
+            && options.view().equals(ViewCatalog.FIRST)
+            && showsCluster(moment, options);
     int lineRows = actions ? ACTION_ROWS : line.height();
     int replyRows = actions ? 0 : replies.wantedRows(layout.replyColumns());
     boolean acts =
@@ -99,11 +103,17 @@ public final class CardScreen {
             0,
             layout.cardColumns(),
             Math.min(box.height(), text.height() - (layout.isWide() ? 0 : Math.min(2, replyRows))));
+    hiddenRows = box.height() - card.height();
+    scrolledRows = Math.min(scrolledRows, hiddenRows);
+    boolean longReply = lower > Math.max(reserved, layout.lowerRows(box.height(), 2, lineRows));
     drawCard(
         card,
-        options.card(),
-        typing,
-        lower > Math.max(reserved, layout.lowerRows(box.height(), 2, lineRows)));
+        new CardKeys(
+            options.card(),
+            typing,
+            showsCluster(moment, options),
+            scrolledRows < hiddenRows,
+            longReply));
     Canvas bottom = screen.rows(size.rows() - lineRows, lineRows);
     if (actions) {
       CombinedView.drawActions(bottom, moment, options);
@@ -121,19 +131,14 @@ public final class CardScreen {
     return screen;
   }
 
-  private static boolean hasActions(Moment moment, ViewOptions options) {
-    return options.view().equals(ViewCatalog.FIRST)
-        && !moment.view().nodes().isEmpty()
-        && options.card().picture().sketch().isEmpty();
+  private static boolean showsCluster(Moment moment, ViewOptions options) {
+    return !moment.view().nodes().isEmpty() && options.card().picture().sketch().isEmpty();
   }
 
-  private void drawCard(Canvas area, Card card, boolean typing, boolean longReply) {
-    hiddenRows = box.height() - area.height();
-    scrolledRows = Math.min(scrolledRows, hiddenRows);
-    if (!card.isEmpty()) {
+  private void drawCard(Canvas area, CardKeys keys) {
+    if (!keys.card().isEmpty()) {
       box.draw(area, scrolledRows);
-      new CardKeys(card, typing, scrolledRows < hiddenRows, longReply)
-          .draw(area.rows(area.height() - 1, 1));
+      keys.draw(area.rows(area.height() - 1, 1));
     }
   }
 }

@@ -98,7 +98,8 @@ final class CardInputTest {
                 "xterm",
                 terminal -> LineReaderBuilder.builder().terminal(terminal).build(),
                 line -> {})) {
-      bar.playLesson("lesson start keys.md", 80);
+      lab.runOrThrow("lesson start keys.md");
+      bar.playLesson("task", 80);
       session = new ViewSession(MomentSource.of(lab), bar, ViewOptions.of("all", Theme.DARK));
       sees("Choose a box.", "follower");
       click("follower");
