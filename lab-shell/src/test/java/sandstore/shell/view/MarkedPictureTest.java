@@ -21,6 +21,7 @@ import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.card.CardSketch;
 import sandstore.lessons.card.CardLines;
+import sandstore.proto.HeldFate;
 import sandstore.shell.view.combined.CardMarks;
 import sandstore.shell.view.combined.CombinedView;
 import sandstore.shell.view.combined.SketchPicture;
@@ -65,6 +66,12 @@ final class MarkedPictureTest {
             "message node1 node2, message node3 node1"),
         new Setting(Stories.partition(), "nodes, logs", "entry 5 on node3, entry 6 on node4"),
         new Setting(Stories.held(), "messages, logs", "message node1 node5, entry 5, node node2"),
+        new Setting(
+            Scene.of(3)
+                .held(7, 1, "client", "node1", true)
+                .released(7, 1, "client", "node1", true, HeldFate.DROPPED),
+            "messages",
+            "message node1 client"),
         new Setting(
             Stories.stopped(9), "nodes, messages", "message node1 node2, message node1 node9"),
         new Setting(Stories.crowd(7), "nodes", "node node7, message node5 node2"),

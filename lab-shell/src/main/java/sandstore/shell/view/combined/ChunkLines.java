@@ -139,7 +139,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
   }
 
   private void totals(Canvas line) {
-    line.text(1, 0, "all on its disk", Ink.DIM);
+    line.text(1, 0, "chunks on disk", Ink.DIM);
     content
         .view()
         .nodes()
@@ -173,13 +173,8 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
             Canvas.fitPath(row.file(), end - 1 - place.length()),
             CardMarks.ink(chosen, marks, row.ink()));
     int free = end - line.text(x, 0, place, CardMarks.ink(false, marks, Ink.DIM));
-    String brief =
-        row.copies().remark().isEmpty() || (row.isDegraded() && !isWritten(row))
-            ? row.copies().amount()
-            : row.copies().remark();
-    Stream.of(row.summary(), brief, row.copies().amount(), row.copies().briefAmount())
+    amounts(row)
         .filter(text -> text.length() < free)
-        .filter(text -> !content.card().asks() || text.equals(row.copies().briefAmount()))
         .findFirst()
         .ifPresent(text -> line.textTo(end, 0, text, row.isDegraded() ? Ink.WARN : Ink.DIM));
     line.onClick(SelectionKeys.firstCopy(row, columns.nodes));
@@ -197,6 +192,27 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
           here ? "[" + cell.sign() + "]" : cell.sign(),
           here ? Ink.CURSOR : cell.state().ink);
     }
+  }
+
+  /**
+   * The words about the copies, the fullest first. While a question is open, they only count the
+   * copies.
+   */
+  private Stream<String> amounts(ChunkRow row) {
+    ChunkRow.Copies copies = row.copies();
+    if (content.card().asks() && row.owner() != ChunkRow.Owner.UPLOAD) {
+      return Stream.of(copies.briefAmount());
+    }
+    String brief =
+        copies.remark().isEmpty() || (row.isDegraded() && !isWritten(row))
+            ? copies.amount()
+            : copies.remark();
+    return Stream.of(
+        row.summary(),
+        brief,
+        brief.replaceFirst(".*shared by.*", "shared"),
+        copies.amount(),
+        copies.briefAmount());
   }
 
   private boolean isWritten(ChunkRow row) {

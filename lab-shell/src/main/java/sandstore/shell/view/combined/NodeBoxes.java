@@ -104,7 +104,9 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
     if (!content.options().has(ViewOptions.Flag.IN_MEMORY)) {
       Canvas client = canvas.part(0, 0, columns.label - 1, 1);
       int x = client.text(1, 0, "client", nameInk(client, NodeId.CLIENT, Ink.STRONG)) + 1;
-      client.fitted(x, 0, content.client().stage(), client.width() - x, content.client().ink());
+      if (content.client().ink() != Ink.DIM) { // an old outcome would seem to be that of this card
+        client.fitted(x, 0, content.client().stage(), client.width() - x, content.client().ink());
+      }
       CardMarks.point(client, 0, 0, content.marks().on(NodeId.CLIENT));
     }
     content
