@@ -21,8 +21,8 @@ const CARD_DELAY_MILLIS = 1500;
 class CommandRunner {
   /** @type {string[]} */
   history = [];
-  /** If false, only the last line and its replies are shown. */
-  keepsReplies = true;
+  /** A class sees only the last line and its replies, and none of the clock, which say what happens next. */
+  presents = false;
   /** Shows the course map in place of its text. */
   onCourse = () => {};
   #repliedAt = 0;
@@ -81,7 +81,7 @@ class CommandRunner {
   async #send(line, echo) {
     this.#jobRepliesRead ??= this.#source.jobReplies;
     this.#running++;
-    if (!this.keepsReplies || line.includes('--present')) this.#output = '';
+    if (this.presents || line.includes('--present')) this.#output = '';
     this.print(echo);
     /** @type {Record<string, string>[]} */
     const replies = await this.#source.execute(line).catch(() => [{outcome: 'unknown', message: 'The lab did not answer. The command may have happened.'}]);
@@ -90,7 +90,8 @@ class CommandRunner {
     this.#repliedAt = performance.now();
     const map = !line.includes('--json') && replies.find(reply => reply.kind === 'course');
     if (map) this.onCourse();
-    this.print(...replies.filter(reply => !reply.onCard && reply !== map).flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]));
+    const shown = replies.filter(reply => !reply.onCard && reply !== map && !(this.presents && reply.kind?.startsWith('clock')));
+    this.print(...shown.flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]));
   }
 
   /** Prints the replies that jobs have given since the last call. */

@@ -94,7 +94,7 @@ class LessonPage {
     render($('card'), card && drawCard(card, this.#reader(card)));
     if (this.#runner) {
       const openCourse = () => this.#openCourse();
-      this.#runner.keepsReplies = !card?.presented;
+      this.#runner.presents = Boolean(card?.presented);
       render($('steps'), card ? drawCardButtons(card, {run: line => this.#run(line), move: line => this.#move(line), openCourse})
         : h('div', {class: 'row'}, h('button', {onclick: openCourse}, 'Course'), caption('Lessons, puzzles and the drill')));
     }
