@@ -60,7 +60,7 @@ public final class CardDraft {
   public void reach(int part, Function<String, Optional<String>> value) {
     reached = part;
     span.marks().stream()
-        .flatMap(mark -> mark.expressions().stream())
+        .flatMap(mark -> mark.inputs().stream())
         .forEach(
             expression ->
                 value.apply(expression).ifPresent(now -> markValues.put(expression, now)));

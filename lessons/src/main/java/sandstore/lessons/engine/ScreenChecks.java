@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.condition.ConditionException;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.UsageException;
@@ -311,8 +312,19 @@ final class ScreenChecks {
         .anyMatch(line -> line.text().startsWith("wipe "));
   }
 
-  /** The present value of an expression in the screen's prose; empty if it has none. */
+  /**
+   * The present value of an expression in the screen's prose, or of the path in the mark of an
+   * entry; empty if it has none.
+   */
   Optional<String> value(String expression) {
+    if (expression.startsWith("/")) {
+      return lab.cluster()
+          .flatMap(
+              cluster ->
+                  EntryLookup.latest(
+                      expression, cluster.events().snapshot().available().map(LabEvent::event)))
+          .map(String::valueOf);
+    }
     return lab.cluster()
         .flatMap(cluster -> present())
         .flatMap(evaluator -> evaluator.value(expression, lab.view()));

@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sandstore.lab.card.CardMark;
 
 /**
@@ -20,6 +23,8 @@ public record MarkTemplate(String text, int line) {
   private static final Splitter ITEMS = Splitter.onPattern(", | and ").omitEmptyStrings();
   private static final String KNOWN_NAMES =
       "(node|message|entry \\d+ on)( (node\\d+|client|s3))+|entry \\d+|(chunk|file) .*";
+
+  private static final Pattern ENTRY_BY_PATH = Pattern.compile("(?<=^entry )/[^ {}]*");
 
   /** Splits a list at the commas outside of braces. */
   static List<MarkTemplate> listed(String list, int line) {
@@ -43,6 +48,16 @@ public record MarkTemplate(String text, int line) {
     return Placeholders.in(text).stream().map(Placeholder::expression).distinct().toList();
   }
 
+  /**
+   * The values that {@link #expand} asks for: the expressions, and the path in {@code entry /a},
+   * whose value is the index of the latest entry for that path.
+   */
+  public List<String> inputs() {
+    return Stream.concat(
+            expressions().stream(), ENTRY_BY_PATH.matcher(text).results().map(MatchResult::group))
+        .toList();
+  }
+
   /** Whether some values of the braces make it a mark. */
   boolean isWellFormed() {
     return expressions().size() <= MOST_BRACES
@@ -53,7 +68,8 @@ public record MarkTemplate(String text, int line) {
 
   /** One mark for each item of a list, and none if a value is absent. */
   public List<CardMark> expand(Function<String, Optional<String>> value) {
-    List<String> expressions = expressions();
+    List<String> expressions = inputs();
+    String braced = ENTRY_BY_PATH.matcher(text).replaceFirst("{$0}");
     List<List<String>> items =
         expressions.stream()
             .map(
@@ -67,7 +83,7 @@ public record MarkTemplate(String text, int line) {
         .map(
             chosen ->
                 Placeholders.fill(
-                    text,
+                    braced,
                     brace -> Optional.of(chosen.get(expressions.indexOf(brace.expression())))))
         .flatMap(words -> CardMark.parse(words).stream())
         .toList();

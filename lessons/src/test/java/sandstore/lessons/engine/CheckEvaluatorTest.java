@@ -135,7 +135,7 @@ class CheckEvaluatorTest {
   @Test
   void aDeadEndIsToldOnceAndChangesNoCheck() throws ConditionException {
     Lesson.Screen screen = LessonCatalog.lessons().get(0).screens().get(1);
-    Story story = Story.ofFive().plays(screen).reaches(part(screen, 2));
+    Story story = Story.ofFive().plays(screen).reaches(part(screen, 1));
 
     story
         .exits(1)
@@ -158,7 +158,7 @@ class CheckEvaluatorTest {
   @Test
   void aMistypedPathGradesNoPrediction() throws ConditionException {
     Lesson.Screen screen = LessonCatalog.lessons().get(0).screens().get(1);
-    Story story = Story.ofFive().plays(screen).reaches(part(screen, 1)).answers("readable", "c");
+    Story story = Story.ofFive().plays(screen).reaches(part(screen, 0)).answers("readable", "c");
     story.exits(1).campaigns(4, 2).votes(3, 2, 4).votes(5, 2, 4).leads(4, 2);
 
     assertThat(story.reads("/hello.", false).reads("/other", true).said).isEmpty();
