@@ -126,6 +126,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
           ELECTION_STARTED,
           RPC_RELEASED ->
           false;
+      case POWER_LOST -> event.getPowerLost().getFiles() > 0;
       default -> true;
     };
   }
