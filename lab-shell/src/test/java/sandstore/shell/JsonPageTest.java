@@ -38,7 +38,8 @@ class JsonPageTest {
   /** A result, or a call of a class that builds the results of several commands. */
   private static final Pattern KIND =
       Pattern.compile(
-          "(?:context\\.result\\(|Reply\\.Result\\(|uploaded\\(|delivery\\.reply\\(|line\\(err,"
+          "(?:context\\.result\\((?:[^;\"]*?ScreenResult\\.[^;]*?\\),)?"
+              + "|Reply\\.Result\\(|uploaded\\(|delivery\\.reply\\(|line\\(err,"
               + "|(?:FaultReply|NodeTargets\\.(?:each|revive|reply)|targets\\.run|Names\\.reply|report)"
               + "\\(\\s*context,)\\s*\"([\\w-]+)\"");
 
@@ -86,7 +87,7 @@ class JsonPageTest {
     SOURCES.values().forEach(source -> kinds.addAll(kinds(source)));
 
     // The names of these are computed, or constants.
-    kinds.addAll(Set.of("put-files", "get-files", "expect", "wait", "watch"));
+    kinds.addAll(Set.of("put-files", "get-files", "expect", "wait", "watch", "course"));
     assertThat(PAGE.kinds()).containsExactlyInAnyOrderElementsOf(kinds);
   }
 
