@@ -6,6 +6,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.course.Review;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -19,6 +20,9 @@ import sandstore.lessons.engine.LessonSession;
 public final class Back implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
-    LessonSession.in(context.lab()).back(context);
+    Review.in(context.lab())
+        .ifPresentOrElse(
+            review -> review.showSituation(context),
+            () -> LessonSession.in(context.lab()).back(context));
   }
 }

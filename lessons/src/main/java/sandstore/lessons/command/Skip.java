@@ -2,11 +2,13 @@ package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.course.Review;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -19,6 +21,11 @@ import sandstore.lessons.engine.LessonSession;
 public final class Skip implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    LessonSession.in(context.lab()).skip(context);
+    Optional<Review> review = Review.in(context.lab());
+    if (review.isPresent()) {
+      review.get().next(context);
+    } else {
+      LessonSession.in(context.lab()).skip(context);
+    }
   }
 }

@@ -6,6 +6,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lessons.course.Review;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -18,6 +19,9 @@ import sandstore.lessons.engine.LessonSession;
 public final class Task implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
-    LessonSession.in(context.lab()).task(context);
+    Review.in(context.lab())
+        .ifPresentOrElse(
+            review -> review.showSituation(context),
+            () -> LessonSession.in(context.lab()).task(context));
   }
 }

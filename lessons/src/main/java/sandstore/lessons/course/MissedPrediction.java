@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Markup;
 import sandstore.lessons.engine.LearnerProgress;
 import sandstore.lessons.engine.LessonCatalog;
@@ -59,7 +60,16 @@ record MissedPrediction(
             .findFirst()
             .orElseThrow();
     String place =
-        "From the lesson `" + lesson.id() + "`, part *" + Markup.markdown(screen.title()) + "*.";
+        "From the lesson `"
+            + lesson.id()
+            + "`, part *"
+            + Markup.markdown(screen.title())
+            + "*"
+            + (lesson.setup().nodes() == 0
+                ? "."
+                : ". The lesson began with "
+                    + EventSentence.count(lesson.setup().nodes(), "node")
+                    + ".");
     List<String> paragraphs =
         screen
             .parts(ScreenPart.Prose.class)

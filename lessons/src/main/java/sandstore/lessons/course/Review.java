@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
@@ -18,6 +19,7 @@ import sandstore.lessons.card.CardLines;
 import sandstore.lessons.engine.Audience;
 import sandstore.lessons.engine.LearnerProgress;
 import sandstore.lessons.engine.TypedAnswer;
+import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PracticeProgress;
 
@@ -44,10 +46,9 @@ public final class Review implements SessionExtension {
   }
 
   /** Puts the review in front, and shows the situation of the present prediction. */
-  synchronized void showSituation(CommandContext context) {
+  public synchronized void showSituation(CommandContext context) {
     lab.extension().setQuiz(this);
-    show(
-        context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("review next"));
+    show(context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("next"));
     if (!context.showsCards()) {
       next(context);
     }
@@ -62,7 +63,7 @@ public final class Review implements SessionExtension {
               .toList();
       show(
           context,
-          builder(Card.Kind.QUESTION).text(question().text()).choices(choices).back("review back"));
+          builder(Card.Kind.QUESTION).text(question().text()).choices(choices).back("back"));
     } else if (index + 1 < missed.size()) {
       index++;
       showSituation(context);
@@ -80,7 +81,7 @@ public final class Review implements SessionExtension {
    */
   public synchronized void answer(CommandContext context, List<String> words) throws IOException {
     if (!card.asks()) {
-      throw new UsageException("no question is open", "review next goes on");
+      throw new UsageException("no question is open", "next goes on");
     }
     ScreenPart.Question question = question();
     String letter = new Audience(false).readAnswer(question, words);
@@ -94,15 +95,17 @@ public final class Review implements SessionExtension {
             right ? Card.Ruling.RIGHT : Card.Ruling.WRONG,
             (right ? "**Right.** You said " : "**Not quite.** You said " + letter + ". It was ")
                 + question.choice(graded.was()),
-            "In the lesson you said "
-                + Markup.markdown(graded.said())
-                + ". That answer stays the graded one.");
+            "");
     show(
         context,
         builder(Card.Kind.VERDICT)
             .verdict(verdict)
             .text(question.because())
-            .onward("review next")
+            .notice(
+                "In the lesson you said "
+                    + Markup.markdown(graded.said())
+                    + ". That answer stays the graded one.")
+            .onward("next")
             .suggestion(context.showsCards() ? "" : "next"));
   }
 
@@ -126,7 +129,10 @@ public final class Review implements SessionExtension {
   private void show(CommandContext context, Card.Builder next) {
     card = next.build();
     List<String> text =
-        CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled).toList();
+        Stream.concat(
+                CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled),
+                MarkdownText.lines(card.notice(), lab.columns()).stream())
+            .toList();
     context.result(
         new ScreenResult.LessonProse(true),
         "review",

@@ -18,7 +18,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.LearnerProgress;
 import sandstore.lessons.work.PracticeProgress;
 
-/** Starts, moves and ends the review of missed predictions. */
+/** Starts and ends the review of missed predictions. */
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)
 @Command(
@@ -38,7 +38,7 @@ public final class ReviewCommand implements ImmediateCommand {
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("start", "next", "back", "quit").iterator();
+      return List.of("start", "quit").iterator();
     }
   }
 
@@ -46,15 +46,13 @@ public final class ReviewCommand implements ImmediateCommand {
       arity = "0..1",
       paramLabel = "ACTION",
       completionCandidates = Actions.class,
-      description = "start (the default), next, back or quit")
+      description = "start (the default) or quit")
   private String action = "start";
 
   @Override
   public void run(CommandContext context) throws IOException {
     switch (action) {
       case "start" -> start(context);
-      case "next" -> running(context).next(context);
-      case "back" -> running(context).showSituation(context);
       case "quit" -> {
         running(context).close();
         print(context, "the review has ended");

@@ -87,7 +87,7 @@ class CourseMapTest {
           .contains("You said b. It was c)", "In the lesson you said a")
           .doesNotContain("{");
       assertThat(item("review").progress()).isEqualTo("1 to review");
-      assertThat(learner.types("review; c; review next")).contains("Right.", "none to review");
+      assertThat(learner.types("review; c; next")).contains("Right.", "none to review");
       assertThat(lab.position()).isEmpty();
       assertThat(learner.types("review")).contains("no missed prediction");
     }
