@@ -142,6 +142,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
     // A read begins with the operation stat. Its reply has already listed the error of each node.
     return EventSentence.of(event)
             .replaceFirst("^(stat|get) ", "a read of ")
+            .replaceFirst("; it may have happened.*", "")
             .replaceFirst(" \\(operation \\d+\\)", "")
             .replaceFirst("(?<=be read) \\(node\\d+: .*; node\\d+: .*", "")
         + (ok.getRoundTrips() == 0
