@@ -80,6 +80,7 @@ final class MarkedPictureTest {
             Scene.five().inSites().surveyed(1, 150),
             "nodes, chunks",
             "file /photos/summer-2024-00077.jpg"),
+        new Setting(Stories.stopped(3), "nodes", ""),
         new Setting(inZones(), "chunks", "file /copy7"),
         new Setting(
             Scene.of(3)

@@ -92,6 +92,13 @@ final class RowSections {
   private void drawForCard(Canvas canvas) {
     List<Part> parts = parts(canvas.height());
     int y = 0;
+    if (parts.isEmpty() && !content.view().clock().isNormal() && !content.card().asks()) {
+      next(
+          canvas,
+          canvas.height()
+              > 2); // the rows are free, and steps are hard to follow without their messages
+      return;
+    }
     if (parts.isEmpty()) {
       for (MessageRow link : content.links()) {
         arrows.arrow(canvas.rows(y++, 1), link);
