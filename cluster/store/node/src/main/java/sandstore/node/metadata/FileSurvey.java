@@ -8,12 +8,21 @@ import sandstore.proto.SurveyedFile;
 public final class FileSurvey {
   private FileSurvey() {}
 
-  /** Visits each current file and each older version that has chunks. */
+  /**
+   * Visits each current, safe and older version that has chunks. A safe version that is also kept
+   * as an older one is visited twice.
+   */
   public static void forEach(Namespace namespace, Consumer<SurveyedFile> visitor) {
     FolderTree.forEachPath(
         CheckedPath.ROOT,
         namespace.tree.root(),
-        (path, file) -> visit(path.toString(), 0, file, visitor));
+        (path, file) -> {
+          visit(path.toString(), 0, file, visitor);
+          Inode.FileVersion safe = namespace.lagging.safe(file.id());
+          if (safe != null) {
+            visit(path.toString(), safe.version(), safe, visitor);
+          }
+        });
     for (String path : namespace.versions.files().keySet()) {
       namespace
           .versions

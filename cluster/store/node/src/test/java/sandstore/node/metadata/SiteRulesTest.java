@@ -82,6 +82,15 @@ final class SiteRulesTest {
   }
 
   @Test
+  void aSurveyListsTheSafeVersion() {
+    run("put /a/f a2 20");
+    List<String> listed = new ArrayList<>();
+    FileSurvey.forEach(
+        trace.namespace, file -> listed.add(file.getPath() + " " + file.getOlderVersion()));
+    assertThat(listed).containsExactly("/a/f 0", "/a/f 1");
+  }
+
+  @Test
   void aFileLagsUntilItsLastChunkHasCrossed() {
     run("put /a/f a2,a2,a2,a2 200000; place a2-0-0 +node3");
     assertThat(uploads()).contains("a1");
