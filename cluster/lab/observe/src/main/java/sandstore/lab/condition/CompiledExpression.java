@@ -60,7 +60,7 @@ record CompiledExpression(
     values.computeIfPresent(
         "elections", (name, all) -> ConditionValues.elections(view, past.afterTerm()));
     if (names.contains(ConditionNames.START.name())) {
-      values.put(ConditionNames.START.name(), ConditionValues.of(past.start()));
+      values.put(ConditionNames.START.name(), past.start().get());
     }
     return values;
   }

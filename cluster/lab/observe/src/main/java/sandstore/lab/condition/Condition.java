@@ -6,12 +6,16 @@ import dev.cel.runtime.CelLateFunctionBindings;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import sandstore.lab.condition.ConditionResult.Truth;
 import sandstore.lab.view.ClusterView;
 
 /** A compiled condition. Immutable and thread-safe. */
 public final class Condition {
+  private static final Pattern NODE_CALL = Pattern.compile("\\bnode\\s*\\(");
+
   private final CompiledExpression compiled;
   private final boolean readsJob;
   private final boolean readsNode;
@@ -19,16 +23,16 @@ public final class Condition {
   /**
    * The history that a condition can refer to.
    *
-   * @param start the view behind the name {@code start}
+   * @param start the values behind the name {@code start}
    * @param afterTerm elections up to this term do not count
    * @param seen whether an event has matched the n-th call of {@code seen}
    */
-  record Past(ClusterView start, long afterTerm, LongUnaryOperator seen) {}
+  record Past(Supplier<Map<String, Object>> start, long afterTerm, LongUnaryOperator seen) {}
 
   private Condition(CompiledExpression compiled) {
     this.compiled = compiled;
     readsJob = compiled.text().contains("job");
-    readsNode = compiled.text().contains("node");
+    readsNode = NODE_CALL.matcher(compiled.text()).find();
   }
 
   /**
@@ -83,7 +87,7 @@ public final class Condition {
    * @param start what the name {@code start} stands for: the view as a lesson's step began
    */
   public ConditionResult evaluate(ClusterView view, JobStates jobs, ClusterView start) {
-    return evaluate(view, jobs, new Past(start, -1, n -> 0));
+    return evaluate(view, jobs, new Past(() -> ConditionValues.of(start), -1, n -> 0));
   }
 
   /**

@@ -1,8 +1,10 @@
 package sandstore.lab.condition;
 
+import com.google.common.base.Suppliers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 
@@ -20,18 +22,22 @@ public abstract class ExpressionWatch {
 
   private long events;
   private final long afterTerm;
-  private ClusterView start;
+  private Supplier<Map<String, Object>> start;
 
   ExpressionWatch(List<SeenExpression> seenCalls, ClusterView from) {
     this.seenCalls = seenCalls;
     this.seen = new long[seenCalls.size()];
     this.afterTerm = from.term();
-    this.start = from;
+    this.start = valuesOf(from);
   }
 
   /** Makes the name {@code start} stand for this view. Events that were seen stay seen. */
   public void setStart(ClusterView view) {
-    start = view;
+    start = valuesOf(view);
+  }
+
+  private static Supplier<Map<String, Object>> valuesOf(ClusterView view) {
+    return Suppliers.memoize(() -> ConditionValues.of(view));
   }
 
   /** Takes the next event. Pass each event once, in order. */
