@@ -66,6 +66,17 @@ public final class CardDraft {
                 value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
   }
 
+  /** The picture during a task: a mark that has had no value appears as soon as it gets one. */
+  public CardPicture pictureDuringTask(Function<String, Optional<String>> value) {
+    span.marks().stream()
+        .flatMap(mark -> mark.expressions().stream())
+        .filter(expression -> !markValues.containsKey(expression))
+        .forEach(
+            expression ->
+                value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
+    return picture();
+  }
+
   /** The text shows this value, so the marks must keep it. */
   public void showsValue(String expression, String value) {
     textValues.put(expression, value);

@@ -232,7 +232,9 @@ final class LessonCards {
     if (draft == null || evaluator == null) {
       return card;
     }
-    Card.Builder now = card.toBuilder().picture(card.picture().at(checks.moment(draft.span())));
+    CardPicture picture =
+        draft.task().isPresent() ? draft.pictureDuringTask(checks::value) : card.picture();
+    Card.Builder now = card.toBuilder().picture(picture.at(checks.moment(draft.span())));
     if (draft.task().isPresent()
         && !card.checklist().isEmpty()
         && card.practice() == Card.Practice.NONE) {
