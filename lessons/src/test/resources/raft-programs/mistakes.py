@@ -77,6 +77,8 @@ class Node:
         current = message["term"] == self.saved["term"]
         if current:
             self.memory["role"] = "follower"
+            if "pre-vote" in FLAGS:
+                self.memory.update(heard=True, preVotes=[])
             if "forgets-vote" in FLAGS:
                 self.ballot["votedFor"] = None
         index = message["prevLogIndex"]
@@ -112,12 +114,32 @@ class Node:
         if nexts[peer] <= len(self.log) and "only-at-heartbeats" not in FLAGS:
             self.replicate([peer])
 
+    def pre_vote(self, event: Json) -> None:
+        """Its messages have the present term. A follower refuses until its own timer expires."""
+        end = (self.term_at(len(self.log)), len(self.log))
+        if event["type"] == "timeout":
+            self.memory.update(role="follower", heard=False, preVotes=[self.name])
+            for peer in self.peers:
+                self.send(peer, "RequestVote", lastLogIndex=end[1], lastLogTerm=end[0], pre=True)
+        elif event["type"] == "RequestVote":
+            granted = (event["term"] == self.saved["term"] and not self.memory.get("heard")
+                       and (event["lastLogTerm"], event["lastLogIndex"]) >= end)
+            self.send(event["from"], "RequestVoteReply", voteGranted=granted, pre=True)
+        elif event["voteGranted"] and event["term"] == self.saved["term"] and self.memory.get("preVotes"):
+            self.memory["preVotes"] = sorted({*self.memory["preVotes"], event["from"]})
+            if len(self.memory["preVotes"]) >= self.majority:
+                self.memory["preVotes"] = []
+                self.on_timeout(event)
+
     def step(self, event: Json) -> Json:
         if event.get("term", 0) > self.saved["term"]:
             self.saved["term"] = event["term"]
             self.ballot["votedFor"] = None
             self.memory["role"] = "follower"
-        getattr(self, "on_" + event["type"].lower())(event)
+        if "pre-vote" in FLAGS and (event["type"] == "timeout" or "pre" in event):
+            self.pre_vote(event)
+        else:
+            getattr(self, "on_" + event["type"].lower())(event)
         return {"saved": self.saved, "memory": self.memory, "messages": self.messages}
 
 

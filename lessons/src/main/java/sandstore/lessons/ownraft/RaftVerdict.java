@@ -136,7 +136,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       lines.add(Style.WARN.of("warning, unlike the paper: ") + warning.difference());
       lines.add(Style.DIM.of("     " + StepSentences.of(warning.step().transition())));
     }
-    lines.add("The search continued from such steps, and found no run in which they do harm.");
+    lines.add("The search found no run in which such a step does harm.");
     context.result(
         "raft-warnings",
         Map.of(

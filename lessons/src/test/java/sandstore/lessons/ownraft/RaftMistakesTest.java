@@ -4,6 +4,7 @@ package sandstore.lessons.ownraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -23,12 +24,15 @@ import sandstore.ownraft.search.RaftStage;
 @Tag("slow")
 class RaftMistakesTest {
   @TempDir Path folder;
+  private final List<String> warnings = new ArrayList<>();
 
   private Optional<FailedRun> search(String command, long stepsPerStage) throws Exception {
     ExerciseLab.copyProgram(command.split(" ", 3)[1], folder);
     try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder))) {
       for (RaftStage stage : RaftStage.values()) {
-        Optional<FailedRun> failure = search.search(stage, stepsPerStage, 1, steps -> {}).failure();
+        RaftSearch.Outcome outcome = search.search(stage, stepsPerStage, 1, steps -> {});
+        outcome.warnings().forEach(warning -> warnings.add(warning.difference().toString()));
+        Optional<FailedRun> failure = outcome.failure();
         if (failure.isPresent()) {
           return failure;
         }
@@ -79,13 +83,15 @@ accepts-old-reply | counted a reply of term 1
         "python3 raft.py",
         "java Raft.java",
         "node raft.mjs",
-        "python3 mistakes.py one-entry only-at-heartbeats");
+        "python3 mistakes.py one-entry only-at-heartbeats",
+        "python3 mistakes.py pre-vote no-op empty-heartbeats");
   }
 
   @ParameterizedTest
   @MethodSource("correctPrograms")
   void aCorrectProgramPasses(String command) throws Exception {
     assertThat(search(command, 500).map(FailedRun::violation)).isEmpty();
+    assertThat(warnings).isEmpty();
   }
 
   @Tag("prove")
@@ -93,5 +99,6 @@ accepts-old-reply | counted a reply of term 1
   @MethodSource("correctPrograms")
   void aCorrectProgramPassesAMillionSteps(String command) throws Exception {
     assertThat(search(command, 250_000).map(FailedRun::violation)).isEmpty();
+    assertThat(warnings).isEmpty();
   }
 }

@@ -149,4 +149,10 @@ class SteppedSourceTest {
             });
     return press(session, "");
   }
+
+  @Test
+  void aRequestThatArrivedIsNotDrawnAsLost() {
+    assertThat(press(open(new PuzzleBoard(MissingRule.NO_SAVED_VOTE)), "ntmdx"))
+        .contains("reply lost ▶");
+  }
 }

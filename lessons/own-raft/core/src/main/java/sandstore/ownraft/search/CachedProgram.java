@@ -3,6 +3,7 @@ package sandstore.ownraft.search;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -87,7 +88,7 @@ final class CachedProgram implements RaftProgram {
       crashes.put(request, e);
       throw e;
     }
-    nanosLeft += TIME_PER_CALL.toNanos() - (System.nanoTime() - began);
+    nanosLeft += TIME_PER_CALL.toNanos() - ownShare(System.nanoTime() - began);
     if (nanosLeft < 0) {
       throw ProgramException.ofWholeProgram(
           "the program is too slow for a search: it needs more than "
@@ -96,6 +97,16 @@ final class CachedProgram implements RaftProgram {
           List.of("its last input: " + ContractWriter.request(request)));
     }
     return answer;
+  }
+
+  /** On an overloaded machine, most of a slow step is the wait for a processor. */
+  private static long ownShare(long nanos) {
+    if (nanos <= TIME_PER_CALL.toNanos()) {
+      return nanos;
+    }
+    var machine = ManagementFactory.getOperatingSystemMXBean();
+    return (long)
+        (nanos / Math.max(1, machine.getSystemLoadAverage() / machine.getAvailableProcessors()));
   }
 
   /** The first answer of a process may take long, so a new process first gets a known request. */

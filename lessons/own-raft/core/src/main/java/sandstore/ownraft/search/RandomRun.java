@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.search.RunDirector.Tactic;
+import sandstore.rules.PeerRole;
 
 /**
  * Continues a run with seeded actions. Each run draws its own weights, so that some runs have many
@@ -18,6 +20,8 @@ final class RandomRun {
 
   private enum Action {
     ELECTION,
+    RIVAL_CANDIDATES,
+    LATE_VOTES,
     TIMEOUT,
     PROPOSAL,
     REPLICATION,
@@ -48,6 +52,8 @@ final class RandomRun {
             case REPLICATION -> 1 + random.nextInt(5);
             case CONSEQUENCES, HEARTBEAT, ANY_MESSAGE, DUPLICATE -> random.nextInt(5);
             case RECENT_MESSAGE -> random.nextInt(4) * random.nextInt(8);
+            case RIVAL_CANDIDATES -> random.nextInt(stage == RaftStage.ELECTION ? 4 : 2);
+            case LATE_VOTES -> 2;
             case TIMEOUT, DELAYED_MESSAGES -> random.nextInt(2);
           };
       actions.addAll(Collections.nCopies(weight, action));
@@ -67,12 +73,11 @@ final class RandomRun {
   /** Delivers most messages of the last step, and then their replies. */
   void deliverConsequences() throws InterruptedException {
     Simulation run = director.run();
-    List<Simulation.Sent> messages =
-        run.steps().isEmpty() ? List.of() : Iterables.getLast(run.steps()).sent();
+    List<Simulation.Sent> messages = run.steps().isEmpty() ? List.of() : run.lastStep().sent();
     for (Simulation.Sent sent : Iterables.limit(messages, RECENT_MESSAGES)) {
       if (random.nextInt(4) > 0) {
         director.play(RaftMove.deliver(sent.name()));
-        deliverOneOf(Iterables.getLast(run.steps()).sent());
+        deliverOneOf(run.lastStep().sent());
       }
     }
   }
@@ -93,6 +98,12 @@ final class RandomRun {
     switch (action == Action.PROPOSAL && leaders.isEmpty() ? Action.ELECTION : action) {
       case ELECTION -> director.apply(Tactic.ELECT, node, peers(node, quorum));
       case TIMEOUT -> director.play(RaftMove.on(RaftMove.Kind.TIMEOUT, node));
+      case RIVAL_CANDIDATES -> {
+        director.apply(Tactic.TIMEOUT, pick(peers(node, 1)), List.of());
+        director.apply(Tactic.TIMEOUT, node, List.of());
+        director.apply(Tactic.VOTE, node, peers(node, quorum));
+      }
+      case LATE_VOTES -> collectVotes();
       case CONSEQUENCES -> deliverConsequences();
       case RESTART -> director.apply(Tactic.RESTART, node, List.of());
       case PROPOSAL -> propose(leader);
@@ -106,6 +117,16 @@ final class RandomRun {
       case DUPLICATE -> deliverOneOf(recent(run.network()));
       case ANY_MESSAGE -> deliverOneOf(run.network());
       case DELAYED_MESSAGES -> director.tryDelayedMessages(node);
+    }
+  }
+
+  /** A candidate's requests arrive, although another node may have won meanwhile. */
+  private void collectVotes() throws InterruptedException {
+    List<HostedNode> candidates =
+        director.run().nodes().stream().filter(node -> node.role() == PeerRole.CANDIDATE).toList();
+    if (!candidates.isEmpty()) {
+      HostedNode candidate = pick(candidates);
+      director.apply(Tactic.VOTE, candidate.name(), peers(candidate.name(), candidate.majority()));
     }
   }
 

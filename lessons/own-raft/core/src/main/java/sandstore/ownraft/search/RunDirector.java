@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
-import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +107,10 @@ final class RunDirector {
     if (timeout == null || !timeout.startsPreVote()) {
       return;
     }
-    for (String peer : run.names()) {
+    // A peer with a higher term ends the pre-vote, so it is asked last.
+    List<String> peers = new ArrayList<>(run.names());
+    peers.sort(Comparator.comparingLong(peer -> run.node(peer).term()));
+    for (String peer : peers) {
       if (!peer.equals(node) && run.node(node).term() == term) {
         // A follower may refuse pre-votes until its own timer has expired.
         if (!run.node(peer).leader().isEmpty()) {
@@ -215,7 +219,7 @@ final class RunDirector {
    * situation.
    */
   void tryRareDeliveries() throws InterruptedException {
-    Simulation.Played last = Iterables.getLast(run.steps());
+    Simulation.Played last = run.lastStep();
     List<Simulation.Sent> network = run.network();
     for (Simulation.Sent sent :
         network.subList(Math.max(0, network.size() - MAX_SCANNED), network.size())) {

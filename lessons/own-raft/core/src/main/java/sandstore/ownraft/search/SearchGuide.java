@@ -2,7 +2,6 @@
 package sandstore.ownraft.search;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -82,7 +81,7 @@ final class SearchGuide {
   Optional<Simulation> differingRun(Random random) {
     return byRule.isEmpty()
         ? Optional.empty()
-        : Iterables.get(byRule.values(), random.nextInt(byRule.size())).pick(random);
+        : List.copyOf(byRule.values()).get(random.nextInt(byRule.size())).pick(random);
   }
 
   /** Drops all runs and counts, but no warning. */

@@ -209,6 +209,11 @@ public final class Simulation {
     }
   }
 
+  /** The run must have a step. */
+  Played lastStep() {
+    return steps.get(steps.size() - 1);
+  }
+
   /** Null if the node has taken no step. */
   @Nullable ObservedStep lastStepOf(String node) {
     return lastSteps.get(node);
