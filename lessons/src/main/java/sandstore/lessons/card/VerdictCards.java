@@ -16,6 +16,8 @@ public final class VerdictCards {
   private VerdictCards() {}
 
   /**
+   * The verdict for one learner.
+   *
    * @param answer the learner's letter; empty if the question was skipped
    * @param evidence one sentence in Markdown, or empty
    */
@@ -49,6 +51,8 @@ public final class VerdictCards {
   }
 
   /**
+   * The verdict for a class.
+   *
    * @param answer the letter that the class or the teacher chose; empty if the teacher only
    *     revealed the answer
    * @param votes by letter; empty if the class did not vote

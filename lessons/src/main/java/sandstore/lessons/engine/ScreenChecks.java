@@ -33,7 +33,6 @@ import sandstore.lessons.work.StoredPasses;
 final class ScreenChecks {
   private final Lab lab;
   private final Lesson lesson;
-  private final LessonFolder folder;
 
   private final LessonVerdicts verdicts;
 
@@ -80,7 +79,7 @@ final class ScreenChecks {
       boolean savesWork,
       GivenHints hints) {
     this.hints = hints;
-    this.folder = folder;
+
     this.lab = folder.lab();
     this.lesson = folder.lesson();
     this.progress = progress;

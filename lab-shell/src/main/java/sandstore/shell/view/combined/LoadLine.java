@@ -4,6 +4,7 @@ package sandstore.shell.view.combined;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.LoadMeasured;
@@ -32,7 +33,8 @@ final class LoadLine {
     List<LabEvent> events = MEASURED.read(moment, List::copyOf);
     boolean running =
         !events.isEmpty()
-            && moment.ageMillis(Iterables.getLast(events).receivedNanos()) < STALE_MILLIS;
+            && moment.ageMillis(Objects.requireNonNull(Iterables.getLast(events)).receivedNanos())
+                < STALE_MILLIS;
     seconds =
         running ? events.stream().map(at -> at.event().getLoadMeasured()).toList() : List.of();
   }
@@ -45,7 +47,7 @@ final class LoadLine {
     if (seconds.isEmpty()) {
       return;
     }
-    LoadMeasured now = Iterables.getLast(seconds);
+    LoadMeasured now = seconds.get(seconds.size() - 1);
     int x =
         line.text(
             1,

@@ -6,7 +6,6 @@ import sandstore.lessons.course.CourseMap;
 import sandstore.lessons.course.CourseMap.Item;
 import sandstore.lessons.course.CourseMap.Section;
 import sandstore.shell.view.KeyPress;
-import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.ClickTarget;
 import sandstore.shell.view.draw.Ink;
@@ -147,7 +146,7 @@ public record CourseScreen(CourseMap map) {
         row.width() - item.progress().length() - 6,
         selected ? Ink.CURSOR : Ink.PLAIN);
     row.textTo(row.width() - 1, 0, item.progress(), selected ? Ink.CURSOR : Ink.DIM);
-    row.onClick(selected ? KeyPress.of(Key.ENTER) : new Select(item));
+    row.onClick(selected ? KeyPress.of(KeyPress.Key.ENTER) : new Select(item));
   }
 
   private void drawBottom(Canvas pane) {
@@ -165,10 +164,10 @@ public record CourseScreen(CourseMap map) {
             4,
             "Enter",
             item.state() == CourseMap.State.BEGUN ? "continue" : "start",
-            KeyPress.of(Key.ENTER));
-    x = pane.button(x + 3, 4, "↑↓", "choose", KeyPress.of(Key.DOWN));
-    x = pane.button(x + 3, 4, "←→", "section", KeyPress.of(Key.RIGHT));
-    pane.button(x + 3, 4, "Esc", "leave", KeyPress.of(Key.ESCAPE));
+            KeyPress.of(KeyPress.Key.ENTER));
+    x = pane.button(x + 3, 4, "↑↓", "choose", KeyPress.of(KeyPress.Key.DOWN));
+    x = pane.button(x + 3, 4, "←→", "section", KeyPress.of(KeyPress.Key.RIGHT));
+    pane.button(x + 3, 4, "Esc", "leave", KeyPress.of(KeyPress.Key.ESCAPE));
   }
 
   private static Ink ink(Item item) {

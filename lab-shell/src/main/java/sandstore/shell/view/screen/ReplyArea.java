@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.screen;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +88,7 @@ public final class ReplyArea {
       return;
     }
     List<Object> key = List.of(card.title(), card.number());
-    ReplyBlock last = Iterables.getLast(blocks);
+    ReplyBlock last = blocks.get(blocks.size() - 1);
     if (last.lines.isEmpty() && ofCards.containsKey(key)) {
       turns += 2; // the replies of other cards would mislead
       open("");
@@ -125,7 +124,7 @@ public final class ReplyArea {
     if (!running && !fresh) {
       open("");
     }
-    ReplyBlock last = Iterables.getLast(blocks);
+    ReplyBlock last = blocks.get(blocks.size() - 1);
     last.lines.addAll(lines);
     last.lines.subList(0, Math.max(0, last.lines.size() - MAX_LINES)).clear();
     last.columns = 0;
@@ -152,7 +151,7 @@ public final class ReplyArea {
     if (!fresh) {
       return 0;
     }
-    ReplyBlock last = Iterables.getLast(blocks);
+    ReplyBlock last = blocks.get(blocks.size() - 1);
     return last.rows(columns).size() - (last.command.isEmpty() ? 0 : 1);
   }
 
