@@ -40,7 +40,10 @@ final class CourseWordingTest {
     return pattern.matcher(text).results().map(MatchResult::group).toList();
   }
 
-  /** The first lesson also teaches the prompt's suggestions, so it may repeat a line. */
+  /**
+   * The first lesson also teaches the prompt's suggestions, so it may repeat a line. {@code heal
+   * holds} may be repeated, because {@code heal} alone would also reset the unsafe switches.
+   */
   @Test
   void aTaskGivesALineOnlyIfTheLineHasANewCommandOrOption() {
     Set<String> given = new HashSet<>();
@@ -55,6 +58,7 @@ final class CourseWordingTest {
                 line ->
                     line.contains(" ")
                         && !line.startsWith("help ")
+                        && !line.equals("heal holds")
                         && commands.contains(line.substring(0, line.indexOf(' '))))
             .forEach(
                 line -> {
