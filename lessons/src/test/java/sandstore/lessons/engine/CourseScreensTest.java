@@ -4,8 +4,11 @@ package sandstore.lessons.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lessons.script.Lesson;
@@ -37,6 +40,33 @@ class CourseScreensTest {
         }
       }
     }
+  }
+
+  /**
+   * After a task that ends its screen, one {@code next} begins the next screen. With text after the
+   * task, it takes two. Scripts rely on that count.
+   */
+  @Test
+  void theSameScreensEndWithATaskAsInTheRelease() throws IOException {
+    assertThat(LessonCatalog.lessons())
+        .map(lesson -> lesson.id() + " " + screensThatEndWithATask(lesson))
+        .containsAll(
+            Files.readAllLines(Path.of("src/test/resources/released/task-endings-1037146e.txt")));
+  }
+
+  /**
+   * Numbers from 1. A lesson always pauses after each of its last two screens, so they are left
+   * out.
+   */
+  private static List<Integer> screensThatEndWithATask(Lesson lesson) {
+    return IntStream.rangeClosed(1, lesson.screens().size() - 2)
+        .filter(
+            number ->
+                Iterables.getLast(lesson.screens().get(number - 1).parts())
+                        instanceof ScreenPart.Task task
+                    && task.byLearner())
+        .boxed()
+        .toList();
   }
 
   @Test

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.CommandCatalog;
+import sandstore.lab.glossary.Glossary;
+import sandstore.lab.glossary.Term;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
@@ -25,10 +27,12 @@ import sandstore.lessons.script.ScreenPart;
 /** What each lesson gives away, teaches, and says at its end. */
 final class CourseWordingTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+  private static final Pattern MAJORITY_ALONE =
+      Pattern.compile("(?i)committed (when|once|if|means that) a majority[^.]*");
   private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
   private static final Pattern NEW_PART =
       Pattern.compile(
-          "(?<=^|; )((member|unsafe|heal) [a-z]+\\b|[a-z3]+)|--[a-z-]+|&|(?<=\\d )fsync");
+          "(?<=^|; )((member|unsafe|heal) [a-z]+\\b|[a-z3]+)|--[a-z-]+|&|\\.N|(?<=\\d )fsync");
 
   private final List<String> commands = CommandCatalog.load().names();
   private final List<Lesson> course =
@@ -40,15 +44,23 @@ final class CourseWordingTest {
     return pattern.matcher(text).results().map(MatchResult::group).toList();
   }
 
-  /**
-   * The first lesson also teaches the prompt's suggestions, so it may repeat a line. {@code heal
-   * holds} may be repeated, because {@code heal} alone would also reset the unsafe switches.
-   */
+  /** After the first steps, a learner can choose any path of the course. */
   @Test
   void aTaskGivesALineOnlyIfTheLineHasANewCommandOrOption() {
+    List<CoursePath> paths = CoursePath.of(LessonCatalog.lessons());
+    for (CoursePath path : Iterables.skip(paths, 1)) {
+      assertThat(repeatedLines(Iterables.concat(paths.get(0).lessons(), path.lessons()))).isEmpty();
+    }
+  }
+
+  /**
+   * The first lesson also teaches the prompt's suggestions, so it may repeat a line. {@code heal
+   * holds} may be repeated, because {@code heal} alone also resets the unsafe switches.
+   */
+  private List<String> repeatedLines(Iterable<Lesson> lessons) {
     Set<String> given = new HashSet<>();
     List<String> repeated = new ArrayList<>();
-    for (Lesson lesson : course) {
+    for (Lesson lesson : lessons) {
       for (ScreenPart.Task task : lesson.tasks().toList()) {
         Stream.concat(
                 CODE.matcher(task.text()).results().map(code -> code.group(1)),
@@ -68,7 +80,18 @@ final class CourseWordingTest {
                 });
       }
     }
-    assertThat(repeated).isEmpty();
+    return repeated;
+  }
+
+  /** The lesson majority-copy shows that a majority of copies alone commits nothing. */
+  @Test
+  void noTextDefinesCommittedByAMajorityAlone() {
+    Stream<String> texts =
+        Stream.concat(
+            LessonCatalog.graded().stream().map(Lesson::source),
+            Glossary.TERMS.stream().map(Term::meaning));
+    assertThat(texts.flatMap(text -> all(MAJORITY_ALONE, text.replaceAll("[*\\s]+", " ")).stream()))
+        .isEmpty();
   }
 
   @Test
