@@ -3,8 +3,8 @@
 /**
  * The user interfaces of the lab. The program {@code lab} starts in {@link sandstore.shell.Main}.
  *
- * <p>There are three user interfaces: the prompt, scripts and live views. All of them run commands
- * through a {@link sandstore.lab.LabSession}, so they show the same state. None imports another.
+ * <p>They are the prompt, scripts, live views, the web page and MCP. All of them run commands
+ * through a {@link sandstore.lab.LabSession}, so they show the same state.
  *
  * <p>This package chooses one: the prompt ({@link sandstore.shell.line}) if there is a terminal,
  * else a {@link sandstore.shell.Script} with commands from {@code -c}, a file, or standard input.

@@ -20,8 +20,10 @@
  *   <li>{@code action}: what keys and clicks can do, here and on the web page
  *   <li>{@code combined}: the first view, which uses the rows of the other views
  *   <li>{@code screen}: bars, help, and a lesson around a view
+ *   <li>{@code course}: the course map
  *   <li>{@code terminal}: the loop on a real terminal
- *   <li>{@code command}, {@code bench}: commands and measurements
+ *   <li>{@code ownraft}: the failed runs and the puzzles of a learner's Raft
+ *   <li>{@code command}: commands
  * </ul>
  */
 @NullMarked

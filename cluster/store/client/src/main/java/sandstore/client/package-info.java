@@ -26,9 +26,8 @@
  * download uses {@link FileDownload}, {@link ReplicaReader} and {@link ChunkDownload}. Both run in
  * a {@link TransferWindow}, which owns the buffers and so bounds the memory.
  *
- * <p><b>Left out.</b> There is no cache, because it could be stale. The client does not prefer the
- * nearest replica, because on one machine all are equally near. Closing a client does not close its
- * session; the session expires.
+ * <p><b>Left out.</b> There is no cache, because it could be stale. Closing a client does not close
+ * its session; the session expires.
  */
 @NullMarked
 package sandstore.client;

@@ -10,7 +10,7 @@ import java.util.List;
 public final class NodeFlags {
   private static final List<String> ALWAYS =
       List.of(
-          // Only the first compiler. The second one makes code twice as fast, but with several
+          // Only the first compiler. The second one makes code faster, but with several
           // nodes on few processors it compiles for minutes, and until then the code is slower.
           // With the first compiler alone a start takes 7 % less time. After half a minute of
           // load, creates, stats and puts are 2, 2 and 1.1 times as fast.
@@ -66,7 +66,7 @@ public final class NodeFlags {
    * @param java feature release, e.g. 17
    * @param jar one jar with the whole class path, made by the launcher; or empty. The JVM's own
    *     loader reads it. That is faster than the loader for applications, which is written in Java
-   *     and verifies each class: a start of five nodes takes 1.15 times as long with that one.
+   *     and verifies each class: nodes start more slowly with that one.
    * @param archive archive of loaded classes of a node, made by the build; or empty. The JVM
    *     silently ignores an old one.
    */
