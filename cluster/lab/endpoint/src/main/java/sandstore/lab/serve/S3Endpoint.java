@@ -3,6 +3,7 @@ package sandstore.lab.serve;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import sandstore.proto.RequestServed;
 
@@ -19,6 +20,12 @@ public final class S3Endpoint {
     int unanswered();
   }
 
+  /** The service behind {@link S3Endpoint#start}, which {@code sandstore-serve} provides. */
+  public interface Starter {
+    /** Does what {@link S3Endpoint#start} describes. */
+    S3Endpoint start(AutoCloseable lab);
+  }
+
   private final URI uri;
   private final String accessKey;
   private final String secretKey;
@@ -30,6 +37,25 @@ public final class S3Endpoint {
     this.accessKey = accessKey;
     this.secretKey = secretKey;
     this.requests = requests;
+  }
+
+  /**
+   * Serves S3 on a free port of loopback, unless the lab already serves. Throws the lab's {@code
+   * UsageException} if the server cannot start.
+   *
+   * @param lab a {@code sandstore.lab.Lab} in this process. The signature avoids that type, because
+   *     the class path of a JUnit test lacks it.
+   * @throws IllegalArgumentException if the argument is not a lab
+   * @throws IllegalStateException if {@code sandstore-serve} is not on the class path
+   */
+  public static S3Endpoint start(AutoCloseable lab) {
+    return ServiceLoader.load(Starter.class, S3Endpoint.class.getClassLoader())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "no server was started: sandstore-serve is not on the class path"))
+        .start(lab);
   }
 
   public URI uri() {
