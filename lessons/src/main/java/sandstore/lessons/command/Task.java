@@ -6,8 +6,8 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.course.Review;
 import sandstore.lessons.engine.LessonSession;
+import sandstore.lessons.review.Review;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)

@@ -21,6 +21,7 @@ import sandstore.lessons.engine.PuzzleText;
 import sandstore.lessons.exercise.Exercise;
 import sandstore.lessons.ownraft.RaftExercise;
 import sandstore.lessons.ownraft.RaftFolder;
+import sandstore.lessons.review.MissedPrediction;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;

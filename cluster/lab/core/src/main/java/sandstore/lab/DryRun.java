@@ -27,7 +27,7 @@ record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Acce
   private Optional<CommandLine> parse(Statement statement) {
     Optional<CommandLine> found = catalog.find(statement.name());
     try {
-      found.ifPresent(parser -> LineRunner.parseArguments(parser, statement));
+      found.ifPresent(parser -> StatementArguments.parse(parser, statement));
       return found;
     } catch (ParameterException e) {
       return Optional.empty();

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import sandstore.lab.cluster.Cluster;
@@ -132,7 +131,7 @@ final class LineRunner {
         statement,
         source,
         context -> {
-          parseArguments(parser, statement);
+          StatementArguments.parse(parser, statement);
           requirePermission(parser, statement, source);
           ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
           requireClock(use, statement, source);
@@ -225,7 +224,7 @@ final class LineRunner {
 
   private CommandResult attempt(
       CommandLine parser, Statement statement, CommandSource source, Action action) {
-    List<String> typed = arguments(statement).map(Word::typed).toList();
+    List<String> typed = StatementArguments.of(statement).map(Word::typed).toList();
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     CompletedChanges changes = new CompletedChanges();
     try {
@@ -257,7 +256,7 @@ final class LineRunner {
       return Optional.of(unknownCommand(statement));
     }
     try {
-      parseArguments(found.get(), statement);
+      StatementArguments.parse(found.get(), statement);
       return Optional.empty();
     } catch (ParameterException e) {
       return Optional.of(
@@ -265,20 +264,12 @@ final class LineRunner {
     }
   }
 
-  static void parseArguments(CommandLine parser, Statement statement) {
-    parser.parseArgs(arguments(statement).map(Word::text).toArray(String[]::new));
-  }
-
-  private static Stream<Word> arguments(Statement statement) {
-    return statement.arguments().stream().filter(word -> !word.asksForJson());
-  }
-
   /** Reports a word with a typographic dash as an unknown option, which is the likely mistake. */
   private ParameterException clarify(Statement statement, ParameterException first) {
     Statement ascii = CopiedCommand.withAllOptions(statement);
     if (!ascii.equals(statement)) {
       try {
-        catalog.find(statement.name()).ifPresent(c -> parseArguments(c, ascii));
+        catalog.find(statement.name()).ifPresent(c -> StatementArguments.parse(c, ascii));
       } catch (CommandLine.UnmatchedArgumentException e) {
         return e.isUnknownOption() ? e : first;
       } catch (ParameterException e) {

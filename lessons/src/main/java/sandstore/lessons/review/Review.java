@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.lessons.course;
+package sandstore.lessons.review;
 
 import java.io.IOException;
 import java.util.List;
@@ -50,26 +50,29 @@ public final class Review implements SessionExtension {
     lab.extension().setQuiz(this);
     show(context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("next"));
     if (!context.showsCards()) {
-      next(context);
+      ask(context);
     }
   }
 
+  private void ask(CommandContext context) {
+    List<Card.Option> options =
+        question().choices().entrySet().stream()
+            .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
+            .toList();
+    show(
+        context, builder(Card.Kind.QUESTION).text(question().text()).choices(options).back("back"));
+  }
+
   /** Shows the next card. An open question stays for a later review. */
-  public synchronized void next(CommandContext context) {
+  public synchronized void next(CommandContext context) throws InterruptedException {
     if (card.kind() == Card.Kind.TEXT) {
-      List<Card.Option> choices =
-          question().choices().entrySet().stream()
-              .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
-              .toList();
-      show(
-          context,
-          builder(Card.Kind.QUESTION).text(question().text()).choices(choices).back("back"));
+      ask(context);
     } else if (index + 1 < missed.size()) {
       index++;
       showSituation(context);
     } else {
       close();
-      new CourseCommand().run(context);
+      context.propagateFailure(context.run("course", context::reply));
     }
   }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.lessons.course;
+package sandstore.lessons.review;
 
 import java.util.List;
 import java.util.Set;
@@ -21,13 +21,13 @@ import sandstore.lessons.script.ScreenPart;
  * @param lesson with neutral phrases in place of the values of a run
  * @param graded the first answer, and what the cluster did in that run
  */
-record MissedPrediction(
+public record MissedPrediction(
     Lesson lesson, ScreenPart.Question question, LearnerProgress.Prediction graded) {
   /**
    * Those that no review has settled, oldest first. {@code finished} is from {@link
    * PracticeProgress}.
    */
-  static List<MissedPrediction> open(LearnerProgress progress, Set<String> finished) {
+  public static List<MissedPrediction> open(LearnerProgress progress, Set<String> finished) {
     return progress.predictions().stream()
         .filter(graded -> !graded.right())
         .flatMap(MissedPrediction::find)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.lessons.course;
+package sandstore.lessons.review;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
