@@ -20,7 +20,7 @@
 
 # The script `lab` has set these.
 : "${root:?}" "${home:?}" "${packaged:?}" "${java:?}" "${jdk?}" "${version:?}" "${major:?}" "${options:?}" "${main:?}"
-: "${jar?}" "${archive=}" "${nodes=}" "${archiving:?}"
+: "${jar?}" "${archive=}" "${nodes=}" "${archiving:?}" "${proc:?}"
 log=$home/build.log
 lock=$home/lock
 
@@ -113,9 +113,9 @@ interrupted() {
 # Prints the id, the start time and the host of a process; nothing if it has ended. An id alone could
 # belong to another process by now.
 name_process() {
-  kill -0 "$1" 2>/dev/null || [ -d "/proc/$1" ] || ps -p "$1" >/dev/null 2>&1 || return 0
-  if [ -r "/proc/$1/stat" ]; then
-    started=$(sed 's/.*) //' "/proc/$1/stat" | awk '$1 != "Z" { print $20 }')
+  kill -0 "$1" 2>/dev/null || [ -d "$proc/$1" ] || ps -p "$1" >/dev/null 2>&1 || return 0
+  if [ -r "$proc/$1/stat" ]; then
+    started=$(sed 's/.*) //' "$proc/$1/stat" | awk '$1 != "Z" { print $20 }')
     [ -n "$started" ] || return 0
   else
     started=$(ps -o lstart= -p "$1" 2>/dev/null | tr -d ' ')
@@ -153,8 +153,8 @@ take_lock() {
 
 # Prints the command lines of all processes; fails if the system does not show them.
 command_lines() {
-  if [ -r /proc/self/cmdline ]; then
-    cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' '
+  if [ -r "$proc/self/cmdline" ]; then
+    cat "$proc"/[0-9]*/cmdline 2>/dev/null | tr '\0' ' '
   else
     ps -A -ww -o args= 2>/dev/null
   fi

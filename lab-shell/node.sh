@@ -31,6 +31,8 @@ lab=$1
 shift
 main=sandstore.node.standalone.StandaloneMain
 
+proc=/proc${LAB_PORTABLE:+/none} # LAB_PORTABLE forces the fallbacks for macOS
+
 refuse() { printf 'lab: %s\n' "$*" >&2; exit 2; }
 tick() { sleep 0.05 2>/dev/null || sleep 1; }
 
@@ -38,8 +40,8 @@ tick() { sleep 0.05 2>/dev/null || sleep 1; }
 # alone could belong to another process by now.
 runs() {
   id=$(cat "$run/$1" 2>/dev/null) || return 1
-  if [ -d /proc/self ]; then
-    line=$({ tr '\0' ' ' <"/proc/$id/cmdline"; } 2>/dev/null)
+  if [ -d "$proc/self" ]; then
+    line=$({ tr '\0' ' ' <"$proc/$id/cmdline"; } 2>/dev/null)
   else
     line="$(ps -ww -o args= -p "$id" 2>/dev/null) "
   fi
@@ -52,12 +54,12 @@ from_elsewhere() { [ -s "$run/folder" ] && [ "$(cat "$run/folder")" != "$folder"
 # Succeeds if the loop with this id belongs to this folder. A loop keeps its folder open as file 9.
 # That of an older version does not, and has the folder as its fourth word.
 loop_is_here() {
-  [ -d /proc/self ] || { ! from_elsewhere; return; }
+  [ -d "$proc/self" ] || { ! from_elsewhere; return; }
   [ "$folder" = "$(
     exec 2>/dev/null
-    cd -P "/proc/$id/fd/9" || {
-      cd "/proc/$id/cwd" || cd / || exit
-      cd -P -- "$(tr '\0' '\n' <"/proc/$id/cmdline" | sed -n 4p)" || exit
+    cd -P "$proc/$id/fd/9" || {
+      cd "$proc/$id/cwd" || cd / || exit
+      cd -P -- "$(tr '\0' '\n' <"$proc/$id/cmdline" | sed -n 4p)" || exit
     }
     pwd
   )" ]
@@ -207,7 +209,7 @@ launch_loop() {
   [ ! -e "$run/managed" ] || refuse "the node's platform has stopped it, and must start it"
   if has_own_options; then set -- --cluster "$cluster" --name "$name"; fi
   output=$(mktemp) || refuse "cannot write a temporary file"
-  if command -v setsid >/dev/null; then detach='setsid'; else detach='nohup'; fi
+  if [ -z "${LAB_PORTABLE:-}" ] && command -v setsid >/dev/null; then detach='setsid'; else detach='nohup'; fi
   $detach sh "$0" "$lab" "$folder" "$@" </dev/null >/dev/null 2>"$output" &
   launched=$!
   until { enter_folder && jvm_runs; } || ! kill -0 $launched 2>/dev/null; do tick; done

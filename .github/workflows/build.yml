@@ -26,6 +26,11 @@ jobs:
           java-version: 17
           cache: maven
       - run: mvn --batch-mode test
+      # Linux takes the fallbacks that macOS must find by itself.
+      - run: .ci/check-readme
+        env:
+          LAB_ARCHIVES: now
+          LAB_PORTABLE: ${{ runner.os == 'Linux' && '1' || '' }}
 
   all-checks:
     runs-on: ubuntu-latest

@@ -3,9 +3,6 @@ package sandstore.shell.run;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,14 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import sandstore.lab.process.ProcessTable;
 import sandstore.lab.process.Watchdog;
 
 /**
  * The user's program, and all processes that it starts. Not thread-safe.
  *
  * <p>The program stays in the terminal's process group, so it can read keys and gets Ctrl-C itself.
- * A child can outlive its parent, so children are recorded while they run. On Linux, a variable in
- * their environment also finds those that have detached between two checks.
+ * A child can outlive its parent, so children are recorded while they run. A variable in their
+ * environment also finds those that have detached between two checks.
  */
 final class TestedProgram implements AutoCloseable {
   private static final String MARKER = "SANDSTORE_LAB_RUN";
@@ -105,8 +103,7 @@ final class TestedProgram implements AutoCloseable {
       }
     }
     for (ProcessHandle child : List.copyOf(running)) {
-      // Java counts a zombie as alive, and a container may never collect it.
-      if (!child.isAlive() || procFile(child, "status").contains("State:\tZ")) {
+      if (ProcessTable.hasEnded(child)) {
         running.remove(child);
         watchdog.forget(child.pid());
       }
@@ -114,20 +111,7 @@ final class TestedProgram implements AutoCloseable {
   }
 
   private Stream<ProcessHandle> marked() {
-    return ProcessHandle.allProcesses()
-        .filter(other -> procFile(other, "environ").contains(MARKER + "=" + id));
-  }
-
-  /**
-   * Empty on other systems than Linux, and for a process that has ended or belongs to another user.
-   */
-  private static String procFile(ProcessHandle process, String name) {
-    try {
-      return Files.readString(
-          Path.of("/proc", Long.toString(process.pid()), name), StandardCharsets.ISO_8859_1);
-    } catch (IOException unreadable) {
-      return "";
-    }
+    return ProcessTable.withVariable(MARKER + "=" + id);
   }
 
   /** Kills what still runs. */

@@ -18,6 +18,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.proto.ClockChanged;
 import sandstore.proto.Event;
 import sandstore.proto.FileRenamed;
+import sandstore.wire.ProcFiles;
 
 /**
  * Removes from events what must not leave this machine: keys, local paths, addresses, and the names
@@ -71,7 +72,7 @@ public final class EventRedactor {
 
   private static String hostName() {
     try {
-      Path linux = Path.of("/proc/sys/kernel/hostname"); // needs no name server
+      Path linux = ProcFiles.path("sys/kernel/hostname"); // needs no name server
       return Files.exists(linux)
           ? Files.readAllLines(linux).get(0)
           : InetAddress.getLocalHost().getHostName();

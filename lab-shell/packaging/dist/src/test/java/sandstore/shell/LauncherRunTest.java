@@ -93,9 +93,9 @@ final class LauncherRunTest {
         "sh",
         "-c",
         """
-        (setsid sleep 600 & echo $! >child)
+        ($(command -v setsid) sleep 600 & echo $! >child)
         curl -s --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 -u $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY -T f.lab $AWS_ENDPOINT_URL/shop/order &
-        "$LAB" attach -c 'wait held.size() == 1 within 60s'
+        "$LAB" attach -c 'wait held.size() == 1 within 60s' && kill -0 $(cat child)
         """);
     assertThat(lab.waitFor()).as(read("err")).isZero();
     assertThat(read("err"))

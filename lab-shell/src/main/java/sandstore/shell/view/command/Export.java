@@ -109,6 +109,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     if (ModuleLayer.boot().findModule("java.desktop").isEmpty()) { // as in the container image
       throw new UsageException("this Java cannot draw a .png", "use .svg");
     }
+    System.setProperty("java.awt.headless", "true"); // no Dock icon on macOS, and no X server
     Font font = new Font("DejaVu Sans Mono", Font.PLAIN, FONT_SIZE);
     FontMetrics metrics =
         new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics().getFontMetrics(font);

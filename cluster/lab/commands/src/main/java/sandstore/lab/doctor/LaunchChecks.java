@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import sandstore.lab.process.JavaOptions;
+import sandstore.wire.ProcFiles;
 
 /** Finds what is unusual about the way in which the lab starts, and says what the lab does then. */
 final class LaunchChecks {
@@ -76,7 +77,7 @@ final class LaunchChecks {
     }
     String found = "there is no ps that takes -p, as with BusyBox";
     return Optional.of(
-        Files.exists(Path.of("/proc/self/stat"))
+        ProcFiles.available()
             ? CheckFinding.ok("processes", found + "; the lab reads /proc")
             : CheckFinding.warn(
                 "processes", found, "install procps, or paused nodes can outlive a killed lab"));

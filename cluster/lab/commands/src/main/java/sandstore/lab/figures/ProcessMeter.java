@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import sandstore.lab.process.ProcessTable;
+import sandstore.wire.ProcFiles;
 
 /** Reads the memory and processor time of a process from the operating system. */
 public final class ProcessMeter {
@@ -14,7 +16,7 @@ public final class ProcessMeter {
 
   /** Resident memory in MiB: {@code VmRSS} on Linux, {@code ps} elsewhere. */
   public static double residentMiB(long pid) throws IOException, InterruptedException {
-    Path status = Path.of("/proc", Long.toString(pid), "status");
+    Path status = ProcFiles.path(pid, "status");
     if (Files.exists(status)) {
       return number(status, "VmRSS:") / 1024;
     }
@@ -38,7 +40,7 @@ public final class ProcessMeter {
    * system does not report it.
    */
   private static double proportionalMiB(long pid) throws IOException, InterruptedException {
-    Path rollup = Path.of("/proc", Long.toString(pid), "smaps_rollup");
+    Path rollup = ProcFiles.path(pid, "smaps_rollup");
     return Files.exists(rollup) ? number(rollup, "Pss:") / 1024 : residentMiB(pid);
   }
 
@@ -46,7 +48,7 @@ public final class ProcessMeter {
    * How often the live threads of a process have gone to sleep; NaN on systems other than Linux.
    */
   public static double threadSwitches(long pid) {
-    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+    try (Stream<Path> threads = Files.list(ProcFiles.path(pid, "task"))) {
       return threads
           .mapToDouble(thread -> number(thread.resolve("status"), "voluntary_ctxt_switches:"))
           .filter(Double::isFinite)
@@ -73,7 +75,7 @@ public final class ProcessMeter {
 
   /** Processor seconds of the live compiler threads of a JVM; 0 on systems other than Linux. */
   public static double compilerSeconds(long pid) {
-    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+    try (Stream<Path> threads = Files.list(ProcFiles.path(pid, "task"))) {
       return threads.mapToLong(ProcessMeter::compilerNanos).sum() / 1e9;
     } catch (IOException unknown) {
       return 0;
@@ -99,9 +101,6 @@ public final class ProcessMeter {
 
   /** Processor seconds of a process, user and system; NaN if it has ended. */
   public static double cpuSeconds(long pid) {
-    return ProcessHandle.of(pid)
-        .flatMap(p -> p.info().totalCpuDuration())
-        .map(time -> time.toNanos() / 1e9)
-        .orElse(Double.NaN);
+    return ProcessTable.cpuTime(List.of(pid)).map(time -> time.toNanos() / 1e9).orElse(Double.NaN);
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 public final class DetachedCommand {
   /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
   private static final String SCRIPT =
-      "trap '' INT QUIT HUP TSTP %s; command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
+      "trap '' INT QUIT HUP TSTP %s; [ -z \"$LAB_PORTABLE\" ] &&"
+          + " command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
 
   private DetachedCommand() {}
 

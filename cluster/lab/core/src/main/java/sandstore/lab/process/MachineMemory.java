@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sandstore.wire.ProcFiles;
 
 /**
  * The memory that new processes can use, as Linux reports it. In a container, {@code /proc/meminfo}
@@ -37,7 +38,9 @@ public record MachineMemory(OptionalLong availableBytes, Optional<Limit> limit) 
 
   /** Reads the present values. */
   public static MachineMemory read() {
-    return read(Path.of("/"));
+    return ProcFiles.available()
+        ? read(Path.of("/"))
+        : new MachineMemory(OptionalLong.empty(), Optional.empty());
   }
 
   /**

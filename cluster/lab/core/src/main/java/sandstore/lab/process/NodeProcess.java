@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 import sandstore.wire.NodeId;
+import sandstore.wire.ProcFiles;
 import sandstore.wire.transport.DaemonThreads;
 
 /** One process of a node, from its start to its end. */
@@ -155,7 +156,7 @@ public final class NodeProcess implements NodeHandle {
   /** False on a system without {@code /proc}. */
   private boolean isSeenStopped() {
     try {
-      return Files.readString(Path.of("/proc/" + pid() + "/stat")).contains(") T ");
+      return Files.readString(ProcFiles.path(pid(), "stat")).contains(") T ");
     } catch (IOException e) {
       return false;
     }

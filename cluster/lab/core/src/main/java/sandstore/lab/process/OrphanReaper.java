@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import sandstore.wire.ProcFiles;
 
 /**
  * Records the running node processes in a file, and kills those that an earlier lab left.
@@ -62,7 +63,7 @@ public final class OrphanReaper {
   /** The file of an older lab has no identity. Then the process must run in this home. */
   private boolean runsInHome(ProcessHandle process) {
     try {
-      return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd/.."), home.root());
+      return Files.isSameFile(ProcFiles.path(process.pid(), "cwd/.."), home.root());
     } catch (IOException withoutProc) {
       return process.info().commandLine().orElse("").contains(" " + home.root().resolve("node"));
     }

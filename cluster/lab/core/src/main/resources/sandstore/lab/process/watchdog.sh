@@ -5,11 +5,12 @@
 # killed. SIGKILL ends stopped processes too.
 
 trap '' INT QUIT HUP TERM TSTP
+proc=/proc${LAB_PORTABLE:+/none} # LAB_PORTABLE forces the fallbacks for macOS
 
 # When a process started, in whatever form this system says it; empty if there is none.
 started() {
-  if [ -r "/proc/$1/stat" ]; then
-    read -r stat 2>/dev/null <"/proc/$1/stat" || return 0
+  if [ -r "$proc/$1/stat" ]; then
+    read -r stat 2>/dev/null <"$proc/$1/stat" || return 0
     # the second field is a name in parentheses, which may hold blanks: count after it
     set -- ${stat##*) }
     echo "${20}"

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.NodeId;
+import sandstore.wire.ProcFiles;
 
 /** Real processes: a small Java program stands where a node would. */
 @Tag("slow")
@@ -253,7 +254,9 @@ class NodeSpawnerTest {
 
   @Test
   void aPausedNodeIsOutsideTheLabsGroupAndIsStoppedAgainAfterSigcont() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "needs setsid and /proc");
+    assumeTrue(
+        ProcFiles.available() && Files.exists(Path.of("/usr/bin/setsid")),
+        "needs setsid and /proc");
     NodeProcess node = startOne();
     node.listening().join();
     assertThat(stat(node)[2]).as("process group").isEqualTo(Long.toString(node.pid()));

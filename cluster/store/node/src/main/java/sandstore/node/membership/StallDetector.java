@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.wire.ProcFiles;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
@@ -20,7 +21,7 @@ import sandstore.wire.transport.PeriodicTask;
  */
 @RealTime("a stall is a fault of the machine")
 public final class StallDetector {
-  private static final Path SCHEDULER_STATISTICS = Path.of("/proc/thread-self/schedstat");
+  private static final Path SCHEDULER_STATISTICS = ProcFiles.path("thread-self/schedstat");
 
   /** The run-queue time is read again after this many ticks, so that old waits do not count. */
   private static final int TICKS_PER_SAMPLE = 16;

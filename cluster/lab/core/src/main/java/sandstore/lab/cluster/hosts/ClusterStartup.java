@@ -13,6 +13,7 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.health.Problems;
 import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
+import sandstore.lab.process.ProcessTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -242,11 +243,12 @@ public final class ClusterStartup {
 
   /** The processor time of the nodes that have not reported their state. */
   private static Duration startingCpuTime(ClusterView view) {
-    return view.nodes().values().stream()
-        .filter(node -> !hasReported(node))
-        .flatMap(
-            node -> ProcessHandle.of(node.pid()).flatMap(p -> p.info().totalCpuDuration()).stream())
-        .reduce(Duration.ZERO, Duration::plus);
+    return ProcessTable.cpuTime(
+            view.nodes().values().stream()
+                .filter(node -> !hasReported(node))
+                .map(node -> node.pid())
+                .toList())
+        .orElse(Duration.ZERO);
   }
 
   /**
