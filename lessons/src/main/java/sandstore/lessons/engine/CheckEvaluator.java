@@ -177,8 +177,12 @@ public final class CheckEvaluator {
 
   /** Waits up to a second until the checks have seen the event of this order. */
   synchronized void catchUp(long wanted) throws InterruptedException {
+    catchUp(wanted, Duration.ofSeconds(1));
+  }
+
+  synchronized void catchUp(long wanted, Duration timeout) throws InterruptedException {
     // After a timeout, the caller sees earlier statuses. The checks still get every event.
-    var unused = await(() -> evaluated >= wanted, Duration.ofSeconds(1));
+    var unused = await(() -> evaluated >= wanted, timeout);
   }
 
   /** How many tasks are done and questions answered. */

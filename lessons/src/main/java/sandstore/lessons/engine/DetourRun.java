@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -147,6 +148,9 @@ final class DetourRun {
     HintedLines hints = new HintedLines(session.evaluator(), task, () -> session.nextLine(task));
     String last = "";
     for (int step = 0; ; step++) {
+      // On a busy machine the checks lag, and a stale hint would repeat the last step.
+      lab.cluster().ifPresent(Cluster::settleOwnEvents);
+      session.evaluator().catchUp(lab.view().order(), TIMEOUT);
       String line = hints.await(last);
       if (session.evaluator().done(task.id())) {
         return true;
