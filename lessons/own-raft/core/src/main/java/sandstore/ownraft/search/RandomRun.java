@@ -133,7 +133,7 @@ final class RandomRun {
   /** Some mistakes need a log that is longer than a batch, or an index with two digits. */
   private void propose(String leader) throws InterruptedException {
     boolean burst = random.nextInt(20) == 0 && director.run().node(leader).log().size() < MAX_BURST;
-    for (int left = burst ? 1 + random.nextInt(MAX_BURST) : 1; left > 0; left--) {
+    for (int left = 1 + random.nextInt(burst ? MAX_BURST : 2); left > 0; left--) {
       director.apply(Tactic.PROPOSE, leader, List.of());
     }
   }

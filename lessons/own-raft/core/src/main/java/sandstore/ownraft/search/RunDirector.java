@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.ObservedStep;
 
 /**
@@ -182,7 +184,18 @@ final class RunDirector {
    */
   void play(RaftMove move) throws InterruptedException {
     int before = run.committed().size();
-    guide.play(run, move);
+    boolean rareReply =
+        branches
+            && run.messageOf(move)
+                .filter(
+                    sent ->
+                        sent.name().type() == ProgramMessage.Type.APPEND_REPLY
+                            && guide.isRare(run, sent))
+                .isPresent();
+    Optional<Simulation.Played> step = guide.play(run, move);
+    if (rareReply && step.isPresent()) {
+      tryCommitWithoutSender(step.get().transition());
+    }
     if (!branches || run.committed().size() == before) {
       return;
     }
@@ -230,9 +243,43 @@ final class RunDirector {
     }
   }
 
+  /**
+   * A leader may have learned too much from a reply, in a variable that the lab cannot read. In a
+   * side branch, it counts its copies while one is missing for a majority.
+   */
+  private void tryCommitWithoutSender(Transition step) throws InterruptedException {
+    HostedNode leader = step.after();
+    String sender = Objects.requireNonNull(step.input().message()).from();
+    if (!leader.leads()
+        || leader.state().equals(step.before().state())
+        || run.node(sender).log().equals(leader.log())) {
+      return;
+    }
+    List<String> others = new ArrayList<>(run.names());
+    others.removeAll(List.of(leader.name(), sender));
+    RunDirector branch = new RunDirector(run.fork(), guide, false);
+    branch.apply(Tactic.REPLICATE, leader.name(), others.subList(1, leader.majority() - 1));
+    // The first request of the term confirms few entries, but its reply makes the leader count.
+    for (Simulation.Sent sent : run.network()) {
+      if (sent.name().type() == ProgramMessage.Type.APPEND
+          && sent.message().term() == leader.term()
+          && sent.name().to().equals(others.get(0))) {
+        branch.play(RaftMove.deliver(sent.name()));
+        branch.deliver(ProgramMessage.Type.APPEND_REPLY, others.get(0), leader.name());
+        break;
+      }
+    }
+    adoptIfFailed(branch);
+  }
+
   private void tryDelivery(Simulation.Sent sent) throws InterruptedException {
     RunDirector branch = new RunDirector(run.fork(), guide);
     branch.play(RaftMove.deliver(sent.name()));
+    for (Simulation.Sent reply : branch.run.lastStep().sent()) {
+      if (reply.name().type().isReply() && guide.isRare(branch.run, reply)) {
+        branch.play(RaftMove.deliver(reply.name()));
+      }
+    }
     adoptIfFailed(branch);
   }
 

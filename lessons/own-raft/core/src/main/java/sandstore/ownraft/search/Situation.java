@@ -68,6 +68,9 @@ final class Situation {
       case APPEND -> situation.addAppend(node, message);
       case VOTE_REPLY, APPEND_REPLY -> situation.addReply(run, message, origin);
     }
+    if (message.type() == ProgramMessage.Type.APPEND) {
+      situation.addConflict(run.node(message.from()), node, message);
+    }
     return situation.hash;
   }
 
@@ -114,14 +117,23 @@ final class Situation {
           .flag(replies.votes().contains(reply.from()))
           .flag(replies.confirmed().isEmpty());
     } else if (node.leads() && reply.term() <= node.term()) {
-      List<ProgramEntry> peerLog = run.node(reply.from()).log();
-      int common = ProgramEntry.commonPrefix(peerLog, node.log());
       order(request.lastIndex(), replies.confirmedBy(reply.from()))
           .order(request.lastIndex(), node.log().size())
           .flag(request.lastIndex() > node.committed())
           .flag(node.state().termAt(request.lastIndex()) == node.term())
-          .flag(node.state().end().term() == node.term())
-          .flag(common < peerLog.size());
+          .flag(node.state().end().term() == node.term());
+      addConflict(node, run.node(reply.from()), request);
+    }
+  }
+
+  /** Where a follower's log contradicts that of its leader, if it does. */
+  private void addConflict(HostedNode leader, HostedNode follower, ProgramMessage request) {
+    if (leader.leads() && request.term() == leader.term()) {
+      int common = ProgramEntry.commonPrefix(leader.log(), follower.log());
+      if (common < follower.log().size()) {
+        distance(request.position().index(), common)
+            .flag(leader.state().termAt(common + 1L) == leader.term());
+      }
     }
   }
 
