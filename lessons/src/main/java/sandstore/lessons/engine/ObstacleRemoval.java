@@ -81,8 +81,7 @@ record ObstacleRemoval(LessonPlayer player, LessonCluster cluster) {
 
   /** A script may have left the plan on purpose, so without cards the lesson only warns. */
   private void restore(CommandContext context) throws InterruptedException, IOException {
-    if (context.showsCards()) {
-      new TaskRestore(player, cluster).run(context);
+    if (context.showsCards() && new TaskRestore(player, cluster).attempt(context)) {
       context.note("the lesson has restored the cluster that its next card needs");
       return;
     }

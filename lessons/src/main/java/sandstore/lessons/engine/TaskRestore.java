@@ -58,6 +58,23 @@ record TaskRestore(LessonPlayer player, LessonCluster cluster) {
     }
   }
 
+  /**
+   * Like {@link #run}, but a failure is only reported, and the lesson can continue on the cluster
+   * as it is. Returns whether the state was restored.
+   */
+  boolean attempt(CommandContext context) throws InterruptedException, IOException {
+    cluster.refuseOthersClusters();
+    try {
+      run(context);
+      return true;
+    } catch (UsageException e) {
+      context.note(String.valueOf(e.getMessage()));
+      player.checks().beginAgain(player.position().screen());
+      player.checks().unmute();
+      return false;
+    }
+  }
+
   private boolean restoreInPlace(CommandContext context, LessonPlace target)
       throws InterruptedException {
     Cluster running = player.lab().cluster().orElse(null);

@@ -48,7 +48,9 @@ record TaskSkip(LessonPlayer player, LessonCluster cluster) {
         && play(context, task)) {
       return true;
     }
-    new TaskRestore(player, cluster).run(context);
+    if (!new TaskRestore(player, cluster).attempt(context)) {
+      return false;
+    }
     player.resume(context);
     return play(context, task);
   }

@@ -3,7 +3,10 @@ package sandstore.lessons.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,35 @@ final class SkippedTasksTest {
         }
       }
       assertThat(LessonSession.in(lab).isOver()).as(lab.position()).isTrue();
+    }
+  }
+
+  @Test
+  void skipMovesOnIfNoSolutionWorks() throws IOException {
+    Function<String, String> task =
+        id ->
+            "## "
+                + id
+                + "\n```try id="
+                + id
+                + "\nStore a file.\ncheck stored: files > 0\n```\n```hint for="
+                + id
+                + "\n1. Use put.\n```\n";
+    Function<String, String> solution = id -> "```solution for=" + id + "\ncat /missing\n```\n";
+    Files.writeString(
+        home.resolve("own.md"),
+        "---\nformat: 2\nid: own\ntitle: Own\ntopology: basic\nconcepts: [file]\nsources: [GFS]\n---\n"
+            + task.apply("one")
+            + task.apply("two")
+            + "\n<details>\n\n"
+            + solution.apply("one")
+            + solution.apply("two")
+            + "\n</details>\n");
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      assertThat(new Learner(lab).types("lesson start own.md; skip; skip"))
+          .contains("could not restore")
+          .doesNotContain("has done it");
+      assertThat(LessonSession.in(lab).isOver()).isTrue();
     }
   }
 }
