@@ -52,9 +52,14 @@ public final class ClassReport {
     return all.size();
   }
 
-  /** Number of submissions with remarks. */
+  /** Number of submissions with remarks other than warnings. */
   public long withRemarks() {
-    return all.stream().filter(g -> !remarks(g).isEmpty()).count();
+    return all.stream()
+        .filter(
+            g ->
+                remarks(g).stream()
+                    .anyMatch(remark -> !remark.startsWith(ProgramSubmissions.Grade.WARNING)))
+        .count();
   }
 
   /** For programs. */
@@ -104,7 +109,7 @@ public final class ClassReport {
           "| %s of %s | %s | %s |\n"
               .formatted(g.right(), g.graded(), g.hintsTaken(), unaidedTasks(g)));
     }
-    if (withRemarks() > 0) {
+    if (all.stream().anyMatch(g -> !remarks(g).isEmpty())) {
       page.append("\n## Remarks\n\n");
       all.forEach(
           g ->

@@ -43,7 +43,10 @@ public final class ProgramSubmissions {
       Pattern.compile("(^|/)(\\.|node_modules/|venv/|__pycache__/)");
 
   /** The tasks that a program has passed, and what went wrong. */
-  public record Grade(List<String> passed, List<String> remarks) {}
+  public record Grade(List<String> passed, List<String> remarks) {
+    /** Begins a remark that does not change the exit status of the grading. */
+    public static final String WARNING = "warning: ";
+  }
 
   /** Runs one program. */
   public interface Judge {

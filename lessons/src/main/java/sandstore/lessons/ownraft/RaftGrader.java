@@ -88,7 +88,8 @@ record RaftGrader(CommandContext context, RaftOptions options) {
             .forEach(
                 warning ->
                     warnings.putIfAbsent(
-                        warning.difference().rule(), "warning: " + warning.difference()));
+                        warning.difference().rule(),
+                        ProgramSubmissions.Grade.WARNING + warning.difference()));
         Optional<FailedRun> failure = outcome.failure();
         if (failure.isPresent()) {
           return new ProgramSubmissions.Grade(

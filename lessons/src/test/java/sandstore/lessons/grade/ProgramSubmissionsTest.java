@@ -60,6 +60,18 @@ class ProgramSubmissionsTest {
   }
 
   @Test
+  void aWarningIsReportedAndFailsNoClass() throws Exception {
+    Files.writeString(folder.resolve("ana.py"), "");
+    var grade =
+        new ProgramSubmissions.Grade(
+            List.of("election"), List.of(ProgramSubmissions.Grade.WARNING + "late"));
+    ClassReport report =
+        ProgramSubmissions.in(folder).grade("raft", 1, program -> grade, done -> {});
+    assertThat(report.withRemarks()).isZero();
+    assertThat(report.lines()).anyMatch(line -> line.contains("late"));
+  }
+
+  @Test
   void noFileIsWrittenOutsideTheFolder() {
     assertThatThrownBy(
             () -> new SubmittedProgram("", Map.of("../out.py", "")).writeTo(folder.resolve("in")))
