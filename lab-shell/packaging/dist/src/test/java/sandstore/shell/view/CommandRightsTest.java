@@ -35,7 +35,7 @@ class CommandRightsTest {
   void keysProgramsAndLessonsStayLocal() {
     assertThat(String.join(" ", names(c -> !RemoteLimits.allows(c))))
         .isEqualTo(
-            "answer back certs compare drill exercise figures hint history init join lesson next puzzle retry serve show skip soak solution task");
+            "answer back certs compare course drill exercise figures hint history init join lesson next puzzle retry review serve show skip soak solution task");
   }
 
   @Test

@@ -13,6 +13,7 @@ import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.ObservedStep;
+import sandstore.rules.PeerRole;
 
 /**
  * Steers a run with tactics, such as "elect node1 with the vote of node2". A tactic reacts to the
@@ -196,6 +197,9 @@ final class RunDirector {
     if (rareReply && step.isPresent()) {
       tryCommitWithoutSender(step.get().transition());
     }
+    if (branches && step.isPresent() && step.get().transition().won()) {
+      tryRivalOf(step.get().transition().after());
+    }
     if (!branches || run.committed().size() == before) {
       return;
     }
@@ -269,6 +273,30 @@ final class RunDirector {
         break;
       }
     }
+    adoptIfFailed(branch);
+  }
+
+  /**
+   * A vote must last for its whole term. In a side branch, the voters hear the winner and time out,
+   * and then a rival of that term asks them.
+   */
+  private void tryRivalOf(HostedNode winner) throws InterruptedException {
+    Optional<String> rival =
+        run.nodes().stream()
+            .filter(node -> node.role() == PeerRole.CANDIDATE && node.term() == winner.term())
+            .map(HostedNode::name)
+            .findFirst();
+    if (rival.isEmpty()) {
+      return;
+    }
+    List<String> voters = new ArrayList<>(run.names());
+    voters.removeAll(List.of(winner.name(), rival.get()));
+    RunDirector branch = new RunDirector(run.fork(), guide, false);
+    for (String voter : voters) {
+      branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
+      branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
+    }
+    branch.apply(Tactic.VOTE, rival.get(), voters);
     adoptIfFailed(branch);
   }
 
