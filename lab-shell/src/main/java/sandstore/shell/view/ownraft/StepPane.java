@@ -31,7 +31,11 @@ final class StepPane {
     }
   }
 
+  /** Leaves out a button that would be cut. Its key still works. */
   void button(char key, String label) {
+    if (buttonColumn + label.length() + 2 > canvas.width()) {
+      return;
+    }
     buttonColumn =
         canvas.button(
                 buttonColumn, canvas.height() - 1, String.valueOf(key), label, KeyPress.of(key))
