@@ -52,13 +52,13 @@ final class Drill extends Quiz {
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
     if (showsVerdict()) {
-      return command.name().matches("back|hint|task|skip|solution|show|retry")
+      return command.name().matches("back|hint|skip|solution|show|retry")
           ? Optional.of(
               new UsageException(
                   "the drill is running", "next asks another question; drill quit ends it"))
           : Optional.empty();
     }
-    return command.name().matches("next|back|hint|task|skip|solution|show|retry")
+    return command.name().matches("next|back|hint|skip|solution|show|retry")
         ? Optional.of(
             new UsageException(
                 "a question of the drill is open",

@@ -103,7 +103,7 @@ final class HeldMessageQuiz extends Quiz {
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
     if (CommandCatalog.rights(command).effect() != Rights.Effect.OBSERVES
-        && !command.name().matches("answer|drill|serve|wait")
+        && !command.name().matches("answer|drill|serve|task|wait")
         && !(showsVerdict() && command.name().equals("next"))) {
       close();
     }

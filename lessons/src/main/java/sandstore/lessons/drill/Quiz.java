@@ -105,6 +105,15 @@ public abstract class Quiz implements SessionExtension {
     return true;
   }
 
+  /** Prints the open question again. A verdict stays in place. */
+  public synchronized void repeat(CommandContext context) {
+    if (showsVerdict()) {
+      context.note("this question is answered; next goes on");
+    } else {
+      ask(context);
+    }
+  }
+
   final boolean showsVerdict() {
     return !verdict.isEmpty();
   }

@@ -55,6 +55,7 @@ final class DrillTest {
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       Learner learner = new Learner(lab);
       assertThat(learner.types("drill --seed 7; z")).endsWith("there is no choice z");
+      assertThat(learner.types("task")).contains("You are node");
       assertThat(learner.types(first.question().byLetter().get(right))).contains("That is right");
       assertThat(lab.position()).isEqualTo("drill 2 ?");
       assertThat(learner.types("drill --seed 7; " + (right.equals("a") ? "b" : "a")))
@@ -89,6 +90,7 @@ final class DrillTest {
       learner.types(
           "up raft --pace manual; kill node1; hold reply RequestVote; elect node2; wait held.size() == 1 within 30s");
       assertThat(learner.types("step --ask")).contains("You are node3", "RequestVote of term 2");
+      assertThat(learner.types("task")).contains("You are node3");
       assertThat(lab.view().hasNode(NodeId.of(3), node -> node.term() == 1)).isTrue();
       assertThat(learner.types("c"))
           .containsSubsequence("Not quite", "d)", "node3 votes for node2");
