@@ -1,4 +1,4 @@
-# Tests each change. A tag such as v1.0.0 also gets a release with the zips of the lab and of its Maven repository.
+# Tests each change. A tag such as v1.2.3 also gets a release with the zips of the lab and of its Maven repository.
 name: build
 
 on:

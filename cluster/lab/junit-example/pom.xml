@@ -17,7 +17,7 @@
   </properties>
 
   <repositories>
-    <!-- Unpack sandstore-maven-1.0.0.zip of the release into this folder. -->
+    <!-- Unpack sandstore-maven-VERSION.zip of the release into this folder. -->
     <repository>
       <id>sandstore</id>
       <url>${project.baseUri}sandstore-repository</url>
@@ -45,7 +45,7 @@
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-junit</artifactId>
-      <version>1.0.0</version>
+      <version>1.1.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -9,7 +9,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.sandstore</groupId>
   <artifactId>sandstore-hdfs</artifactId>
-  <version>1.0.0</version>
+  <version>1</version>
   <packaging>pom</packaging>
   <name>Sandstore: HDFS to compare with</name>
 
