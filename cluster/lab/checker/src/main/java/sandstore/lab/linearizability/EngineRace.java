@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Runs both searches in parallel, takes the first verdict, and cancels the other search. {@link
  * WingGongLoweSearch} is slow if a violation comes late in a long history. {@link JustInTimeSearch}
- * is slow if many writes are open. {@code docs/test-design.md} has the figures.
+ * is slow if many writes are open. {@code EngineCostsTest} measures both.
  */
 final class EngineRace implements AutoCloseable {
   private final ExecutorService threads =

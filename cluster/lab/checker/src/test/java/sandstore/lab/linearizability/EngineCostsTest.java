@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 
-/** Prints the table of engines in {@code docs/test-design.md}. It asserts verdicts, never times. */
+/** Prints the time of each engine on several histories. It asserts verdicts, never times. */
 @Tag("prove")
 final class EngineCostsTest {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
