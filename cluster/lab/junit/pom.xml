@@ -17,8 +17,6 @@
 
   <properties>
     <unpublished>false</unpublished>
-    <!-- These tests need the packaged artifacts. .ci/check-projects runs them in outside projects. -->
-    <skipTests>true</skipTests>
   </properties>
 
   <dependencies>
@@ -41,6 +39,20 @@
       <scope>provided</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- These tests need the packaged artifacts. .ci/check-projects runs them in outside projects. -->
+          <excludes>
+            <exclude>sandstore/junit/*</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- This module depends on all other published ones, so the repository is complete after it. -->
