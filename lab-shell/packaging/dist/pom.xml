@@ -103,10 +103,17 @@
                   <property name="dist" value="${project.build.directory}/dist"/>
                   <property name="top" value="sandstore-lab-${project.version}"/>
                   <property name="zip" value="${root}/lab-shell/target/${top}.zip"/>
+                  <java classname="sandstore.shell.SourceCommit" fork="true" failonerror="true">
+                    <classpath refid="maven.runtime.classpath"/>
+                    <arg value="${root}"/>
+                    <arg value="${dist}/commit"/>
+                  </java>
                   <java classname="sandstore.shell.warmup.OneJar" fork="true" failonerror="true">
                     <classpath refid="maven.runtime.classpath"/>
+                    <classpath location="${dist}/commit"/>
                     <arg value="${dist}/lab.jar"/>
                   </java>
+                  <delete dir="${dist}/licenses/libraries"/>
                   <unzip src="${dist}/lab.jar" dest="${dist}/licenses/libraries">
                     <globmapper from="META-INF/licenses/*" to="*"/>
                     <patternset includes="META-INF/licenses/**"/>

@@ -116,7 +116,7 @@ final class Arguments {
       description = "Load the classes that a normal run loads, and exit.")
   boolean train;
 
-  @Option(names = "--version", description = "Print the version.")
+  @Option(names = "--version", description = "Print the version and the commit.")
   boolean version;
 
   @Option(

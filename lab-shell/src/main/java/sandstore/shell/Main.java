@@ -106,7 +106,9 @@ public final class Main {
       return 0;
     }
     if (arguments.version) {
-      call.out().println("Sandstore Lab " + version() + ", Java " + Runtime.version());
+      String versions = "Sandstore Lab " + version() + ", Java " + Runtime.version();
+      String commit = SourceCommit.ofThisLab();
+      call.out().println(commit.isEmpty() ? versions : versions + ", commit " + commit);
       return 0;
     }
     if (arguments.train) {
