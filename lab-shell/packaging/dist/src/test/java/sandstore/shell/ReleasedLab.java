@@ -2,11 +2,11 @@
 package sandstore.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import sandstore.RequiredTool;
 
 /** Finds or builds the lab of an earlier release. */
 final class ReleasedLab {
@@ -14,7 +14,7 @@ final class ReleasedLab {
 
   /**
    * Returns the launcher that {@code -Dreleased.lab} names. Without that property, it builds the
-   * commit in {@code target}, and skips the test if git or the build fails.
+   * commit in {@code target}. If that fails, the test is skipped, except in CI.
    */
   static Path launcher(String commit) throws IOException, InterruptedException {
     String given = System.getProperty("released.lab");
@@ -39,14 +39,10 @@ final class ReleasedLab {
             .redirectOutput(log.toFile())
             .start();
     build.getOutputStream().close();
-    boolean built = build.waitFor() == 0;
-    String skipped =
-        "skipped: %s cannot be built; see %s, or name its launcher with -Dreleased.lab"
-            .formatted(commit, log);
-    if (!built) {
-      System.out.println(skipped); // Maven shows only the number of skipped tests
-    }
-    assumeTrue(built, skipped);
+    RequiredTool.check(
+        build.waitFor() == 0,
+        "%s cannot be built; see %s, or name its launcher with -Dreleased.lab"
+            .formatted(commit, log));
     return folder.resolve("lab-shell/lab");
   }
 }

@@ -20,13 +20,16 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.settings.NodeSettings;
 
-/** Nodes of the last release and of this build run side by side, and are upgraded one by one. */
+/**
+ * Nodes of a release and of this build run side by side, and are upgraded one by one. {@code
+ * -Dreleased.commit} chooses the release; the default is the last one.
+ */
 @Tag("prove")
 @Isolated
 @OnProcesses
 final class UpgradeTest extends JoinedLab {
-  private static final String RELEASE = "393613fe";
-  private static final int RELEASED_FORMAT = 6;
+  private static final String RELEASE = System.getProperty("released.commit", "1037146e");
+  private static final int RELEASED_FORMAT = RELEASE.equals("393613fe") ? 6 : 7;
 
   /** Each mix of versions must answer so many operations. */
   private static final int OPERATIONS = 500;
@@ -63,20 +66,27 @@ final class UpgradeTest extends JoinedLab {
       restart(1, current);
       await().atMost(BOUND).untilAsserted(() -> assertFormat(NodeSettings.NEWEST_FORMAT));
       serve("3 new nodes", 1, NodeSettings.NEWEST_FORMAT);
+      boolean sameFormat = RELEASED_FORMAT == NodeSettings.NEWEST_FORMAT;
+      if (sameFormat) {
+        restart(3, released);
+        serve("a downgraded leader, 2 new nodes", 3, RELEASED_FORMAT);
+      }
 
       System.out.print(ok("workload stop"));
       String verdict = ok("check");
       assertThat(verdict).contains("linearizable");
       System.out.print(verdict + ok("invariants judge"));
 
-      stop(3);
-      LoopbackNodes.Result refusal = released.run("node", folder(3).toString());
-      assertThat(refusal.status()).isNotZero();
-      assertThat(refusal.output()).contains("has format " + NodeSettings.NEWEST_FORMAT);
+      if (!sameFormat) {
+        stop(3);
+        LoopbackNodes.Result refusal = released.run("node", folder(3).toString());
+        assertThat(refusal.status()).isNotZero();
+        assertThat(refusal.output()).contains("has format " + NodeSettings.NEWEST_FORMAT);
+      }
     }
   }
 
-  /** The release knows no batches, so the leader must copy each chunk that an old node skips. */
+  /** If the release knows no batches, the leader must copy each chunk that an old node skips. */
   @Test
   void manySmallChunksAreRepairedFromAndToAnOldNode() throws Exception {
     byte[] content = new byte[SMALL_CHUNKS * ChunkRefs.SMALL_BYTES];
