@@ -10,14 +10,15 @@ import org.jline.reader.LineReader;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
+import sandstore.lab.reply.Style;
 
 /** Colours a line while it is typed. A known command is bold, an unknown one is red. */
 public record SyntaxColours(Supplier<List<String>> commands) implements Highlighter {
   private static final AttributedStyle PLAIN = AttributedStyle.DEFAULT;
   private static final AttributedStyle COMMAND = PLAIN.bold();
   private static final AttributedStyle WRONG = PLAIN.foreground(AttributedStyle.RED);
-  private static final AttributedStyle NODE = PLAIN.foreground(AttributedStyle.CYAN);
-  private static final AttributedStyle OPTION = PLAIN.foreground(AttributedStyle.YELLOW);
+  private static final AttributedStyle NODE = PLAIN.foreground(Style.DARK_CYAN);
+  private static final AttributedStyle OPTION = PLAIN.foreground(Style.DARK_YELLOW);
   private static final AttributedStyle COMMENT = PLAIN.faint();
 
   private static final Pattern TOKEN =

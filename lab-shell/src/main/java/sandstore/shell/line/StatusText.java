@@ -1,10 +1,8 @@
 package sandstore.shell.line;
 
-import static org.jline.utils.AttributedStyle.CYAN;
 import static org.jline.utils.AttributedStyle.DEFAULT;
 import static org.jline.utils.AttributedStyle.GREEN;
 import static org.jline.utils.AttributedStyle.RED;
-import static org.jline.utils.AttributedStyle.YELLOW;
 
 import java.util.List;
 import java.util.StringJoiner;
@@ -15,6 +13,7 @@ import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
+import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeFault;
@@ -32,9 +31,9 @@ final class StatusText {
 
   private static int colour(NodeStatus status) {
     return switch (status) {
-      case LEADS -> CYAN;
+      case LEADS -> Style.DARK_CYAN;
       case FOLLOWS, BACKS_UP, LEARNS -> GREEN;
-      case CAMPAIGNS, STARTS, PAUSED, UNREACHABLE -> YELLOW;
+      case CAMPAIGNS, STARTS, PAUSED, UNREACHABLE -> Style.DARK_YELLOW;
       case GONE, QUARANTINED -> RED;
     };
   }
@@ -95,7 +94,7 @@ final class StatusText {
     }
     InvariantSummary invariants = InvariantSummary.of(view);
     if (!invariants.text().isEmpty()) {
-      int color = invariants.broken() ? RED : invariants.unknown() ? YELLOW : GREEN;
+      int color = invariants.broken() ? RED : invariants.unknown() ? Style.DARK_YELLOW : GREEN;
       line.styled(DEFAULT.foreground(color), "  " + invariants.text());
     }
     String separator = "  ";
@@ -105,7 +104,7 @@ final class StatusText {
         break;
       }
       line.styled(
-          DEFAULT.foreground(HealthHeadlines.isHarmful(problem) ? RED : YELLOW),
+          DEFAULT.foreground(HealthHeadlines.isHarmful(problem) ? RED : Style.DARK_YELLOW),
           separator + problem.headline());
       separator = "; ";
     }

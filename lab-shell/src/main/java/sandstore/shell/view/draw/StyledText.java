@@ -3,6 +3,7 @@ package sandstore.shell.view.draw;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.lab.reply.Style;
 
 /** Draws text that has the escape sequences of {@code Style}. */
 public final class StyledText {
@@ -30,8 +31,8 @@ public final class StyledText {
       case "2" -> Ink.DIM;
       case "31" -> Ink.BAD;
       case "32" -> Ink.GOOD;
-      case "33" -> Ink.WARN;
-      case "36" -> Ink.ACCENT;
+      case "38;5;" + Style.DARK_YELLOW -> Ink.WARN;
+      case "38;5;" + Style.DARK_CYAN -> Ink.ACCENT;
       default -> plain;
     };
   }

@@ -8,10 +8,16 @@ import java.util.regex.Pattern;
 public enum Style {
   GOOD("32"),
   BAD("31"),
-  WARN("33"),
+  WARN("38;5;" + Style.DARK_YELLOW),
   DIM("2"),
   STRONG("1"),
-  NODE("36");
+  NODE("38;5;" + Style.DARK_CYAN);
+
+  /** A colour of the 256-colour palette. Unlike the basic yellow, it is readable on white, too. */
+  public static final int DARK_YELLOW = 136;
+
+  /** The same for cyan. */
+  public static final int DARK_CYAN = 31;
 
   static final Pattern ESCAPE = Pattern.compile("\u001b\\[[0-9;]*m");
   static final String RESET = "\u001b[0m";
