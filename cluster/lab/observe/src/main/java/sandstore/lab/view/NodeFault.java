@@ -69,7 +69,10 @@ public final class NodeFault {
       words.add("its disk is full, " + (rule.getDiskLeft() >> 10) + " KiB left");
     }
     if (rule.getDiskLimit() > 0) {
-      words.add("its disk has a limit of " + rule.getDiskLimit() + " chunks/s");
+      words.add(
+          "its disk has a limit of "
+              + rule.getDiskLimit()
+              + (rule.getDiskLimit() == 1 ? " chunk/s" : " chunks/s"));
     }
     if (rule.getDiskSlowMillis() > 0) {
       words.add("its disk is slow by " + rule.getDiskSlowMillis() + " ms");
