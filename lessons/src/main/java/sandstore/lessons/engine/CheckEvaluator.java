@@ -2,6 +2,7 @@ package sandstore.lessons.engine;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import sandstore.lab.condition.ValueWatch;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
+import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PassWriter;
@@ -31,6 +33,9 @@ public final class CheckEvaluator {
 
   /** The expressions in the screen's prose. */
   private final Map<String, ValueWatch> values = new LinkedHashMap<>();
+
+  /** For each card with a moment, the order of the first event that met its condition. */
+  private final Map<CardSpan, Long> moments = new HashMap<>();
 
   private final Lesson.Screen screen;
   private final JobStates jobs;
@@ -124,6 +129,13 @@ public final class CheckEvaluator {
     tasks.values().forEach(t -> t.onEvent(event.event(), order));
     questions.values().forEach(q -> q.onEvent(event.event()));
     latest = after;
+    for (CardSpan card : screen.cards()) {
+      if (card.moment().isPresent()
+          && moment(card) == 0
+          && card.momentExpression().flatMap(met -> value(met, after)).isPresent()) {
+        moments.put(card, order);
+      }
+    }
     List<CheckEvent> results = new ArrayList<>();
     // Questions first: the learner reads the prediction's result before "done".
     questions.values().forEach(q -> results.addAll(q.judge(after, jobs)));
@@ -147,6 +159,11 @@ public final class CheckEvaluator {
   /** The present value of an expression in the screen's prose; empty if it has none. */
   synchronized Optional<String> value(String expression, ClusterView now) {
     return Optional.ofNullable(values.get(expression)).flatMap(v -> v.value(now, JobStates.NONE));
+  }
+
+  /** The order of the event that a card's moment names; 0 if there is none yet. */
+  synchronized long moment(CardSpan card) {
+    return moments.getOrDefault(card, 0L);
   }
 
   public synchronized boolean isOpen(String question) {

@@ -234,7 +234,7 @@ final class LessonCards {
     }
     CardPicture picture =
         draft.task().isPresent() ? draft.pictureDuringTask(checks::value) : card.picture();
-    Card.Builder now = card.toBuilder().picture(picture.at(checks.moment(draft.span())));
+    Card.Builder now = card.toBuilder().picture(picture.at(evaluator.moment(draft.span())));
     if (draft.task().isPresent()
         && !card.checklist().isEmpty()
         && card.practice() == Card.Practice.NONE) {

@@ -3,9 +3,7 @@ package sandstore.lessons.engine;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +17,6 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
-import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PassRecorder;
@@ -35,12 +32,6 @@ final class ScreenChecks {
   private final Lesson lesson;
 
   private final LessonVerdicts verdicts;
-
-  /**
-   * For the cards of this screen, the order of the first event that met the condition of their
-   * moment.
-   */
-  private final Map<CardSpan, Long> moments = new ConcurrentHashMap<>();
 
   /** The order of the last event whose results were handled. Guarded by this object. */
   private long handled;
@@ -118,7 +109,7 @@ final class ScreenChecks {
 
   private void listen(int number) {
     screen = number;
-    moments.clear();
+
     try {
       Lesson.Screen begun = lesson.screens().get(number);
       listener =
@@ -207,11 +198,6 @@ final class ScreenChecks {
     var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);
   }
 
-  /** The order of the event that a card's moment names; 0 if there is none yet. */
-  long moment(CardSpan card) {
-    return moments.getOrDefault(card, 0L);
-  }
-
   LessonVerdicts verdicts() {
     return verdicts;
   }
@@ -231,13 +217,6 @@ final class ScreenChecks {
   }
 
   private void onEvent(int number, List<CheckEvent> results, ClusterView view) {
-    for (CardSpan card : lesson.screens().get(number).cards()) {
-      if (number == screen && !moments.containsKey(card)) {
-        card.momentExpression()
-            .flatMap(expression -> present().flatMap(now -> now.value(expression, view)))
-            .ifPresent(met -> moments.put(card, view.order()));
-      }
-    }
     onResults(number, results, view);
     if (number == screen) {
       onHandled(view.order());

@@ -16,6 +16,7 @@ import sandstore.lab.condition.ConditionException;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
+import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.Puzzle;
@@ -93,6 +94,19 @@ final class SolutionRun {
         for (var question : screen.parts(ScreenPart.Question.class).toList()) {
           answers.put(question.id(), awaitGrade(lesson, question.id(), listener.evaluator()));
         }
+        awaitMoments(screen, listener.evaluator());
+      }
+    }
+  }
+
+  private void awaitMoments(Lesson.Screen screen, CheckEvaluator evaluator)
+      throws TrialException, InterruptedException {
+    for (CardSpan card : screen.cards()) {
+      if (card.moment().isPresent()
+          && !evaluator.await(() -> evaluator.moment(card) > 0, lesson.setup().atPace(GRADED))) {
+        throw new TrialException(
+            "%s:%s: the condition of this moment never became true"
+                .formatted(lesson.file(), card.moment().get().line()));
       }
     }
   }

@@ -202,6 +202,13 @@ final class LessonCardsTest {
   }
 
   @Test
+  void lessonTestReportsAMomentThatNeverComes() throws IOException {
+    start(4, "none", "## One\n<!-- moment: files > 0 -->\nHere it was stored.\n");
+    assertThat(learner.types("lesson quit; lesson test a.md"))
+        .contains("a.md:10: the condition of this moment never became true");
+  }
+
+  @Test
   void onlyTheLessonsOwnStopHoldsItsLines() throws IOException {
     start(
         4,
