@@ -3,16 +3,13 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.drill.Quiz;
-import sandstore.lessons.engine.LessonSession;
-import sandstore.lessons.review.Review;
+import sandstore.lessons.engine.CardSequence;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)
@@ -39,14 +36,6 @@ public final class AnswerCommand implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    Optional<Quiz> quiz = Quiz.in(context.lab());
-    Optional<Review> review = Review.in(context.lab());
-    if (review.isPresent()) {
-      review.get().answer(context, words);
-    } else if (quiz.isPresent()) {
-      quiz.get().answer(context, words);
-    } else {
-      LessonSession.in(context.lab()).answer(context, words);
-    }
+    CardSequence.inFront(context.lab()).answer(context, words);
   }
 }

@@ -6,8 +6,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.engine.LessonSession;
-import sandstore.lessons.review.Review;
+import sandstore.lessons.engine.CardSequence;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)
@@ -20,9 +19,6 @@ import sandstore.lessons.review.Review;
 public final class Back implements ImmediateCommand {
   @Override
   public void run(CommandContext context) {
-    Review.in(context.lab())
-        .ifPresentOrElse(
-            review -> review.showSituation(context),
-            () -> LessonSession.in(context.lab()).back(context));
+    CardSequence.inFront(context.lab()).back(context);
   }
 }

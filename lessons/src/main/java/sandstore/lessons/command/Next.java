@@ -2,15 +2,12 @@ package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.drill.Quiz;
-import sandstore.lessons.engine.LessonSession;
-import sandstore.lessons.review.Review;
+import sandstore.lessons.engine.CardSequence;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)
@@ -23,11 +20,6 @@ import sandstore.lessons.review.Review;
 public final class Next implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    Optional<Review> review = Review.in(context.lab());
-    if (review.isPresent()) {
-      review.get().next(context);
-    } else if (!Quiz.in(context.lab()).map(quiz -> quiz.next(context)).orElse(false)) {
-      LessonSession.in(context.lab()).next(context);
-    }
+    CardSequence.inFront(context.lab()).next(context);
   }
 }

@@ -2,14 +2,12 @@ package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.engine.LessonSession;
-import sandstore.lessons.review.Review;
+import sandstore.lessons.engine.CardSequence;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)
@@ -21,11 +19,6 @@ import sandstore.lessons.review.Review;
 public final class Skip implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    Optional<Review> review = Review.in(context.lab());
-    if (review.isPresent()) {
-      review.get().next(context);
-    } else {
-      LessonSession.in(context.lab()).skip(context);
-    }
+    CardSequence.inFront(context.lab()).skip(context);
   }
 }

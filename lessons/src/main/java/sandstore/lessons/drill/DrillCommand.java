@@ -110,9 +110,7 @@ public final class DrillCommand implements ImmediateCommand {
     Optional<Quiz> running =
         Quiz.in(context.lab()).filter(quiz -> quiz instanceof Drill && context.typed().isEmpty());
     if (running.isPresent()) {
-      if (!running.get().next(context)) {
-        running.get().ask(context);
-      }
+      running.get().next(context);
       return;
     }
     long chosen = seed != null ? seed : ThreadLocalRandom.current().nextInt(SEEDS);

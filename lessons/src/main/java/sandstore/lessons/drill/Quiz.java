@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import sandstore.lab.ClassPoll;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
-import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Markup;
@@ -20,6 +19,7 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Audience;
+import sandstore.lessons.engine.CardSequence;
 import sandstore.lessons.engine.TypedAnswer;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.ScreenPart;
@@ -27,7 +27,7 @@ import sandstore.lessons.script.ScreenPart;
 /**
  * A question in front of the prompt, the views and the web page, until it is answered or dismissed.
  */
-public abstract class Quiz implements SessionExtension {
+public abstract class Quiz implements CardSequence {
   private final Lab lab;
   private final Audience audience;
   private volatile ScreenPart.Question open;
@@ -80,6 +80,7 @@ public abstract class Quiz implements SessionExtension {
    *
    * @throws UsageException if the words are no answer; the question then stays open
    */
+  @Override
   public synchronized void answer(CommandContext context, List<String> words) throws IOException {
     if (showsVerdict()) {
       throw new UsageException("this question is already answered", "next goes on");
@@ -95,18 +96,25 @@ public abstract class Quiz implements SessionExtension {
     onAnswer(context, letter);
   }
 
-  /** Leaves the card of a verdict. Returns false, and does nothing, while the question is open. */
-  public synchronized boolean next(CommandContext context) {
-    if (!showsVerdict()) {
-      return false;
+  /** Leaves the card of a verdict. An open question is asked again. */
+  @Override
+  public synchronized void next(CommandContext context) {
+    if (showsVerdict()) {
+      closed = List.of();
+      proceed(context);
+    } else {
+      ask(context);
     }
-    closed = List.of();
-    proceed(context);
-    return true;
+  }
+
+  @Override
+  public void back(CommandContext context) {
+    throw new UsageException("there is no earlier card", "task shows the question again");
   }
 
   /** Prints the open question again. A verdict stays in place. */
-  public synchronized void repeat(CommandContext context) {
+  @Override
+  public synchronized void task(CommandContext context) {
     if (showsVerdict()) {
       context.note("this question is answered; next goes on");
     } else {

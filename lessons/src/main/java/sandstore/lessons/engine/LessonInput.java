@@ -34,6 +34,18 @@ record LessonInput(
         .filter(q -> checks.at(at).filter(e -> e.isOpen(q.id())).isPresent());
   }
 
+  /** Throws a usage error with this message if a question is open. */
+  void refuseIfAsked(String why) {
+    Optional<ScreenPart.Question> question = openQuestion();
+    if (question.isPresent()) {
+      throw new UsageException(why, "answer " + letters(question.get()));
+    }
+  }
+
+  static String letters(ScreenPart.Question question) {
+    return String.join(", ", question.choices().keySet());
+  }
+
   /** The question with the values that it was shown with. */
   ScreenPart.Question shown(ScreenPart.Question question) {
     int part = position.now().parts().indexOf(question);

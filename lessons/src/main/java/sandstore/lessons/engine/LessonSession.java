@@ -5,28 +5,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.ClassPoll;
 import sandstore.lab.CommandContext;
-import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Lab;
-import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
-import sandstore.lessons.script.TypedLine;
 
 /**
  * A lesson that a learner takes, from {@code lesson start} to {@code lesson quit} or the end of the
  * lab. Its public methods are the learner's commands. They run one at a time; events of the cluster
  * come on another thread (see {@link ScreenChecks}).
  */
-public final class LessonSession implements SessionExtension {
+public final class LessonSession implements CardSequence {
   private final Lab lab;
   private final Lesson lesson;
   private final LearnerProgress progress;
@@ -41,6 +36,8 @@ public final class LessonSession implements SessionExtension {
   private final ScreenChecks checks;
   private final LessonCards cards;
   private final LessonPlayer player;
+  private final TaskAssistant assistant;
+  private final LessonRecap recap;
 
   private LessonSession(LessonCluster cluster, int screen, Audience audience) throws IOException {
     this.lab = cluster.lab();
@@ -57,6 +54,8 @@ public final class LessonSession implements SessionExtension {
     this.cards = new LessonCards(lab, lesson, values, checks);
     this.player =
         new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints, cards);
+    this.assistant = new TaskAssistant(player, input);
+    this.recap = new LessonRecap(player);
   }
 
   /**
@@ -65,8 +64,7 @@ public final class LessonSession implements SessionExtension {
    * @throws UsageException if there is none
    */
   public static LessonSession in(Lab lab) {
-    String hint = "lesson list shows them; lesson start first-hour";
-    return present(lab).orElseThrow(() -> new UsageException("no lesson is being played", hint));
+    return present(lab).orElseThrow(CardSequence::noLesson);
   }
 
   private static Optional<LessonSession> present(Lab lab) {
@@ -172,7 +170,7 @@ public final class LessonSession implements SessionExtension {
   public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
     LessonPosition.Move move = position.move();
     try (move) {
-      refuseIfAsked("answer first, or skip");
+      input.refuseIfAsked("answer first, or skip");
       boolean atText = position.paused() || position.atTheEndOfTheScreen();
       if (atText
           && !position.over()
@@ -214,6 +212,7 @@ public final class LessonSession implements SessionExtension {
   }
 
   /** Goes on, unless a question or task is open. */
+  @Override
   public synchronized void next(CommandContext context) throws InterruptedException, IOException {
     LessonPosition.Move move = position.move();
     try (move) {
@@ -226,7 +225,7 @@ public final class LessonSession implements SessionExtension {
       return;
     }
     if (position.back() > 0) {
-      forward(context);
+      recap.forward(context);
       return;
     }
     cards.toLastCard();
@@ -258,7 +257,7 @@ public final class LessonSession implements SessionExtension {
       player.playToNextInput(context); // from the line that failed
       return;
     }
-    refuseIfAsked("answer first, or skip");
+    input.refuseIfAsked("answer first, or skip");
     checks.evaluator().catchUp(lab.view().order());
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
@@ -273,9 +272,7 @@ public final class LessonSession implements SessionExtension {
       }
       goOn(context);
     } else if (task.get().byLearner()) {
-      throw new UsageException(
-          "this task is not done yet; these checks are open: " + missing(task.get()),
-          inTheWay(task.get()) + "task shows it again; hint helps; " + "retry starts it again");
+      throw assistant.notDone(task.get());
     } else {
       player.playToNextInput(context); // checks again
     }
@@ -292,36 +289,6 @@ public final class LessonSession implements SessionExtension {
       player.playToNextInput(context); // a block waits for the end of a long text
     }
     return true;
-  }
-
-  private String inTheWay(ScreenPart.Task task) {
-    if (lab.view().clock().isStopped() && !folder.clock().isSubject()) {
-      return "The clock is stopped; clock run continues. ";
-    }
-    TaskHelp help = player.help(task);
-    return help.obstacle()
-        .map(o -> o.text() + " ")
-        .or(() -> help.needs().map(text -> "It needs " + text + ". "))
-        .orElse(
-            help.nextLine().isEmpty() && !task.guidance().steps().isEmpty()
-                ? "Wait a moment. "
-                : "");
-  }
-
-  private void forward(CommandContext context) {
-    position.turnPages(-1);
-    if (position.back() > 0) {
-      repeatTask(context);
-    } else {
-      task(context);
-    }
-  }
-
-  private void refuseIfAsked(String why) {
-    Optional<ScreenPart.Question> question = input.openQuestion();
-    if (question.isPresent()) {
-      throw new UsageException(why, "answer " + letters(question.get()));
-    }
   }
 
   /** Continues after a part. After the last part, the next screen begins. */
@@ -341,104 +308,35 @@ public final class LessonSession implements SessionExtension {
     return checks.evaluator().done(task.id()) || hints.skipped(task.id());
   }
 
-  private String missing(ScreenPart.Task task) {
-    return checks.evaluator().statuses(task.id()).stream()
-        .filter(s -> !s.met())
-        .map(s -> LessonText.words(s.check().name()))
-        .collect(Collectors.joining(", "));
-  }
-
-  private static String letters(ScreenPart.Question question) {
-    return String.join(", ", question.choices().keySet());
-  }
-
   /** Shows the previous card again, or without cards the previous screen. Nothing runs. */
+  @Override
   public synchronized void back(CommandContext context) {
-    if (context.showsCards()) {
-      if (!cards.back()) {
-        throw new UsageException("this is the first card", "next goes on");
-      }
-      return;
-    }
-    if (position.back() == position.screen()) {
-      throw new UsageException("this is the first screen", "next goes on");
-    }
-    position.turnPages(1);
-    repeatTask(context);
-  }
-
-  private void repeatTask(CommandContext context) {
-    int screen = position.screen() - position.back();
-    cards.backToScreen(screen);
-    texts.printCard(context, texts.again(lesson, screen, values.shown(screen)));
+    recap.back(context);
   }
 
   /** Shows the present task or question again. */
+  @Override
   public synchronized void task(CommandContext context) {
-    position.returnToPresent();
-    cards.toLastCard();
-    if (position.paused()) {
-      texts.printCard(context, texts.card(cards.card()));
-    } else if (position.over()) {
-      texts.printCard(context, texts.end(lesson, progress));
-    } else if (position.atTheEndOfTheScreen()) {
-      texts.printCard(context, texts.more(lesson.screens().get(position.screen() + 1).title()));
-    } else {
-      ScreenPart current = values.shown(position.screen(), position.part());
-      int first =
-          lesson.format() < 4 ? position.part() : position.now().cardOf(position.part()).first();
-      for (ScreenPart part : values.shown(position.screen()).subList(first, position.part() + 1)) {
-        texts.printCard(context, texts.part(part, player.watchable()));
-      }
-      if (current instanceof ScreenPart.Task task) {
-        texts.printCard(
-            context, texts.statuses(checks.evaluator().statuses(task.id()), player.help(task)));
-      }
-    }
+    recap.task(context);
   }
 
   /** Shows each check, and what an open one sees. */
   public synchronized void check(CommandContext context) {
-    ScreenPart.Task task = here(position.current(ScreenPart.Task.class), "nothing is checked here");
-    List<CheckStatus> statuses = checks.evaluator().statuses(task.id());
-    List<String> text = texts.checked(statuses);
-    context.result("standing", Map.of("text", LessonText.plain(text)), text);
-    if (statuses.stream().anyMatch(CheckStatus::broken)) {
-      throw new ExpectationFailedException(
-          "a rule of this task was broken: retry starts the task again");
-    }
-    if (!checks.evaluator().done(task.id())) {
-      throw new ExpectationFailedException("not yet: " + missing(task));
-    }
+    assistant.check(context);
   }
 
   /** Shows the next hint. */
   public synchronized void hint(CommandContext context) throws InterruptedException {
-    checks.evaluator().catchUp(lab.view().order());
-    refuseIfAsked("a question has no hints: choose an answer");
-    ScreenPart.Task task = learnersTask();
-    player.hint(context, task);
+    assistant.hint(context);
   }
 
   /** Shows one way from the present state to the goal. It runs nothing, and counts as a hint. */
   public synchronized void solution(CommandContext context) throws InterruptedException {
-    refuseIfAsked("a question has no solution: choose an answer");
-    ScreenPart.Task task = learnersTask();
-    checks.evaluator().catchUp(lab.view().order());
-    if (!task.guidance().unaided() || checks.evaluator().done(task.id())) {
-      player.hint(context, task);
-      return;
-    }
-
-    List<String> text =
-        texts.aside(
-            "one solution",
-            lesson.isPuzzle() ? PuzzleText.solution(lesson, task) : player.help(task).solution());
-    hints.solutionShown(task.id());
-    context.result("solution", Map.of("text", LessonText.plain(text)), text);
+    assistant.solution(context);
   }
 
   /** Goes on without an answer, or lets the lab do the task. */
+  @Override
   public synchronized void skip(CommandContext context) throws InterruptedException, IOException {
     LessonPosition.Move move = position.move();
     try (move) {
@@ -477,21 +375,7 @@ public final class LessonSession implements SessionExtension {
    * @throws UsageException if there is no class, or no such line
    */
   public synchronized void show(CommandContext context) throws InterruptedException {
-    ScreenPart.Task task = learnersTask();
-    TypedLine line;
-    do { // a line that only waits is no step for the class
-      line = audience.nextSolutionLine(lesson, task);
-      player.type(context, line);
-    } while (context.showsCards() && !line.isShown() && audience.canShowLine(lesson, task));
-  }
-
-  private ScreenPart.Task learnersTask() {
-    var task = position.current(ScreenPart.Task.class).filter(ScreenPart.Task::byLearner);
-    return here(task, "there is no task here");
-  }
-
-  private static <T> T here(Optional<T> part, String otherwise) {
-    return part.orElseThrow(() -> new UsageException(otherwise, "task shows what to do"));
+    assistant.show(context);
   }
 
   /**
@@ -499,11 +383,16 @@ public final class LessonSession implements SessionExtension {
    *
    * @param typed a letter; in front of a class, letters and the number of votes for each
    */
+  @Override
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
     LessonPosition.Move move = position.move();
     try (move) {
-      ScreenPart.Question question = here(input.openQuestion(), "there is no question here");
+      ScreenPart.Question question =
+          input
+              .openQuestion()
+              .orElseThrow(
+                  () -> new UsageException("there is no question here", "task shows what to do"));
       if (context.showsCards() && cards.isEarlier()) {
         throw new UsageException(
             "this is an earlier card, so nothing was answered",
@@ -653,7 +542,8 @@ public final class LessonSession implements SessionExtension {
         ? CommandVetoes.afterIdleShutdown(command)
         : input
             .openQuestion()
-            .flatMap(question -> CommandVetoes.beforeAnswer(command, letters(question)));
+            .flatMap(
+                question -> CommandVetoes.beforeAnswer(command, LessonInput.letters(question)));
   }
 
   @Override

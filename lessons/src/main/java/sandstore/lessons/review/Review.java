@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
-import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ScreenResult;
@@ -17,6 +16,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.engine.Audience;
+import sandstore.lessons.engine.CardSequence;
 import sandstore.lessons.engine.LearnerProgress;
 import sandstore.lessons.engine.TypedAnswer;
 import sandstore.lessons.page.MarkdownText;
@@ -28,7 +28,7 @@ import sandstore.lessons.work.PracticeProgress;
  * verdict. It needs no cluster, because the learner's own run has decided the answer. It changes no
  * grade.
  */
-public final class Review implements SessionExtension {
+public final class Review implements CardSequence {
   private final Lab lab;
   private final List<MissedPrediction> missed;
   private volatile int index;
@@ -46,12 +46,22 @@ public final class Review implements SessionExtension {
   }
 
   /** Puts the review in front, and shows the situation of the present prediction. */
-  public synchronized void showSituation(CommandContext context) {
+  synchronized void showSituation(CommandContext context) {
     lab.extension().setQuiz(this);
     show(context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("next"));
     if (!context.showsCards()) {
       ask(context);
     }
+  }
+
+  @Override
+  public void back(CommandContext context) {
+    showSituation(context);
+  }
+
+  @Override
+  public void task(CommandContext context) {
+    showSituation(context);
   }
 
   private void ask(CommandContext context) {
@@ -64,6 +74,7 @@ public final class Review implements SessionExtension {
   }
 
   /** Shows the next card. An open question stays for a later review. */
+  @Override
   public synchronized void next(CommandContext context) throws InterruptedException {
     if (card.kind() == Card.Kind.TEXT) {
       ask(context);
@@ -82,6 +93,7 @@ public final class Review implements SessionExtension {
    *
    * @throws UsageException if no question is open, or the words are no answer
    */
+  @Override
   public synchronized void answer(CommandContext context, List<String> words) throws IOException {
     if (!card.asks()) {
       throw new UsageException("no question is open", "next goes on");
