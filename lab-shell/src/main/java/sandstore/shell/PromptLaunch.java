@@ -103,10 +103,10 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
       CourseMap.Item next = CourseMap.of(home, workingFolder).selectedItem();
       return Optional.of(
           new Invitation(
-              "Next: %s (%s).\nPress %s to continue, or type %s for the course map."
+              "Next: %s%s.\nPress %s to continue, or type %s for the course map."
                   .formatted(
                       next.title(),
-                      next.progress(),
+                      next.state() == CourseMap.State.DONE ? "" : " (" + next.progress() + ")",
                       Style.STRONG.of("Enter"),
                       Style.STRONG.of("course")),
               next.line()));

@@ -231,7 +231,7 @@ class MistakesTest {
             "refused: there is no node8",
             "  nodes are node1, also leader, follower, followers, any, all",
             "refused: " + folder.resolve("file") + " already exists with different content",
-            "  give another name: sample 20MiB other.bin",
+            "  give another name: sample 1KiB noise-1KiB.bin",
             "refused: \"12\" is not a duration",
             "  durations look like 200ms, 5s, 2m",
             "refused: a link is two names and an arrow",

@@ -152,6 +152,7 @@ final class ClientExamplesTest {
     assertThat(field(lab, "cat", "text")).isEqualTo("lo");
     lab.ok("get /big PART --range 65530-65541");
     assertThat(lab.path("PART")).hasSize(12);
+    assertThat(lab.result("get").text().get(0)).startsWith("12 B of ");
     assertThat(lab.run("get /big PART --range 9-1").status()).isEqualTo(2);
 
     lab.ok("mkdir /q; quota /q --files 2 --bytes 10");

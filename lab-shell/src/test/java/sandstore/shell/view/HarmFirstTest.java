@@ -47,6 +47,12 @@ final class HarmFirstTest {
   }
 
   @Test
+  void theSentenceSaysThatAllNodesRunAfterALostWrite() {
+    Scene scene = acknowledgedByOneNode().truncated("node1", 5, 5, 1, "CommitFile /essay");
+    assertThat(lines(scene, "all").get(1)).contains("put /essay; node1 leads; all 5 nodes run");
+  }
+
+  @Test
   void onlyTheWriteOfTheLosingSideIsLost() {
     Scene scene =
         acknowledgedByOneNode()

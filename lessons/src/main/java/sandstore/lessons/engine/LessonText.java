@@ -136,9 +136,16 @@ record LessonText(IntSupplier columns, Audience audience, String kind) {
     score(lesson, progress).ifPresent(text::add);
     text.add("concepts: " + String.join(", ", lesson.concepts()));
     text.add("to read more (numbers are sections):  " + String.join(", ", lesson.sources()));
-    Course.next(LessonCatalog.lessons(), progress)
+    Recommendation.of(LessonCatalog.lessons(), progress)
         .ifPresentOrElse(
-            l -> text.add("next lesson: `lesson start " + l.id() + "` (" + l.title() + ")"),
+            next ->
+                text.add(
+                    "next lesson: `lesson start %s` (%s)"
+                        .formatted(
+                            next.lesson().id(),
+                            next.missed().isEmpty()
+                                ? next.lesson().title()
+                                : "follows up a wrong answer")),
             () -> text.add("next: `puzzle list`, `drill` or `exercise list`"));
     if (lesson.setup().up().isPresent()) {
       text.add("you can keep using the cluster until `lesson quit`");

@@ -42,6 +42,8 @@ class CoursePathTest {
     assertThat(Course.lines(all, progress))
         .contains("this follows up your missed prediction on split brain:");
 
+    assertThat(LessonText.summary(all.get(0), progress))
+        .contains("next lesson: `lesson start cap` (follows up a wrong answer)");
     progress.finished("cap", 0, LocalDate.EPOCH);
     assertThat(Course.next(all, progress).map(Lesson::id)).contains("elections");
   }

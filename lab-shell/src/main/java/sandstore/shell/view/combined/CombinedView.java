@@ -91,12 +91,14 @@ public final class CombinedView implements View {
     int events = canvas.height() >= TALL && options.card().isEmpty() ? canvas.height() / 7 : 0;
     Canvas picture = canvas.rows(1, canvas.height() - 1 - dock - events);
     HealthHeadlines health = HealthHeadlines.at(moment);
+    String sentence =
+        options.card().asks()
+            ? StateSentence.neutral(moment.view())
+            : StateSentence.of(moment.view(), health);
     canvas.fitted(
         1,
         0,
-        options.card().asks()
-            ? StateSentence.neutral(moment.view())
-            : StateSentence.of(moment.view(), health),
+        StateSentence.shortened(sentence, canvas.width() - 1),
         canvas.width() - 1,
         health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());

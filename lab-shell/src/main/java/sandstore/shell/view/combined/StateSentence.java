@@ -83,10 +83,24 @@ public final class StateSentence {
                     "%s: %s of %s done"
                         .formatted(
                             work.what(), work.done(), EventSentence.count(work.total(), "chunk"))));
-    if (clauses.size() == 1 && health.problems().isEmpty() && view.nodes().size() > 1) {
-      clauses.add("all " + view.nodes().size() + " nodes run");
+    // A lost write lies in the past, so the cluster can be healthy again.
+    boolean healthy =
+        health.problems().stream().allMatch(problem -> problem.kind() == ProblemKind.LOST_WRITES);
+    int nodes = view.nodes().size();
+    if (healthy && clauses.size() == health.problems().size() + 1 && nodes > 1) {
+      clauses.add((nodes == 2 ? "both" : "all " + nodes) + " nodes run");
     }
     return String.join("; ", clauses);
+  }
+
+  /** Drops the last clauses that do not fit, unless that would leave half of the columns empty. */
+  static String shortened(String sentence, int columns) {
+    int end = sentence.lastIndexOf("; ", columns);
+    if (sentence.length() <= columns || end < columns / 2) {
+      return sentence;
+    }
+    String more = "; …";
+    return sentence.substring(0, end) + (end + more.length() <= columns ? more : "");
   }
 
   private static String clause(ClusterView view, Problem problem) {

@@ -288,7 +288,9 @@ public final class EventSentence {
 
   /** Calls the operation by the name of its command. */
   public static String command(String kind) {
-    return kind.replace("makeFolder", "mkdir");
+    return kind.replace("makeFolder", "mkdir")
+        .replace("getRange", "get")
+        .replace("getVersion", "get");
   }
 
   private String quarantineCause() {

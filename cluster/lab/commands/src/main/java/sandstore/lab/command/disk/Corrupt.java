@@ -171,7 +171,9 @@ public final class Corrupt implements LabCommand {
       case DELETE -> "deleted " + file;
       case TRUNCATE -> "cut the last " + ByteSizes.of(place.bytes()) + " off " + file;
       case FLIP, FORGE ->
-          "flipped %s bytes at offset %s in %s".formatted(place.bytes(), place.offset(), file);
+          "flipped %s bytes at offset %s in %s%s"
+              .formatted(
+                  place.bytes(), place.offset(), ChunkKey.isName(name) ? "the file of " : "", file);
     };
   }
 

@@ -1,6 +1,7 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import com.google.common.io.CountingOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -113,22 +115,26 @@ public final class Get implements LabCommand {
     if (file.getFolder()) {
       throw isAFolder(path);
     }
+    long fetched;
     try (LocalTarget target = LocalTarget.open(to, context)) {
+      var out = new CountingOutputStream(target.stream());
       Call plain = options.call(context, file.getLength());
       Call call = hashed ? plain.withHash() : plain;
       if (version != null) {
-        info = client.versions().get(path, version, range, target.stream(), source, call, report);
+        info = client.versions().get(path, version, range, out, source, call, report);
       } else if (range.equals(Range.WHOLE)) {
-        info = client.get(path, target.stream(), source, call, report);
+        info = client.get(path, out, source, call, report);
       } else {
-        info = client.getRange(path, range, target.stream(), source, call, report);
+        info = client.getRange(path, range, out, source, call, report);
       }
       target.finish();
+      fetched = out.getCount();
     }
     Map<String, Object> fields = RemoteFiles.fields(info);
     fields.put("local", to.toString());
     fields.put("seconds", report.seconds());
-    String text = RemoteFiles.describe(info) + " -> " + to + report.timing();
+    String part = range.equals(Range.WHOLE) ? "" : ByteSizes.of(fetched) + " of ";
+    String text = part + RemoteFiles.describe(info) + " -> " + to + report.timing();
     context.result("get", fields, text);
   }
 

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -69,12 +70,23 @@ public final class Sample implements ImmediateCommand {
     } else if (!isThisSample(context, file)) {
       throw new UsageException(
           file + " already exists with different content",
-          "give another name: sample 20MiB other.bin");
+          "give another name: " + lineWithOwnName());
     }
     context.result(
         "sample",
         Map.of("local", file.toString(), "length", size),
         file + ": " + ByteSizes.of(size));
+  }
+
+  /** This command with a file name that no different sample gets. */
+  private String lineWithOwnName() {
+    String amount =
+        size % (1 << 20) == 0
+            ? (size >> 20) + "MiB"
+            : size % 1024 == 0 ? size / 1024 + "KiB" : size + "B";
+    String word = kind.name().toLowerCase(Locale.ROOT);
+    return "sample %s %s-%s.bin".formatted(amount, word, amount)
+        + (kind == SampleKind.NOISE ? "" : " --kind " + word);
   }
 
   private void make(CommandContext context, Path file) throws IOException, InterruptedException {
