@@ -119,13 +119,17 @@ final class RepairTest {
               line ->
                   assertThat(line)
                       .containsPattern(
-                          "repair waits for " + away + " for \\d+ s more; without it"));
+                          "repair waits for " + away + " for \\d+ s more; then it copies"));
       lab.ok("start " + away);
       lab.ok("wait underReplicated == 0 && size(awaited) == 0 within 60s");
 
       assertThat(lab.awaitQuiet().node(new NodeId(away)).orElseThrow().chunks()).isEqualTo(before);
       assertThat(chunks(lab.view())).isEqualTo(7 * 3);
       assertThat(lab.view().repairState().ended("repair")).isZero();
+
+      lab.ok("kill " + away + "; wait '" + away + "' in awaited within 60s; repair --grace 0");
+      assertThat(lab.result("repair").text()).noneMatch(line -> line.contains("repair waits"));
+      assertThat(lab.result("repair").fields().get("graceMillis")).isEqualTo(1L);
     }
   }
 }

@@ -35,7 +35,10 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
   String note(int room) {
     List<ChunkRow> rows = rows(room);
     StringJoiner note = new StringJoiner(", ");
-    content.view().files().ifPresent(count -> note.add(EventSentence.count(count, "file")));
+    // The sides of a split brain have different files.
+    if (rows.stream().noneMatch(row -> row.owner() == ChunkRow.Owner.DIVERGED)) {
+      content.view().files().ifPresent(count -> note.add(EventSentence.count(count, "file")));
+    }
     if (content.card().isEmpty()) {
       if (rows.size() > room) {
         note.add(
@@ -48,11 +51,12 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
     }
     List<ChunkRow> marked =
         rows.stream().filter(row -> !content.marks().on(row).isEmpty()).toList();
-    int unreadable =
+    long unreadable =
         rows.stream()
             .filter(row -> row.isDegraded() && row.copies().margin() < 0)
-            .mapToInt(row -> row.chunks().size())
-            .sum();
+            .flatMap(row -> row.chunks().stream())
+            .distinct()
+            .count();
     if (!content.card().asks() && unreadable > 0) {
       note.add(EventSentence.count(unreadable, "unreadable chunk"));
     }

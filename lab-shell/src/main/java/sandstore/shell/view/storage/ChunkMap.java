@@ -35,6 +35,7 @@ import sandstore.wire.member.WriteRule;
  */
 final class ChunkMap {
   private static final int MAX_REMEMBERED = 20_000;
+  private static final String QUEUED = "repair queued";
 
   /** These apply again after the next survey, if that began before them. */
   private final Queue<LabEvent> applied = EvictingQueue.create(MAX_REMEMBERED);
@@ -60,7 +61,9 @@ final class ChunkMap {
   private List<ChunkRow> rows = List.of();
 
   void add(LabEvent at) {
-    if (ChunkEvents.changesPlacement(at.event()) || at.event().hasEntriesTruncated()) {
+    if (ChunkEvents.changesPlacement(at.event())
+        || at.event().hasEntriesTruncated()
+        || at.event().hasNodeExited()) {
       waiting.add(at);
     }
   }
@@ -109,8 +112,10 @@ final class ChunkMap {
               uploads, event.getChunkSent().getId().getUpload(), event.getChunkSent().getPath());
       case FILE_COMMITTED -> event.getFileCommitted().getUploadsList().forEach(uploads::remove);
       case REPLICA_CORRUPT -> repairs.remove(StoreContents.key(event.getReplicaCorrupt().getId()));
+      // An earlier repair would look like the answer to this failure.
+      case NODE_EXITED -> repairs.values().removeIf(state -> !state.equals(QUEUED));
       case REPAIR_QUEUED ->
-          remember(repairs, StoreContents.key(event.getRepairQueued().getId()), "repair queued");
+          remember(repairs, StoreContents.key(event.getRepairQueued().getId()), QUEUED);
       case REPAIR_DONE ->
           remember(
               repairs,

@@ -19,7 +19,7 @@ public final class ChunkVerifier {
    * even if its own checksums are right.
    *
    * @param length as the metadata says
-   * @param crc32c as the metadata says
+   * @param crc32c as the metadata says; for a fragment, as computed from the other fragments
    * @throws DefiniteFailure as {@link ChunkStore#open}
    */
   public void check(ChunkKey key, long length, int crc32c) {
@@ -27,7 +27,11 @@ public final class ChunkVerifier {
       if (reader.length() != length || reader.crc32c() != crc32c) {
         StoredChunk chunk = inventory.find(key);
         if (chunk != null) {
-          throw store.damaged(chunk, "its checksum does not match the metadata");
+          throw store.damaged(
+              chunk,
+              key.fragment() > 0 && reader.length() == length
+                  ? "it does not match the other fragments"
+                  : "its checksum does not match the metadata");
         }
       }
       reader.verify();

@@ -280,6 +280,8 @@ public final class PolicyCommand implements LabCommand {
     int nodes = Math.min(spec.nodes(), redundancy.nodes(spec.replicas()));
     ClusterView view = context.view();
     Survival survival = Survival.withAllNodes(tolerance(redundancy, spec, view), view);
+    boolean limitedByQuorum =
+        !view.voters().isEmpty() && survival.available().nodes() < survival.bytes().nodes();
     double cost = (double) nodes / redundancy.needed();
     String from = folder.getPolicyFolder();
     String source =
@@ -298,7 +300,8 @@ public final class PolicyCommand implements LabCommand {
                 (Survival.now(survival.bytes(), view).equals(survival)
                         ? ""
                         : "with all nodes up, it ")
-                    + SurvivalText.tolerates(survival.available(), view)));
+                    + SurvivalText.tolerates(survival.available(), view)
+                    + (limitedByQuorum ? " (limited by the quorum)" : "")));
     if (detailed) {
       text.addAll(details(redundancy, survival, view));
     }

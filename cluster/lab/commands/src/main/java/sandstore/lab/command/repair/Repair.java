@@ -69,10 +69,7 @@ public final class Repair implements ImmediateCommand {
       settings.setBytesPerSecond(rate);
     }
     if (grace != null) {
-      if (grace.isZero()) {
-        throw new UsageException("the grace period must be at least 1ms", "repair --grace 10s");
-      }
-      settings.setGraceMillis(grace.toMillis());
+      settings.setGraceMillis(Math.max(1, grace.toMillis())); // 0 would select the default
     }
     if (rate != null || grace != null) {
       cluster.faults().setRepairSettings(settings.build());
@@ -87,7 +84,10 @@ public final class Repair implements ImmediateCommand {
             .formatted(ByteSizes.of(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = cluster.clock().nanos();
-    text.addAll(RepairText.obstacles(view, nowNanos));
+    // The leader's last report of a wait is out of date once the period has changed.
+    if (grace == null || view.repairState().awaited().isEmpty()) {
+      text.addAll(RepairText.obstacles(view, nowNanos));
+    }
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bytesPerSecond", bytes);
     fields.put("graceMillis", millis);

@@ -61,7 +61,7 @@ public final class Scrub implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     if (words.isEmpty() ? !parity : !words.get(0).equals("now")) {
-      throw new UsageException("scrub needs the word now", "scrub now node2");
+      throw new UsageException("scrub needs the word now", "scrub now");
     }
     List<NodeId> nodes =
         words.size() > 1

@@ -28,7 +28,7 @@ public final class Quantities {
   }
 
   public static Duration duration(String text) {
-    Matcher m = DURATION.matcher(text);
+    Matcher m = DURATION.matcher(text.equals("0") ? "0s" : text);
     if (!m.matches()) {
       throw new UsageException(
           "\"" + text + "\" is not a duration", "durations look like 200ms, 5s, 2m");

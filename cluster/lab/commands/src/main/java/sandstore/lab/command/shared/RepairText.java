@@ -108,14 +108,13 @@ public final class RepairText {
     return view.repairState().awaited().map(awaited -> gracePeriod(awaited, nowNanos));
   }
 
-  /** {@code repair waits for node3 for 8 s more; without it 12 chunks are copied}. */
+  /** {@code repair waits for node3 for 8 s more; then it copies 12 chunks}. */
   private static String gracePeriod(RepairState.GracePeriod awaited, long nowNanos) {
-    return "repair waits for %s for %s s more; without %s %s copied"
+    return "repair waits for %s for %s s more; then it copies %s"
         .formatted(
             NodeText.joined(awaited.nodes()),
             awaited.secondsLeft(nowNanos),
-            awaited.nodes().size() == 1 ? "it" : "them",
-            Quantities.count(awaited.chunks(), "chunk is", "chunks are"));
+            Quantities.count(awaited.chunks(), "chunk", "chunks"));
   }
 
   /**

@@ -28,7 +28,7 @@ final class QuantitiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"200ms, 200", "5s, 5000", "1.5s, 1500", "2m, 120000", "1h, 3600000"})
+  @CsvSource({"0, 0", "200ms, 200", "5s, 5000", "1.5s, 1500", "2m, 120000", "1h, 3600000"})
   void durations(String typed, long millis) {
     assertThat(Quantities.duration(typed)).isEqualTo(Duration.ofMillis(millis));
   }
