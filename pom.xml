@@ -55,53 +55,55 @@
 
     <!-- what runs -->
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <commonmark.version>0.32.0</commonmark.version>
+    <cel.version>0.15.0</cel.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <disruptor.version>4.0.0</disruptor.version>
-    <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
-    <grpc.version>1.85.1</grpc.version>
+    <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
+    <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.0</jackson.version>
-    <jctools.version>4.0.6</jctools.version>
-    <jline.version>4.5.0</jline.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jctools.version>4.0.7</jctools.version>
+    <jline.version>4.7.1</jline.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <lanterna.version>3.1.5</lanterna.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <mcp.version>2.2.0</mcp.version>
-    <mime4j.version>0.8.15</mime4j.version>
+    <mime4j.version>0.8.16</mime4j.version>
     <metrics.version>4.2.40</metrics.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <!-- JRaft's old generated code runs on protobuf 4.36 and 4.37; on 4.32 and on 3.25 it does not. -->
+    <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
+    <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <zstd.version>1.6.0-1</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
 
     <!-- what builds and tests -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <auto-service.version>1.1.1</auto-service.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <ecj.version>3.46.100</ecj.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <ecj.version>3.47.0</ecj.version>
     <!-- The newest that run on Java 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <jib.version>0.28.1</jib.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- Newer ones need Maven 3.9. -->
     <license-plugin.version>2.7.1</license-plugin.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Maven 3.8 cannot load the newer ones, which are compiled for Java 17. -->
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
-    <!-- The code generator; what it generates runs on any newer gRPC. -->
+    <!-- The code generators. Newer ones would force users of the client to update protobuf and gRPC. -->
+    <protoc.version>4.36.2</protoc.version>
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
-    <selenium.version>4.54.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
 
     <!-- The modules that users depend on set this to false. -->
     <unpublished>true</unpublished>
@@ -485,6 +487,12 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- the MCP library asks for a release candidate -->
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
+      </dependency>
       <!-- the prompt -->
       <dependency>
         <groupId>org.jline</groupId>
@@ -599,11 +607,12 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
         </plugin>
         <plugin>
+          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -618,6 +627,7 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
+          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
         </plugin>
@@ -633,7 +643,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -642,7 +652,7 @@
         <plugin>
           <!-- makes the zip of the profile dist -->
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <!-- lists the libraries in that zip -->
@@ -653,16 +663,17 @@
         <plugin>
           <!-- builds the example project of the client -->
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.9.1</version>
+          <version>3.10.1</version>
         </plugin>
         <plugin>
+          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <!-- 4.x and later need a newer Maven than the 3.8 that distributions ship. -->
