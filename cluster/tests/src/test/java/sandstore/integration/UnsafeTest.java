@@ -124,10 +124,13 @@ final class UnsafeTest {
       // From here on node1 receives nothing, and reaches only node3.
       lab.ok("cut node1 <-> node2; cut node3 -> node1; wait leader == 'node2' within 30s");
       lab.ok("put --text new /f --at node2");
+      lab.ok("wait node('node3').term == node('node2').term within 30s");
 
       // What the first primary had sent arrives at last.
       int before = arrived(lab);
       lab.ok("deliver " + late);
+      assertThat(lab.result("deliver").text())
+          .anyMatch(line -> line.contains("node3 refuses the request of node1"));
       await().atMost(LONG).until(() -> arrived(lab) > before);
       lab.ok("get /f COPY --at node3 --stale");
       assertThat(content(lab)).as("the fence holds").isEqualTo("new");

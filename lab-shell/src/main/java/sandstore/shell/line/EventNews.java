@@ -57,19 +57,12 @@ final class EventNews implements AutoCloseable {
   /** Prints lines that were delayed. */
   synchronized void tick() {
     notifier.due(nowMillis()).ifPresent(this::print);
-    if (!mayBlock || !holdsClient(lab.view())) {
+    if (!mayBlock || !ClockAdvice.holdsClient(lab.view())) {
       unblockedMillis = nowMillis();
     } else if (nowMillis() - unblockedMillis >= BLOCKED_MILLIS) {
       mayBlock = false;
       output.printAbove(Style.WARN.of(BLOCKED));
     }
-  }
-
-  private static boolean holdsClient(ClusterView view) {
-    // With a stopped clock, such a command becomes a job.
-    return !view.clock().isStopped()
-        && ClockAdvice.heldByRules(view).stream()
-            .anyMatch(h -> !h.from().isNode() || !h.to().isNode());
   }
 
   /** Prints a delayed line now, because a command starts or ends. */

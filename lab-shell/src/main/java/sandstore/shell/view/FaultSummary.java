@@ -19,9 +19,9 @@ public final class FaultSummary {
 
   /** All faults in a few words; empty without any. */
   public static String of(ClusterView view) {
-    StringJoiner words = new StringJoiner(", ");
-
     List<List<NodeId>> sides = PartitionSides.of(view);
+    // After a comma, a count would look like one more node of the last side.
+    StringJoiner words = new StringJoiner(sides.size() > 1 ? "; " : ", ");
     if (sides.size() > 1) {
       String names = sides.stream().map(Joiner.on(",")::join).collect(joining(" │ "));
       words.add("partition " + names.replace("node", ""));

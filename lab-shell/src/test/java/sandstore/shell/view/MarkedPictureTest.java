@@ -229,4 +229,36 @@ final class MarkedPictureTest {
       }
     }
   }
+
+  @Test
+  void aTaskThatHasNotBegunRecallsNoOldMessage() {
+    Scene scene =
+        Scene.of(3)
+            .holds("CommitFile")
+            .held(7, 1, "client", "node1", true)
+            .released(7, 1, "client", "node1", true, HeldFate.DROPPED);
+    for (Card.TickState first : List.of(Card.TickState.OPEN, Card.TickState.TICKED)) {
+      Card task =
+          new Setting(scene, "messages", "message node1 client")
+              .card().toBuilder()
+                  .kind(Card.Kind.TASK)
+                  .checklist(List.of(new Card.Tick(first, "reply held")))
+                  .build();
+      assertThat(text(draw(scene, task, 80, ROWS)).contains("lost"))
+          .isEqualTo(first == Card.TickState.TICKED);
+    }
+  }
+
+  @Test
+  void aWriteThatABackupRefusesIsDrawnAsRefused() {
+    String call = "id: 7 to: 'node3' kind: 'Replicate'";
+    Scene scene =
+        Scene.of(3)
+            .reports(
+                "node1",
+                "rpc_sent { " + call + " detail { term: 1 previous_index: 8 entries: 1 } }")
+            .reports("node1", "rpc_answered { " + call + " detail { term: 2 } }");
+    Card card = new Setting(scene, "messages", "message node1 node3").card();
+    assertThat(text(draw(scene, card, 80, ROWS))).contains("refused ▶");
+  }
 }

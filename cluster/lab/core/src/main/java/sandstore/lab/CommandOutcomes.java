@@ -132,7 +132,8 @@ final class CommandOutcomes {
                     result.message().replaceFirst("; the last answer: .*", "")
                         + "; "
                         + problem.sentence())
-            .orElse(result.message());
+            .orElseGet(
+                () -> result.message().replaceFirst("; the last answer: no answer in time$", ""));
     String advice =
         majority
             .or(() -> Problems.blocking(e.code(), view))

@@ -16,6 +16,7 @@ enum StoreRefusal {
   ROOT_RENAME("^the root folder keeps its name$", "the root folder cannot be renamed"),
   REMOVED_PATH("^there is no (/.*) any more$", "$1 does not exist"),
   REMOVED_NODES("^(the copies of .*) are gone with their nodes", "$1 were on removed nodes"),
+  EXISTING_FILE("^(/.*) has etag ([0-9]+), not 0$", "$1 already exists, with etag $2"),
   OTHER("^", "");
 
   private final Pattern pattern;

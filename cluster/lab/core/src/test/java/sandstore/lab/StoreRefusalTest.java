@@ -15,6 +15,7 @@ final class StoreRefusalTest {
     "the root folder stays, ROOT_REMOVAL, the root folder cannot be removed",
     "there is no /a any more, REMOVED_PATH, /a does not exist",
     "the copies of /a are gone with their nodes; sorry, REMOVED_NODES, the copies of /a were on removed nodes; sorry",
+    "'/a has etag 2, not 0', EXISTING_FILE, '/a already exists, with etag 2'",
     "the disk is full, OTHER,"
   })
   void aRefusalIsClassifiedAndReworded(

@@ -88,7 +88,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     line.text(
         x,
         0,
-        shortened(row.label(), columns.label + (columns.width - 6) / 2 - x),
+        shortened(label(row), columns.label + (columns.width - 6) / 2 - x),
         CardMarks.ink(row.has(content.selection()), marks, ink));
     CardMarks.point(line, 0, 0, marks.stream().filter(mark -> mark.node().isEmpty()).toList());
     String term = (columns.width < 6 ? "" : "t") + row.term();
@@ -112,6 +112,13 @@ record EntryLines(PictureContent content, NodeColumns columns) {
         line.put(left + term.length() + 2, 0, '«', Ink.MARK);
       }
     }
+  }
+
+  /** Lessons do not explain the entries that only accompany a write. */
+  private String label(EntryRow row) {
+    return !content.card().isEmpty() && row.label().matches("RegisterNode|OpenSession|CloseSession")
+        ? "bookkeeping"
+        : row.label();
   }
 
   /** Draws one entry of one log. It is two columns wider than its text. */

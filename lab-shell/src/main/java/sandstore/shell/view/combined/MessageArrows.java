@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.shell.view.Selection;
@@ -43,7 +44,7 @@ final class MessageArrows {
     for (CardMark.OfMessage mark : content.marks().ofKind(CardMark.OfMessage.class).toList()) {
       List<MessageRow> rows = rowsOf(mark);
       rows.forEach(row -> marks.put(row.id(), mark));
-      if (rows.isEmpty()) {
+      if (rows.isEmpty() && !awaitsNewMessage()) {
         open.add(mark);
       }
     }
@@ -66,6 +67,15 @@ final class MessageArrows {
           .filter(mark -> row.passes(mark.from(), mark.to()) || row.passes(mark.to(), mark.from()))
           .forEach(mark -> marks.put(shown.id(), mark));
     }
+  }
+
+  /** Before the first step of a task with held messages, an old one would look like its result. */
+  private boolean awaitsNewMessage() {
+    return content.card().kind() == Card.Kind.TASK
+        && !content.view().heldMessages().rules().isEmpty()
+        && content.card().checklist().stream()
+            .limit(1)
+            .anyMatch(tick -> tick.state() == Card.TickState.OPEN);
   }
 
   private List<MessageRow> rowsOf(CardMark.OfMessage mark) {

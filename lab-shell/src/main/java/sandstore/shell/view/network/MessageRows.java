@@ -180,9 +180,10 @@ public final class MessageRows {
             answers.merge(
                 new NodeId(call.to),
                 switch (call.fate) {
-                  case OPEN -> call.sent == null ? "" : "…"; // a client does not report the answers
+                  // A client does not report the answers.
+                  case OPEN -> call.sent == null || call.isCopy ? "" : "…";
 
-                  case ANSWERED -> call.answer();
+                  case ANSWERED -> call.isCopy ? "" : call.answer();
                   case DROPPED -> MessageRow.LOST;
                   case REPLY_DROPPED -> "reply lost";
                   case FAILED -> MessageRow.FAILED;

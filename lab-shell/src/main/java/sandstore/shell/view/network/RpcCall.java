@@ -32,6 +32,10 @@ final class RpcCall {
   @Nullable LabEvent ended;
   Fate fate = Fate.OPEN;
   int delayMillis;
+
+  /** A duplicate was released last. Its reply is not reported; any answer is the original's. */
+  boolean isCopy;
+
   RpcDetail asked = RpcDetail.getDefaultInstance();
   RpcDetail answered = RpcDetail.getDefaultInstance();
 
@@ -134,7 +138,7 @@ final class RpcCall {
   String answer() {
     return switch (kind) {
       case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
-      case "AppendEntries", "Heartbeat" -> answered.getSuccess() ? "ok" : "refused";
+      case "AppendEntries", "Heartbeat", "Replicate" -> answered.getSuccess() ? "ok" : "refused";
       case "WriteChunk" ->
           !answered.hasStored() ? "replied" : answered.getStored() ? "stored" : "refused";
       default -> "ok";
@@ -173,6 +177,7 @@ final class RpcCall {
       case RPC_RELEASED -> {
         var rpc = e.getRpcReleased().getMessage();
         RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        call.isCopy = !rpc.getReply() && rpc.getCopyOf() != 0;
         call.asked = rpc.getReply() ? call.asked : rpc.getDetail();
         Wait wait = rpc.getReply() ? call.replyWait : call.requestWait;
         if (wait != null) {

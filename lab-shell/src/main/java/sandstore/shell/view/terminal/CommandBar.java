@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jline.reader.LineReader;
@@ -15,6 +16,7 @@ import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.LabSession;
 import sandstore.lab.card.Card;
+import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.draw.Canvas;
@@ -28,6 +30,7 @@ import sandstore.shell.view.draw.Ink;
  */
 public final class CommandBar implements AutoCloseable {
   private static final int MAX_WAITING = 200;
+  private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final LabSession lab;
   private final ScreenInbox inbox;
@@ -47,6 +50,7 @@ public final class CommandBar implements AutoCloseable {
   private boolean lessonTried;
 
   private long frozenAt;
+  private long unblockedNanos = System.nanoTime();
   private boolean left;
   private boolean playing;
   private boolean acted;
@@ -357,6 +361,11 @@ public final class CommandBar implements AutoCloseable {
   /** What runs and what waits; empty if nothing does. */
   private String status() {
     String next = waiting.isEmpty() ? "" : "  then: " + Style.sanitize(waiting.element().text());
+    if (output.activity().isEmpty() || !ClockAdvice.holdsClient(lab.view())) {
+      unblockedNanos = System.nanoTime();
+    } else if (System.nanoTime() - unblockedNanos >= BLOCKED_NANOS) {
+      return "… the client waits for a held message  (Ctrl-C stops it)" + next;
+    }
     return output.activity().isEmpty()
         ? ""
         : "… " + output.activity() + "  (Ctrl-C stops it)" + next;

@@ -74,4 +74,11 @@ public final class ClockAdvice {
             : "this lasts longer in slow motion; for normal speed",
         List.of("clock run"));
   }
+
+  /** Whether a rule holds a request or a reply of a client, so that its command cannot end. */
+  public static boolean holdsClient(ClusterView view) {
+    // With a stopped clock, such a command becomes a job.
+    return !view.clock().isStopped()
+        && heldByRules(view).stream().anyMatch(h -> !h.from().isNode() || !h.to().isNode());
+  }
 }

@@ -91,10 +91,14 @@ public final class NodeFault {
     }
     long skew = rule.getSkewMillis();
     if (skew != 0) {
-      words.add(
-          String.format(Locale.ROOT, "its clock is %.1f s ", Math.abs(skew) / 1000.0)
-              + (skew > 0 ? "ahead" : "behind"));
+      words.add("its clock is " + offset(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
     }
     return words.length() == 0 ? "nothing is wrong with it" : words.toString();
+  }
+
+  private static String offset(long millis) {
+    return millis % 3_600_000 == 0
+        ? millis / 3_600_000 + " h"
+        : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 }

@@ -20,7 +20,9 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
+import sandstore.proto.RpcHeld;
 import sandstore.rules.RaftRule;
+import sandstore.wire.NodeId;
 import sandstore.wire.rpc.RpcKinds;
 
 /** Delivers held messages for one command, and collects what each receiver has decided. */
@@ -55,8 +57,11 @@ final class Delivery {
     // Heartbeats and timers are not held, so a leader can step down between two deliveries.
     AtomicLong shown = cluster.resource(Shown.class, owner -> new Shown()).order;
     shown.compareAndSet(0, held.get(0).order());
-    stepDowns(Decisions.after(cluster.events(), shown.get()), shown)
-        .forEach(line -> text.add(Style.WARN.of("meanwhile") + " " + line));
+    List<LabEvent> meanwhile =
+        Decisions.after(cluster.events(), shown.get()).stream()
+            .filter(at -> cluster.view().hasNode(new NodeId(at.event().getNode()), NodeView::alive))
+            .toList();
+    stepDowns(meanwhile, shown).forEach(line -> text.add(Style.WARN.of("meanwhile") + " " + line));
     List<Held> delivered = cluster.heldMessages().deliver(held);
     delivered.forEach(message -> context.changed("deliver", message.id()));
     // After a timeout, the text says that the decision is missing.
@@ -106,16 +111,17 @@ final class Delivery {
   private boolean isComplete(List<Held> delivered, long before, ClusterView view) {
     Map<Held, LabEvent> found = match(delivered, Decisions.after(cluster.events(), before));
     return delivered.stream()
-        .filter(message -> isExplained(message) && obstacle(message, view).isEmpty())
+        .filter(message -> isExplained(message, view) && obstacle(message, view).isEmpty())
         .allMatch(
             message ->
                 found.containsKey(message)
                     && (found.containsKey(replyTo(message)) || !expectsReply(message, view)));
   }
 
-  /** The sender of a copy does not wait for its reply. */
+  /** The sender of a copy does not wait for its reply, and a primary reports no decision on one. */
   private static boolean expectsReply(Held request, ClusterView view) {
     return request.message().getCopyOf() == 0
+        && RpcKinds.RAFT.contains(request.message().getKind())
         && obstacle(replyTo(request), view).isEmpty()
         && view.heldMessages().held().stream()
             .noneMatch(
@@ -137,8 +143,13 @@ final class Delivery {
             .noneMatch(rule -> Decisions.applies(reaction, rule));
   }
 
-  private static boolean isExplained(Held held) {
-    return RpcKinds.RAFT.contains(held.message().getKind());
+  /** Nodes explain each message of Raft, and each request of an old primary. */
+  private static boolean isExplained(Held held, ClusterView view) {
+    RpcHeld message = held.message();
+    return RpcKinds.RAFT.contains(message.getKind())
+        || (message.getKind().equals("Replicate")
+            && !message.getReply()
+            && view.hasNode(held.to(), node -> node.term() > message.getDetail().getTerm()));
   }
 
   private static Optional<String> obstacle(Held held, ClusterView view) {
@@ -154,7 +165,7 @@ final class Delivery {
     String reason =
         decision != null
             ? EventSentence.of(decision.event())
-            : isExplained(held)
+            : isExplained(held, cluster.view())
                 ? "no decision: "
                     + obstacle(held, cluster.view()).orElse(held.to() + " has reported none so far")
                 : "";

@@ -87,7 +87,7 @@ public final class HeldMessageNames {
       String ids = all.stream().map(Held::id).collect(Collectors.joining(", "));
       throw new UsageException(
           "no held message is named " + Style.sanitize(word),
-          "there are " + ids + "; or type the word first for the oldest, or the word all");
+          "use an id (" + ids + "), the word first for the oldest, or the word all");
     }
     return selected;
   }
