@@ -13,6 +13,9 @@ public final class WrappedLines {
   /** A first column with the gap after it. The next lines are indented to the same column. */
   private static final Pattern COLUMN = Pattern.compile(" *\\S+(?: \\S+)* {2,}");
 
+  /** An error is a sentence, also when it stands next to a table. */
+  private static final Pattern ERROR = Pattern.compile(" *(failed|refused|unknown): ");
+
   private static final int INDENT = 2;
   private static final WordWrap WRAP = new WordWrap(WCWidth::wcwidth);
 
@@ -50,6 +53,7 @@ public final class WrappedLines {
     String row = rows.get(to);
     if (starts[to] == 0
         && row.startsWith(" ")
+        && !ERROR.matcher(row).lookingAt()
         && rows.get(from).startsWith(" ")
         && row.startsWith(" ", starts[from] - 1)) {
       starts[to] = starts[from];

@@ -4,13 +4,16 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Joiner;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.NodeFault;
 import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
 
 /** The faults of a cluster in a few words. */
@@ -36,15 +39,27 @@ public final class FaultSummary {
     count(words, view, NodeSymbol.PAUSED);
     count(words, view, NodeSymbol.QUARANTINED);
     count(words, view, NodeSymbol.UNREACHABLE);
-    view.nodeFaults().stream()
-        .filter(NodeFault::isFault)
-        .forEach(
-            r ->
-                words.add(
-                    r.getNode().equals(NodeId.S3.name())
-                        ? "S3 faults"
-                        : r.getNode() + " " + String.join(" and ", NodeLabels.injected(r))));
+    injected(words, view);
     return words.toString();
+  }
+
+  /** The faults inside nodes. A fault that several nodes have is named once. */
+  private static void injected(StringJoiner words, ClusterView view) {
+    Map<String, List<String>> nodesByFault = new LinkedHashMap<>();
+    for (NodeRule rule : view.nodeFaults().stream().filter(NodeFault::isFault).toList()) {
+      if (rule.getNode().equals(NodeId.S3.name())) {
+        words.add("S3 faults");
+      } else {
+        String fault = String.join(" and ", NodeLabels.injected(rule));
+        nodesByFault.computeIfAbsent(fault, key -> new ArrayList<>()).add(rule.getNode());
+      }
+    }
+    nodesByFault.forEach(
+        (fault, nodes) ->
+            words.add(
+                nodes.size() == 1
+                    ? nodes.get(0) + " " + fault
+                    : fault + " on " + nodes.size() + " nodes"));
   }
 
   /** The cuts that no partition explains. A single one is named. */

@@ -54,7 +54,7 @@ public record NodeLabels(List<String> words, boolean faulty) {
     long outgoing = peers.stream().filter(peer -> PartitionSides.cut(view, node, peer)).count();
     long incoming = peers.stream().filter(peer -> PartitionSides.cut(view, peer, node)).count();
     if (outgoing > 0 && incoming > 0) {
-      return NodeCondition.CUT_OFF.label();
+      return PartitionSides.of(view).size() > 1 ? NodeCondition.CUT_OFF.label() : "link cut";
     }
     return outgoing == peers.size()
         ? "cannot send"
@@ -73,7 +73,10 @@ public record NodeLabels(List<String> words, boolean faulty) {
     if (rule.getFsyncError() != 0) {
       words.add("bad fsync");
     }
-    if (rule.getDiskSlowMillis() > 0 || rule.getDiskLimit() > 0) {
+    if (rule.getDiskLimit() > 0) {
+      words.add("disk " + rule.getDiskLimit() + "/s");
+    }
+    if (rule.getDiskSlowMillis() > 0) {
       words.add("disk slow");
     }
     if (rule.getSkewMillis() != 0) {

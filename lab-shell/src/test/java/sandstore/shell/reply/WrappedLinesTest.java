@@ -67,6 +67,14 @@ class WrappedLinesTest {
   }
 
   @Test
+  void anErrorIsNoRowOfATable() {
+    assertThat(
+            WrappedLines.lines(
+                List.of("  typed   ls", "  failed: no answer within two seconds"), 30))
+        .endsWith("  seconds");
+  }
+
+  @Test
   void aLineWithThousandsOfWordsIsWrapped() {
     assertThat(lines("word ".repeat(10_000).strip(), 52)).hasSize(1_000);
   }

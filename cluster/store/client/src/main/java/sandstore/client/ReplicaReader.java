@@ -217,7 +217,11 @@ final class ReplicaReader {
 
   static String describe(Map<NodeId, StoreException> problems) {
     return problems.entrySet().stream()
-        .map(e -> e.getKey() + ": " + e.getValue().getMessage())
+        .map(e -> withNode(e.getKey(), String.valueOf(e.getValue().getMessage())))
         .collect(Collectors.joining("; "));
+  }
+
+  private static String withNode(NodeId node, String message) {
+    return message.startsWith(node + " ") ? message : node + ": " + message;
   }
 }

@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
@@ -57,12 +56,9 @@ public final class StateSentence {
         leaders.size() > 1
             ? NodeNames.of(leaders) + " claim to lead"
             : view.leader().map(StateSentence::leadership).orElse("no node leads");
-    return Stream.concat(
-            Stream.of(leader),
-            problems.stream()
-                .filter(problem -> CAUSES.contains(problem.kind()))
-                .map(Problem::headline))
-        .collect(Collectors.joining("; "));
+    Stream<String> causes =
+        problems.stream().filter(problem -> CAUSES.contains(problem.kind())).map(Problem::headline);
+    return NodeClauses.join(Stream.concat(Stream.of(leader), causes).toList(), view.nodes().size());
   }
 
   static String of(ClusterView view, HealthHeadlines health) {
@@ -90,7 +86,7 @@ public final class StateSentence {
     if (healthy && clauses.size() == health.problems().size() + 1 && nodes > 1) {
       clauses.add((nodes == 2 ? "both" : "all " + nodes) + " nodes run");
     }
-    return String.join("; ", clauses);
+    return NodeClauses.join(clauses, nodes);
   }
 
   /** Drops the last clauses that do not fit, unless that would leave half of the columns empty. */

@@ -50,6 +50,7 @@ final class EntryText {
           "",
           "empty",
           "no-op",
+          "nothing",
           "configuration",
           "RegisterNode",
           "OpenSession",
@@ -66,6 +67,9 @@ final class EntryText {
   /** {@code put /a} for {@code CommitFile /a}. */
   static String label(String operation) {
     String kind = kind(operation);
+    if (kind.equals("nothing")) {
+      return "empty entry";
+    }
     return isByUser(operation)
         ? COMMANDS.getOrDefault(kind, kind) + operation.substring(kind.length())
         : kind;

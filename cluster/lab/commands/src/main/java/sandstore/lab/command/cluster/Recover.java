@@ -87,7 +87,7 @@ public final class Recover implements LabCommand {
               .toList();
       if (!intact.isEmpty()) {
         text.add(
-            "the data of %s is still on disk; try this first: start %s"
+            "if %s can still run, try this first: start %s"
                 .formatted(NodeText.joined(intact), String.join(" ", NodeId.names(intact))));
       }
       text.add("nothing was changed; to accept these losses, run \"recover --force\"");

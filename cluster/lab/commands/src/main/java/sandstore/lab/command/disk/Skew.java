@@ -68,8 +68,7 @@ public final class Skew implements LabCommand {
 
   private static long millis(String typed) {
     String text = TypographicCharacters.signed(typed);
-    long millis =
-        text.equals("0") ? 0 : Quantities.duration(text.replaceFirst("^[+-]", "")).toMillis();
+    long millis = Quantities.duration(text.replaceFirst("^[+-]", "")).toMillis();
     if (millis > MAX_MILLIS) {
       throw new UsageException("the clock skew can be at most 10 years", USAGE);
     }

@@ -116,7 +116,8 @@ public final class Put implements LabCommand {
       return;
     }
     if (second != null
-        && (first + second).matches("\\w+")
+        && first.matches("[/\\w]+")
+        && second.matches("\\w+")
         && !Files.exists(context.local(first), LinkOption.NOFOLLOW_LINKS)) {
       throw new UsageException(
           "there is no file " + context.local(first),
