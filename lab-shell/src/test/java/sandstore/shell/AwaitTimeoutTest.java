@@ -13,6 +13,6 @@ class AwaitTimeoutTest {
   void theDefaultTimeoutIsOneMinute() {
     // Awaitility has no getter, but it names the timeout when it refuses a longer delay.
     assertThatThrownBy(() -> await().pollDelay(Duration.ofHours(1)).until(() -> true))
-        .hasMessageContaining("Timeout (1 minutes");
+        .hasMessageContaining("Timeout (1 minute)");
   }
 }
