@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +24,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.lessons.Learner;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 import sandstore.wire.NodeId;
 
 /** A learner who does no task still reaches the end of a lesson. */
@@ -32,7 +36,7 @@ final class SkippedTasksTest {
 
   @Test
   void eachTaskIsSkippedAfterAReturn() {
-    play("chunks", "lesson quit; lesson start chunks; skip");
+    play("chunks", (lesson, task) -> "lesson quit; lesson start chunks");
   }
 
   @Test
@@ -58,29 +62,52 @@ final class SkippedTasksTest {
   @Tag("prove")
   @ParameterizedTest
   @MethodSource("lessons")
-  void eachTaskOfTheCourseIsSkippedAfterARetry(String id) {
-    play(id, "retry; skip");
+  void eachTaskOfTheCourseIsSkippedHalfDone(String id) {
+    play(
+        id,
+        (lesson, task) -> {
+          List<TypedLine> solution = lesson.solutionOf(task.id()).orElseThrow().lines();
+          return solution.stream().filter(TypedLine::isShown).count() > 1
+              ? solution.get(0).text()
+              : "retry";
+        });
   }
 
-  private void play(String id, String atTask) {
+  /** Answers each question, and skips each task after one line. Every answer must be graded. */
+  private void play(String id, BiFunction<Lesson, ScreenPart.Task, String> beforeSkip) {
+    Lesson lesson =
+        LessonCatalog.lessons().stream()
+            .filter(each -> each.id().equals(id))
+            .findFirst()
+            .orElseThrow();
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       Learner learner = new Learner(lab);
+      List<String> answered = new ArrayList<>();
       lab.showCards(true);
       lab.runOrThrow("lesson start " + id);
       for (int cards = 0; cards < MAX_CARDS && !LessonSession.in(lab).isOver(); cards++) {
         ScreenPart wanted = LessonSession.in(lab).wanted().orElse(null);
-        if (wanted instanceof ScreenPart.Task task && !task.guidance().unaided()) {
-          assertThat(learner.types(atTask))
+        if (wanted instanceof ScreenPart.Task task
+            && task.byLearner()
+            && !task.guidance().unaided()) {
+          learner.types(beforeSkip.apply(lesson, task));
+          assertThat(learner.types("skip"))
               .as("%s, %s", id, task.id())
-              .contains("the lesson has done it")
-              .doesNotContain("cannot go on");
+              .doesNotContain("describes a run in which it was done", "cannot go on");
+        } else if (wanted instanceof ScreenPart.Question question) {
+          answered.add(question.id());
+          assertThat(learner.types("answer a")).as(lab.position()).doesNotContain("cannot go on");
         } else {
           assertThat(learner.types("skip"))
-              .as(lab.position())
+              .as("%s, %s", id, lab.position())
               .doesNotContain("cannot go on", "has restored");
         }
       }
       assertThat(LessonSession.in(lab).isOver()).as(lab.position()).isTrue();
+      assertThat(new LearnerProgress(lab.home(), false).predictions(id))
+          .map(LearnerProgress.Prediction::question)
+          .as(id)
+          .containsAll(answered);
     }
   }
 
