@@ -36,7 +36,7 @@ final class SkippedTasksTest {
 
   @Test
   void eachTaskIsSkippedAfterAReturn() {
-    play("chunks", (lesson, task) -> "lesson quit; lesson start chunks");
+    play("chunks", (lesson, task) -> List.of("lesson quit; lesson start chunks"));
   }
 
   @Test
@@ -67,14 +67,15 @@ final class SkippedTasksTest {
         id,
         (lesson, task) -> {
           List<TypedLine> solution = lesson.solutionOf(task.id()).orElseThrow().lines();
-          return solution.stream().filter(TypedLine::isShown).count() > 1
-              ? solution.get(0).text()
-              : "retry";
+          int last = solution.stream().map(TypedLine::isShown).toList().lastIndexOf(true);
+          return last > 0
+              ? solution.stream().limit(last).map(TypedLine::text).toList()
+              : List.of("retry");
         });
   }
 
-  /** Answers each question, and skips each task after one line. Every answer must be graded. */
-  private void play(String id, BiFunction<Lesson, ScreenPart.Task, String> beforeSkip) {
+  /** Answers each question, and skips each task after some lines. Each answer must be graded. */
+  private void play(String id, BiFunction<Lesson, ScreenPart.Task, List<String>> beforeSkip) {
     Lesson lesson =
         LessonCatalog.lessons().stream()
             .filter(each -> each.id().equals(id))
@@ -90,7 +91,7 @@ final class SkippedTasksTest {
         if (wanted instanceof ScreenPart.Task task
             && task.byLearner()
             && !task.guidance().unaided()) {
-          learner.types(beforeSkip.apply(lesson, task));
+          beforeSkip.apply(lesson, task).forEach(learner::types);
           assertThat(learner.types("skip"))
               .as("%s, %s", id, task.id())
               .doesNotContain("describes a run in which it was done", "cannot go on");
