@@ -87,7 +87,7 @@ final class MessageArrows {
         : Stream.concat(
                 links.stream().filter(passes),
                 content.messages().stream()
-                    .filter(passes)
+                    .filter(row -> passes.test(row) && !awaitsNewMessage())
                     .max(Comparator.comparingLong(row -> ((Selection.OfMessage) row.id()).order()))
                     .stream())
             .toList();

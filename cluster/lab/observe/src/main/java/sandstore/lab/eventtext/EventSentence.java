@@ -290,7 +290,10 @@ public final class EventSentence {
   public static String command(String kind) {
     return kind.replace("makeFolder", "mkdir")
         .replace("getRange", "get")
-        .replace("getVersion", "get");
+        .replace("getVersion", "get")
+        .replace("setPolicy", "policy")
+        .replace("setQuota", "quota")
+        .replace("removeVersions", "remove versions of");
   }
 
   private String quarantineCause() {
