@@ -76,8 +76,9 @@
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- JRaft's old generated code runs on protobuf 4.36 and 4.37; on 4.32 and on 3.25 it does not. -->
-    <protobuf.version>4.37.1</protobuf.version>
+    <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not.
+         A client that was compiled with 4.37 fails in projects that use 4.36, as Spring Boot does. -->
+    <protobuf.version>4.36.2</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -100,8 +101,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Maven 3.8 cannot load the newer ones, which are compiled for Java 17. -->
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
-    <!-- The code generators. Newer ones would force users of the client to update protobuf and gRPC. -->
-    <protoc.version>4.36.2</protoc.version>
+    <!-- The code generator; what it generates runs on any newer gRPC. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
     <selenium.version>4.55.0</selenium.version>
 

@@ -54,7 +54,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <!-- It picks the executables for this machine's system and processor itself. -->
-          <protocVersion>${protoc.version}</protocVersion>
+          <protocVersion>${protobuf.version}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
           </sourceDirectories>
