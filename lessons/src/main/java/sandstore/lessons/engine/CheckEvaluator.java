@@ -179,6 +179,25 @@ public final class CheckEvaluator {
     return Optional.ofNullable(questions.get(question)).flatMap(QuestionWatch::answer);
   }
 
+  /**
+   * Waits briefly for the open predictions, if only text follows this finished task. The event that
+   * decides a prediction can come just after the task's last tick, and the next screen would miss
+   * it.
+   */
+  synchronized void awaitPredictions(ScreenPart.Task task) throws InterruptedException {
+    if (screen.parts().stream()
+        .skip(screen.parts().indexOf(task) + 1L)
+        .allMatch(ScreenPart.Prose.class::isInstance)) {
+      // A learner who took another way may never cause that event.
+      var unused =
+          await(
+              () ->
+                  questions.values().stream()
+                      .allMatch(q -> q.answer().isEmpty() || q.graded().isPresent()),
+              Duration.ofSeconds(3));
+    }
+  }
+
   public synchronized boolean done(String task) {
     return task(task).done();
   }

@@ -59,6 +59,7 @@ record ClusterRewind(Cluster cluster, LessonFolder folder) {
               .filter(
                   checkpoint ->
                       checkpoint.isPartOf(Maps.filterKeys(files, path -> !damaged.contains(path))))
+              .filter(checkpoint -> !mayHaveMovedChunks(checkpoint))
               .findFirst()
               .orElseThrow(() -> new TrialException("the lesson's files have changed"));
       restoreFiles(chosen, files);
@@ -71,6 +72,17 @@ record ClusterRewind(Cluster cluster, LessonFolder folder) {
 
   private Stream<Event> events() {
     return cluster.events().snapshot().available().map(LabEvent::event);
+  }
+
+  /** No command moves a repaired chunk back, and a task may need it on its first node. */
+  private boolean mayHaveMovedChunks(Checkpoint checkpoint) {
+    return chunks(checkpoint.view()) > 0
+        && cluster.spec().nodes() > cluster.spec().replicas()
+        && cluster
+            .events()
+            .snapshot()
+            .available()
+            .anyMatch(at -> at.order() > checkpoint.view().order() && at.event().hasRepairDone());
   }
 
   private boolean hasLastingDamage() {

@@ -262,10 +262,13 @@ public final class LessonSession implements CardSequence {
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
     if (task.isEmpty()) {
+      Optional<ScreenPart.Task> done = position.current(ScreenPart.Task.class);
+      if (done.isPresent()) {
+        checks.evaluator().awaitPredictions(done.get());
+      }
       if (player.stopsAtInsertedCard(context)) {
         return; // the task stays current, so that retry can test the prediction again
       }
-      Optional<ScreenPart.Task> done = position.current(ScreenPart.Task.class);
       position.nextPart();
       if (done.isPresent()) {
         new ObstacleRemoval(player, cluster).afterTask(context, done.get());

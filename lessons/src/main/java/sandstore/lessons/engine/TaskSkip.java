@@ -62,6 +62,7 @@ record TaskSkip(LessonPlayer player, LessonCluster cluster) {
     context.progress("doing the task", 0, 1, "steps", "");
     try {
       new SolutionRun(player.lab(), cluster.lesson(), player.folder()).solve(task, evaluator);
+      evaluator.awaitPredictions(task);
       player.lab().cluster().ifPresent(Cluster::settle);
       player.checks().awaitResults();
       return true;

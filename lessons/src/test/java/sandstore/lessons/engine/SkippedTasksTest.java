@@ -40,6 +40,16 @@ final class SkippedTasksTest {
   }
 
   @Test
+  void aTaskIsSkippedAfterTheRepairHasEmptiedItsNode() {
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(home))) {
+      lab.runOrThrow("lesson start repair-storms; answer a; kill node4");
+      lab.runOrThrow(
+          "wait nodes.all(n, !n.alive || n.chunks == 16) && underReplicated == 0 within 60s");
+      assertThat(new Learner(lab).types("skip")).contains("the lesson has done it");
+    }
+  }
+
+  @Test
   void aLeaderThatWasKilledDuringATextLeadsAgain() {
     try (Lab lab = new LocalLab(TestNodes.withoutElections(home))) {
       lab.showCards(true);
