@@ -201,8 +201,12 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     context.result(
         "trials",
         Map.of("lessons", lessons, "paths", results.size(), "passed", passed, "seconds", seconds),
-        "%s of %s paths of %s %ss passed, in %s"
-            .formatted(passed, results.size(), lessons, catalog.kind(), time));
+        "%s of %s of %s passed, in %s"
+            .formatted(
+                passed,
+                EventSentence.count(results.size(), "path"),
+                EventSentence.count(lessons, catalog.kind()),
+                time));
   }
 
   private static Map<String, Object> fields(LessonTrial.Result r) {
