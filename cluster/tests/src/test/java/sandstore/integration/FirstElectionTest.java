@@ -31,7 +31,10 @@ class FirstElectionTest {
                         runningAtElections.add(view.running().size());
                       }
                     })) {
-      lab.ok("up raft --nodes 7; expect term == 1; down; up; expect term == 2");
+      lab.ok("up raft --nodes 7; expect term == 1");
+      // A leader that shuts down gracefully sends TimeoutNow, which can start one more election.
+      lab.ok("kill leader; down");
+      lab.ok("up; expect term == 2");
 
       assertThat(runningAtElections).containsExactly(7, 7);
       assertThat(lab.cluster().faults().config().getStarting()).isFalse();
