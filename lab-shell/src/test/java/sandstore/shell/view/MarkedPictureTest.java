@@ -159,6 +159,22 @@ final class MarkedPictureTest {
   }
 
   @Test
+  void aTaskWithHeldMessagesMarksNoSentMessageBeforeItsFirstStep() {
+    Scene scene = Scene.of(3).sent(7, "node1", "node2", "RequestVote", 2).holds("AppendEntries");
+    Card text = new Setting(scene, "messages", "message node1 node2").card();
+    for (Card.TickState state : List.of(Card.TickState.OPEN, Card.TickState.TICKED)) {
+      Card task =
+          Card.builder(Card.Kind.TASK, "test 1/1")
+              .picture(text.picture())
+              .checklist(List.of(new Card.Tick(state, "node2 has the entry")))
+              .build();
+
+      assertThat(CardMarks.missing(draw(scene, task, 80, ROWS), text))
+          .hasSize(state == Card.TickState.OPEN ? 1 : 0);
+    }
+  }
+
+  @Test
   void eachMarkIsVisibleFromElevenRowsOn() {
     for (Setting one : settings()) {
       for (int rows = 0; rows < 30; rows++) {

@@ -65,6 +65,13 @@ class EventSentenceTest {
     assertThat(EventSentence.of(event.build())).isEqualTo("put /[{id}]$1 (operation 7) succeeded");
   }
 
+  @Test
+  void anOperationHasTheNameThatTheUserKnows() {
+    assertThat(List.of("makeFolder", "getRange", "setPolicy", "setQuota", "removeVersions"))
+        .map(EventSentence::command)
+        .containsExactly("mkdir", "get", "policy", "quota", "remove versions of");
+  }
+
   private static Message filled(Message.Builder message) {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       Object value =
