@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.OnProcesses;
 
 /** {@code lab mcp} as a process, beside a lab with real nodes. */
 @Tag("slow")
@@ -118,6 +119,7 @@ final class McpProgramTest {
   }
 
   @Tag("faces")
+  @OnProcesses
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +117,8 @@ final class OtherClientsTest {
         assertThat(process.isAlive()).as("%s", programs.output()).isTrue();
         lab.ok(FAULTS.get(fault) + "; heal holds");
         programs.awaitSuccess(process);
+      } catch (ConditionTimeoutException e) {
+        throw new AssertionError(programs.output() + "\n" + lab.ok("status; events"), e);
       } finally {
         Programs.stop(process);
       }
