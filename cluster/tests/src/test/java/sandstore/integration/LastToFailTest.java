@@ -43,4 +43,37 @@ final class LastToFailTest {
       ViewIsTrue.at("all are back", lab);
     }
   }
+
+  @Test
+  void anOldPrimaryThatDiedInAPartitionFollowsTheNewOne() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      splitBrain(lab);
+      lab.ok("kill node1; heal; put --text after /after --at node2");
+
+      // With this delay, node1 could take over before any message arrives.
+      lab.ok("slow node2 -> node1 300ms; start node1");
+      lab.ok("expect node('node1').term > 1 within 30s; heal; get /after COPY");
+
+      assertThat(Files.readString(lab.path("COPY"))).isEqualTo("after");
+    }
+  }
+
+  @Test
+  void whyWarnsWhileTheNewerPrimaryIsDead() {
+    try (TestLab lab = new TestLab(folder)) {
+      splitBrain(lab);
+      lab.ok("kill node2; heal; why");
+
+      assertThat(String.join("\n", lab.result("why").text()))
+          .contains("writes can be lost: the primary node1 has an older term than node2");
+      lab.ok("start node2; expect leader == 'node2' within 30s");
+      assertThat(lab.run("stat /alone").message()).contains("/alone");
+    }
+  }
+
+  private static void splitBrain(TestLab lab) {
+    lab.ok(
+        "up replicated --nodes 2 --election-timeout 3s; put --text before /before; isolate node2");
+    lab.ok("expect node('node2').role == 'primary' within 30s; mkdir /alone --at node1");
+  }
 }

@@ -17,6 +17,9 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
   Stream<Problem> find() {
     return Streams.concat(
         severalLeaders(),
+        view.runs(TopologyKind.REPLICATED)
+            ? view.leader().stream().flatMap(this::outdatedPrimary)
+            : Stream.empty(),
         view.leaders().stream()
             .filter(leader -> hasBackup(leader, NodeView.Replicator.LOG_DAMAGED))
             .map(this::damagedLog),
@@ -60,6 +63,26 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                     + all
                     + " primary, and the writes of only one will remain");
     return Stream.of(problem.causedBy(faults.disabling(leaders), Problem.TO_FIX).on(leaders));
+  }
+
+  /** A split brain outlasts its partition while the side with the newer term is down. */
+  private Stream<Problem> outdatedPrimary(NodeView primary) {
+    List<NodeId> newer =
+        view.nodeIds(
+            node ->
+                !node.alive() && node.term() > primary.term() && !damaged().contains(node.id()));
+    if (newer.isEmpty()) {
+      return Stream.empty();
+    }
+    String headline =
+        "the primary %s has an older term than %s"
+            .formatted(primary.id(), NodeCondition.enumerate(NodeId.names(newer)));
+    return Stream.of(
+        new Problem(
+                ProblemKind.SPLIT_BRAIN, headline, "acknowledged writes can be lost: " + headline)
+            .causedBy(
+                faults.disabling(newer),
+                "\"get -r / saved\" copies its files; to give up its latest writes"));
   }
 
   private boolean hasBackup(NodeView primary, String state) {

@@ -114,6 +114,9 @@ final class ProblemsTest {
             .cut("node1", "node2")
             .cut("node2", "node1")
             .primary(2, 2, ""));
+    stories.put(
+        "the newer primary is dead",
+        new Trace().up("replicated", 2).primary(1, 1, "").primary(2, 2, "").exited(2));
     stories.put("a survivor with a file", survivorWithAFile());
     stories.put("no survivor", survivorWithAFile().node(1, quarantine()));
     stories.put("too few nodes", counted(healthy(), blocked));

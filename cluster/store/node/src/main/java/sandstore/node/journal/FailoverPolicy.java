@@ -19,7 +19,8 @@ import sandstore.wire.NodeId;
  * waits until a primary updates it. If no node is in sync, all were down. Then all nodes of the
  * newest known {@link InSyncReplicas} must return, and the one with the longest log becomes
  * primary. A missing node may have continued alone, and a start without it could lose its
- * acknowledged writes (Skeen, "Determining the last process to fail", 1985).
+ * acknowledged writes (Skeen, "Determining the last process to fail", 1985). Each other node must
+ * first answer or count as dead, because it may have become primary during a partition.
  *
  * <p>The states of the peers must come from their <em>replies</em> to this node's heartbeats. A
  * peer that has replied knows that this node is alive, so it does not take over at the same time.
@@ -45,6 +46,7 @@ final class FailoverPolicy {
    * @param own the state of this node, which is a backup
    * @param owner the primary of this node's view; this node itself before the first view
    * @param alive the nodes believed alive, including this one
+   * @param unheard the peers that have not answered this process, and do not count as dead yet
    * @param answers the last heartbeat reply of each peer
    */
   static Decision decide(
@@ -52,6 +54,7 @@ final class FailoverPolicy {
       HeartbeatState own,
       NodeId owner,
       Set<NodeId> alive,
+      List<NodeId> unheard,
       Map<NodeId, HeartbeatState> answers) {
     SortedMap<NodeId, HeartbeatState> all = new TreeMap<>(answers);
     all.keySet().retainAll(alive);
@@ -61,7 +64,9 @@ final class FailoverPolicy {
         return Decision.wait(one.getKey() + " is primary");
       }
     }
-    return own.inSync() ? takeOver(self, own, owner, alive, all) : afterTotalFailure(self, all);
+    return own.inSync()
+        ? takeOver(self, own, owner, alive, all)
+        : afterTotalFailure(self, unheard, all);
   }
 
   private static Decision takeOver(
@@ -92,7 +97,8 @@ final class FailoverPolicy {
     return Decision.wait("it was removed from the in-sync replicas");
   }
 
-  private static Decision afterTotalFailure(NodeId self, SortedMap<NodeId, HeartbeatState> all) {
+  private static Decision afterTotalFailure(
+      NodeId self, List<NodeId> unheard, SortedMap<NodeId, HeartbeatState> all) {
     InSyncReplicas newest =
         Collections.max(all.values().stream().map(HeartbeatState::inSyncReplicas).toList());
     for (Map.Entry<NodeId, HeartbeatState> one : all.entrySet()) {
@@ -103,6 +109,9 @@ final class FailoverPolicy {
     List<NodeId> missing = newest.inSync().stream().filter(n -> !all.containsKey(n)).toList();
     if (!missing.isEmpty()) {
       return Decision.wait("waits for " + missing + ", which may have acknowledged more");
+    }
+    if (!unheard.isEmpty()) {
+      return Decision.wait("waits for " + unheard + ", which may be primary");
     }
     NodeId longest = self;
     @Nullable HeartbeatState most = null;

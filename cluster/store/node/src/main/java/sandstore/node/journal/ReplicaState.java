@@ -3,6 +3,7 @@ package sandstore.node.journal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -207,10 +208,15 @@ final class ReplicaState implements Closeable {
   /** Decides whether this backup becomes the primary. */
   FailoverPolicy.Decision decideFailover() {
     Map<NodeId, HeartbeatState> answers = new TreeMap<>();
+    List<NodeId> unheard = new ArrayList<>();
     for (NodeId peer : others()) {
       HeartbeatRequest answer = membership.answerOf(peer);
       if (answer != null && answer.hasStanding()) {
         answers.put(peer, HeartbeatState.of(answer));
+      }
+      Health health = membership.health(peer);
+      if (health == Health.HEALTH_UNKNOWN || (answer == null && health != Health.DEAD)) {
+        unheard.add(peer);
       }
     }
     var alive = new HashSet<>(membership.alive());
@@ -219,7 +225,8 @@ final class ReplicaState implements Closeable {
       alive.remove(ownerOf(view()));
     }
     var decision =
-        FailoverPolicy.decide(self(), heartbeatState(false), ownerOf(view()), alive, answers);
+        FailoverPolicy.decide(
+            self(), heartbeatState(false), ownerOf(view()), alive, unheard, answers);
     waitReason = decision.reason();
     return decision;
   }

@@ -81,6 +81,14 @@ final class FailoverPolicyTest {
   }
 
   @Test
+  void aNodeThatWasAloneAsksTheOthersBeforeItLeadsAgain() {
+    HeartbeatState alone = restarted(replicas(1, 2, ONE), 1, 5);
+    assertThat(FailoverPolicy.decide(ONE, alone, ONE, Set.of(ONE), List.of(TWO), Map.of()))
+        .isEqualTo(FailoverPolicy.Decision.wait("waits for [node2], which may be primary"));
+    assertThat(decide(ONE, alone, ONE, Map.of())).startsWith("begins with [node1]");
+  }
+
+  @Test
   void noBackupTakesOverWhileThereIsAPrimary() {
     HeartbeatState leads = new HeartbeatState(true, true, replicas(2, 1, TWO, THREE), 2, 9);
     HeartbeatState old = restarted(replicas(1, 1, ONE, TWO, THREE), 1, 5);
@@ -93,7 +101,7 @@ final class FailoverPolicyTest {
     HeartbeatState led = new HeartbeatState(true, true, replicas(1, 1, ONE, TWO, THREE), 1, 9);
     FailoverPolicy.Decision decision =
         FailoverPolicy.decide(
-            TWO, backup, ONE, Set.of(TWO, THREE), Map.of(ONE, led, THREE, backup));
+            TWO, backup, ONE, Set.of(TWO, THREE), List.of(), Map.of(ONE, led, THREE, backup));
     assertThat(decision.inSync()).containsExactly(TWO, THREE);
   }
 
@@ -101,7 +109,8 @@ final class FailoverPolicyTest {
       NodeId self, HeartbeatState own, NodeId owner, Map<NodeId, HeartbeatState> answers) {
     Map<NodeId, HeartbeatState> alive = new TreeMap<>(answers);
     alive.put(self, own);
-    FailoverPolicy.Decision d = FailoverPolicy.decide(self, own, owner, alive.keySet(), answers);
+    FailoverPolicy.Decision d =
+        FailoverPolicy.decide(self, own, owner, alive.keySet(), List.of(), answers);
     return d.takesOver() ? "begins with " + d.inSync() + ": " + d.reason() : d.reason();
   }
 
