@@ -72,8 +72,7 @@ final class LastToFailTest {
   }
 
   private static void splitBrain(TestLab lab) {
-    lab.ok(
-        "up replicated --nodes 2 --election-timeout 3s; put --text before /before; isolate node2");
+    lab.ok("up replicated --nodes 2 --pace slow; put --text before /before; isolate node2");
     lab.ok("expect node('node2').role == 'primary' within 30s; mkdir /alone --at node1");
   }
 }
