@@ -81,7 +81,8 @@ public final class TestNodes {
     return settings(folder).withElections(ElectionMode.ON_COMMAND);
   }
 
-  private static boolean usesProcesses() {
+  /** Whether each node of the current test is a process of its own. */
+  public static boolean usesProcesses() {
     return ProcessTurn.isTaken() || "processes".equals(System.getProperty("test.nodes"));
   }
 

@@ -58,7 +58,7 @@ final class EveryCardTest {
   Stream<DynamicTest> everyCardIsShownWhole() {
     return play(
         scratch,
-        NODES_AT_ONCE / 3,
+        TestNodes.usesProcesses() ? 1 : NODES_AT_ONCE / 3, // starting JVMs starve running ones
         lesson -> !LessonTrial.needsProcesses(lesson) && !LessonTrial.needsIdleProcessors(lesson));
   }
 
