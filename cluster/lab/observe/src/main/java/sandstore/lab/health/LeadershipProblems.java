@@ -82,7 +82,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                 ProblemKind.SPLIT_BRAIN, headline, "acknowledged writes can be lost: " + headline)
             .causedBy(
                 faults.disabling(newer),
-                "\"get -r / saved\" copies its files; to give up its latest writes"));
+                "\"get -r / saved\" copies the primary's files; to accept the loss"));
   }
 
   private boolean hasBackup(NodeView primary, String state) {
