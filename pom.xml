@@ -275,6 +275,12 @@
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-observe</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
         <artifactId>sandstore-lab</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

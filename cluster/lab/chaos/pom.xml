@@ -35,6 +35,12 @@
     </dependency>
     <dependency>
       <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-observe</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
       <artifactId>sandstore-wire</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

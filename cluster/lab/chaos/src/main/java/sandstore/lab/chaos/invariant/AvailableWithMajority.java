@@ -14,6 +14,9 @@ import sandstore.wire.NodeId;
  * leader of a healthy cluster is killed. Checked only while clients write. A pause counts only if
  * an operation has failed in it. Both limits grow with an election timeout above 1 s. All times are
  * cluster time.
+ *
+ * <p>A kill does not shorten the 10 s after a heal. The new majority may need a node that has just
+ * started, and that still replays its log.
  */
 @AutoService(Invariant.class)
 public final class AvailableWithMajority extends Invariant {
@@ -23,6 +26,7 @@ public final class AvailableWithMajority extends Invariant {
   private long acknowledged;
   private long failed;
   private ClientObservation.Refused refused = new ClientObservation.Refused(0, "");
+  private long healed;
   private long killed;
   private Optional<NodeId> dead = Optional.empty();
   private long killedOrder;
@@ -50,6 +54,10 @@ public final class AvailableWithMajority extends Invariant {
   @Override
   synchronized void onEvent(
       LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
+    if (InvariantContext.dropsMessage(event.event())
+        || (!InvariantContext.healthy(before) && InvariantContext.healthy(after))) {
+      healed = after.clock().clusterNanos(event.receivedNanos());
+    }
     if (event.event().hasNodeExited()) {
       NodeId gone = new NodeId(event.event().getNodeExited().getNode());
       boolean wasLeader = before.leader().filter(l -> l.id().equals(gone)).isPresent();
@@ -110,6 +118,7 @@ public final class AvailableWithMajority extends Invariant {
     long since = Math.max(killed, writing);
     if (dead.isPresent()
         && acknowledged < since
+        && stalled(healed, now, AFTER_HEAL_SECONDS * factor)
         && stalled(since, now, AFTER_KILL_SECONDS * factor)) {
       String seconds = String.format(Locale.ROOT, "%.1f s", (now - since) / 1e9);
       report(
