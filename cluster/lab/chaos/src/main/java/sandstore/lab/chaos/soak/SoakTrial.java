@@ -26,7 +26,6 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
-import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.syntax.CommandLineParser;
 
 /** One trial. It creates its own cluster, and removes it afterwards. An instance runs once. */
@@ -93,7 +92,9 @@ public final class SoakTrial {
       if (plan.leaseReads()) {
         lab.runOrThrow("unsafe readindex off");
       }
-      return runOn(lab.cluster().orElseThrow());
+      Cluster cluster = lab.cluster().orElseThrow();
+      return runOn(
+          cluster, new TrialRecording(folder.resolve(plan.name() + ".rec"), cluster.events()));
     } finally {
       removeCluster(lab);
     }
@@ -111,7 +112,8 @@ public final class SoakTrial {
     }
   }
 
-  private TrialResult runOn(Cluster cluster) throws InterruptedException, IOException {
+  private TrialResult runOn(Cluster cluster, TrialRecording recording)
+      throws InterruptedException, IOException {
     ChaosSession session = ChaosSession.of(lab, cluster);
     InvariantMonitor monitor = session.monitor(plan.slack());
     long seed = plan.schedule().seed();
@@ -133,7 +135,12 @@ public final class SoakTrial {
     }
     scheduleStartNanos = System.nanoTime();
     SchedulePlayer player =
-        session.play(plan.schedule(), fault -> progress.accept(fault.step().what()));
+        session.play(
+            plan.schedule(),
+            fault -> {
+              progress.accept(fault.step().what());
+              recording.saveFirstViolation(monitor.reports());
+            });
     player.await();
     progress.accept("all is healed");
     awaitRecovery(cluster, session.loads());
@@ -143,7 +150,7 @@ public final class SoakTrial {
     TrialResult result = result(cluster, monitor, player.played());
     if (!result.passed()) {
       save(cluster.history());
-      RecordingWriter.save(folder.resolve(plan.name() + ".rec"), cluster.events());
+      recording.saveAtEnd();
     }
     return result;
   }
