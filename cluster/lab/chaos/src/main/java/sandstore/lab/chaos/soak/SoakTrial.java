@@ -27,6 +27,8 @@ import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.view.NodeView;
+import sandstore.wire.settings.TopologyKind;
 
 /** One trial. It creates its own cluster, and removes it afterwards. An instance runs once. */
 public final class SoakTrial {
@@ -144,6 +146,7 @@ public final class SoakTrial {
     player.await();
     progress.accept("all is healed");
     awaitRecovery(cluster, session.loads());
+    awaitCatchUp(cluster);
     session.stop(session.running());
     progress.accept("final checks");
     monitor.finalCheck();
@@ -185,6 +188,19 @@ public final class SoakTrial {
     if (acknowledged(loads) < target) {
       inconclusive.add("no write was acknowledged after the heal");
     }
+  }
+
+  /**
+   * Waits until the nodes have replayed their logs. A follower answers a read only after that, so a
+   * final read could time out. If a node stays behind, the failed reads show it.
+   */
+  private void awaitCatchUp(Cluster cluster) throws InterruptedException {
+    long committed = cluster.view().leader().map(NodeView::commitIndex).orElse(0L);
+    cluster.awaitInClusterTime(
+        view ->
+            !view.runs(TopologyKind.RAFT)
+                || view.running().stream().allMatch(node -> node.appliedIndex() >= committed),
+        within(TIMEOUT_SECONDS));
   }
 
   private Duration within(double seconds) {
