@@ -49,6 +49,11 @@ final class FileOperations {
     return leftOut == 0 ? List.of() : List.of("skipped " + count + " (" + reason + ")");
   }
 
+  /** Whether the operation has read a content that is known only by its etag. */
+  static boolean readsOnlyEtag(Operation operation) {
+    return operation.answer().stream().anyMatch(value -> value.kind() == HistoryValue.Kind.WORD);
+  }
+
   private void index(EventPair pair) {
     Event e = pair.answer();
     paths.add(pair.call().getOperationInvoked().getPath());

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Event;
 import sandstore.proto.OperationInvoked;
@@ -90,14 +91,22 @@ public final class HistoryRecorder {
     return end < 0 ? path : path.substring(0, end);
   }
 
-  /** The top-level names of copies and restores that did not report which content they wrote. */
+  /**
+   * The top-level names of copies, restores and appends that did not report which content they
+   * wrote.
+   */
   private static Set<String> unknownContents(List<EventPair> pairs) {
     Set<String> names = new HashSet<>();
     for (EventPair pair : pairs) {
       OperationInvoked call = pair.call().getOperationInvoked();
       boolean reported =
           pair.answer().hasOperationFailed() || pair.answer().getOperationOk().getEtag() != 0;
-      if (!reported && Set.of("copy", "restore").contains(call.getKind())) {
+      // An append that keeps old chunks does not know the hash of the whole file.
+      boolean unknownAppend =
+          call.getKind().equals("append")
+              && pair.answer().hasOperationUnknown()
+              && pair.answer().getOperationUnknown().getValue().isEmpty();
+      if (unknownAppend || (!reported && Set.of("copy", "restore").contains(call.getKind()))) {
         names.add(topName(call.getPath()));
       }
     }
@@ -147,6 +156,9 @@ public final class HistoryRecorder {
     List<String> remarks = new ArrayList<>(operations.remarks());
     List<String> gaps = new ArrayList<>();
     List<Operation> all = new ArrayList<>(operations.all());
+    if (removeEtagReads(all, workloads.operations())) {
+      remarks.add("skipped reads that saw only the etag of a workload's file");
+    }
     all.addAll(workloads.operations());
     if (all.removeIf(o -> clientLog.isUnrecorded(o.key()))) {
       remarks.add("skipped operations on files that a workload changes outside the history");
@@ -154,7 +166,7 @@ public final class HistoryRecorder {
     Set<String> unknownContents = unknownContents(recorded);
     remove(overHttp, all, remarks, "HTTP requests");
     remove(
-        unknownContents, all, remarks, "restored folders, copies and restores without an answer");
+        unknownContents, all, remarks, "restored folders, unanswered copies, restores and appends");
     if (overHttp.contains("/") || unknownContents.contains("/")) {
       gaps.add("no path could be checked, because a change of / is not in the history");
     }
@@ -178,6 +190,20 @@ public final class HistoryRecorder {
         remarks,
         gaps,
         Sets.union(overHttp, unknownContents).stream().sorted().toList());
+  }
+
+  /**
+   * A workload records the hash of what it writes. After an append, the metadata has no hash, and a
+   * read of the etag would look like a read of another content.
+   *
+   * @return whether a read of the lab was removed
+   */
+  private static boolean removeEtagReads(List<Operation> lab, List<Operation> workloads) {
+    if (lab.stream().noneMatch(FileOperations::readsOnlyEtag)) {
+      return false;
+    }
+    Set<String> paths = workloads.stream().map(Operation::key).collect(Collectors.toSet());
+    return lab.removeIf(o -> FileOperations.readsOnlyEtag(o) && paths.contains(o.key()));
   }
 
   /**

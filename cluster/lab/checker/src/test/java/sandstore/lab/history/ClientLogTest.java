@@ -80,6 +80,57 @@ final class ClientLogTest {
   }
 
   @Test
+  void anEtagIsNotComparedWithTheHashThatAWorkloadWrote() throws InterruptedException {
+    var writer = historyRecorder.clientLog().recorder("appends");
+    writer.invoke(OperationType.WRITE, "/a", HistoryValue.content("aa".repeat(32))).ok();
+    succeed("manifest", 7, "");
+    assertThat(verdict()).isEqualTo(Verdict.LINEARIZABLE);
+    assertThat(historyRecorder.history().remarks()).singleElement().asString().contains("etag");
+
+    succeed("get", 7, "bb".repeat(32));
+    assertThat(verdict()).isEqualTo(Verdict.NOT_LINEARIZABLE);
+  }
+
+  @Test
+  void anOldEtagOfTheLabsOwnAppendIsAViolation() throws InterruptedException {
+    succeed("append", 7, "");
+    succeed("append", 8, "");
+    succeed("stat", 7, "");
+    assertThat(verdict()).isEqualTo(Verdict.NOT_LINEARIZABLE);
+  }
+
+  @Test
+  void anAppendWithoutAnAnswerOrAHashLeavesItsFileUnjudged() throws InterruptedException {
+    succeed("put", 7, "aa".repeat(32));
+    Event.Builder answer = invoke("append");
+    answer.getOperationUnknownBuilder().setKind("append").setPath("/a");
+    historyRecorder.accept(answer.build());
+    succeed("get", 8, "bb".repeat(32));
+    assertThat(verdict()).isNotEqualTo(Verdict.NOT_LINEARIZABLE);
+    assertThat(historyRecorder.history().unjudgedPaths()).containsExactly("/a");
+  }
+
+  /** Starts an operation of the lab's client on /a. Returns the event for its answer. */
+  private Event.Builder invoke(String kind) {
+    Event.Builder call = Event.newBuilder().setNanos(System.nanoTime());
+    call.getOperationInvokedBuilder().setKind(kind).setPath("/a");
+    historyRecorder.accept(call.build());
+    return Event.newBuilder().setNanos(System.nanoTime());
+  }
+
+  private void succeed(String kind, long etag, String sha256) {
+    Event.Builder answer = invoke(kind);
+    answer.getOperationOkBuilder().setKind(kind).setPath("/a").setEtag(etag).setValue(sha256);
+    historyRecorder.accept(answer.build());
+  }
+
+  private Verdict verdict() throws InterruptedException {
+    return Checker.withDefaultMemory()
+        .check(historyRecorder.history(), HistoryValue.NIL, true, (k, n) -> {})
+        .verdict();
+  }
+
+  @Test
   void filesGiveItBack() throws IOException {
     recordOperations();
     History history = historyRecorder.history();
