@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
@@ -49,6 +51,7 @@ public final class ServerCostSuite implements BenchmarkSuite {
         (lab, cluster) -> {
           double before = liveHeapMiB();
           lab.run("mkdir /bench; serve all --port 0", reply -> {});
+          lab.run("mkdir /copies; policy /copies --copies 2", reply -> {});
           RunningServer server = RunningServer.of(lab).orElseThrow();
           SignedClient client = server.client();
           bed.progress().accept("storing 512 MiB");
@@ -95,20 +98,30 @@ public final class ServerCostSuite implements BenchmarkSuite {
     return new MeasuredFigure("live heap of the server during a put", grown, "MiB", 48);
   }
 
-  /** A long copy sends its status after a second, and its result at the end. */
+  /**
+   * The target bucket has another storage form. Otherwise the copies would share the chunks of
+   * their source, and move no data.
+   */
   private static MeasuredFigure heapDuringCopies(SignedClient client, double before)
-      throws IOException {
-    List<HttpURLConnection> copies = new ArrayList<>();
+      throws IOException, InterruptedException {
+    CountDownLatch firstEnded = new CountDownLatch(1);
     List<Double> grown = new ArrayList<>();
-    for (int i = 0; i < COPIES; i++) {
-      var copy = client.open("PUT", "/bench/copy" + i, Map.of("x-amz-copy-source", "bench/large"));
-      var unused = copy.getResponseCode();
-      copies.add(copy);
-    }
-    grown.add(liveHeapMiB() - before);
-    for (HttpURLConnection copy : copies) {
-      SignedClient.receive(copy, OutputStream.nullOutputStream(), done -> {});
-    }
+    MeasuredStore.Step copy =
+        i -> {
+          try {
+            Map<String, String> source = Map.of("x-amz-copy-source", "bench/large");
+            SignedClient.exchange(client.open("PUT", "/copies/" + i, source), new byte[0]);
+          } finally {
+            firstEnded.countDown();
+          }
+        };
+    MeasuredStore.Step sample =
+        i -> {
+          while (!firstEnded.await(1, TimeUnit.SECONDS)) {
+            grown.add(liveHeapMiB() - before);
+          }
+        };
+    MeasuredStore.time(COPIES + 1, COPIES + 1, i -> (i < COPIES ? copy : sample).run(i));
     return new MeasuredFigure(
         "live heap during " + COPIES + " copies", grown, "MiB", 32 + 16 * COPIES);
   }
