@@ -42,7 +42,7 @@ record ComparisonRound(
 
   /** Compares stores with the code 3+2, first healthy and then without two nodes. */
   List<TaskResult> runCoded() throws IOException, InterruptedException {
-    progress.accept("warming up, some 2 minutes");
+    progress.accept("warming up until the compilers are idle; --warm-up limits the time");
     warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), CODED_WARM_UP_SECONDS);
     List<TaskResult> results = new ArrayList<>();
     results.add(
@@ -59,7 +59,7 @@ record ComparisonRound(
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();
     if (tasks.stream().anyMatch(task -> task.kind() != OperationKind.STAT)) {
-      progress.accept("warming up, some 8 minutes");
+      progress.accept("warming up until the compilers are idle; --warm-up limits the time");
       warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), FIRST_WARM_UP_SECONDS);
       warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), FIRST_WARM_UP_SECONDS);
     }
