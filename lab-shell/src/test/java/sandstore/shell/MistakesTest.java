@@ -258,7 +258,7 @@ class MistakesTest {
             "refused: "
                 + home
                 + " holds the data of another cluster: basic of 1 node in 1 zone, 1 replica",
-            "  up basic --nodes 1 --zones 1 --replicas 1 starts it again; reset removes it");
+            "  up basic --nodes 1 --zones 1 --replicas 1 starts it again; or, to discard the cluster with all its files: reset");
     assertThat(other.status()).isEqualTo(2);
 
     List<String> lines =

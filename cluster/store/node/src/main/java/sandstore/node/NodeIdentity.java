@@ -34,7 +34,7 @@ record NodeIdentity(String cluster, String node, long incarnation) {
       NodeIdentity found = read(disk, file);
       if (!found.cluster.equals(settings.cluster()) || !found.node.equals(settings.node().name())) {
         throw new IOException(
-            "the folder %s belongs to %s of cluster %s; use another home, or reset this one"
+            "the folder %s belongs to %s of cluster %s; use another home, or reset this one, which discards all its files"
                 .formatted(settings.folder(), found.node, found.cluster));
       }
       before = found.incarnation;

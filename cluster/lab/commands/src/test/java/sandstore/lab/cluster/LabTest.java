@@ -67,8 +67,7 @@ class LabTest {
             e ->
                 assertThat(e.hint())
                     .isEqualTo(
-                        "up raft --nodes 5 --zones 5 --replicas 3 starts it again; reset removes"
-                            + " it"))
+                        "up raft --nodes 5 --zones 5 --replicas 3 starts it again; or, to discard the cluster with all its files: reset"))
         .hasMessageEndingWith("raft of 5 nodes in 5 zones, 3 replicas");
     assertThat(Files.readString(home.resolve("cluster.properties"))).isEqualTo(before);
   }

@@ -18,6 +18,7 @@ import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.LocalEvents;
+import sandstore.lab.health.LastResort;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -121,7 +122,7 @@ public record ForcedRecovery(
     if (view.nodes().values().stream().allMatch(n -> n.wiped() || n.hasBadMetadata())) {
       throw new UsageException(
           "nothing can be recovered: no node has an intact log",
-          "restore the home folder from a backup, or begin with an empty store: down; reset; up");
+          LastResort.after("restore the home folder from a backup", "down", "reset", "up"));
     }
     if (view.running().isEmpty()) {
       throw new UsageException(

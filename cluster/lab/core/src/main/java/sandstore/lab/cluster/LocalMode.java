@@ -25,6 +25,7 @@ import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
+import sandstore.lab.health.LastResort;
 import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
@@ -123,7 +124,7 @@ final class LocalMode implements ClusterMode {
     if (survivors.isEmpty()) {
       throw new UsageException(
           "nothing can be recovered: no node in this home has a Raft log",
-          "to begin with an empty store: reset; up");
+          LastResort.after("restore the home folder from a backup", "reset", "up"));
     }
     members.nodes().stream()
         .filter(node -> !survivors.contains(node))

@@ -81,6 +81,7 @@ public final class NoLeaderQuestion implements Question {
           .ifPresent(
               node ->
                   problems.add(
+                      quorum.get().discards().isEmpty() ? problems.size() : 0,
                       "to save the files that %s knows, perhaps without the latest changes: %s"
                           .formatted(node, ModeLimits.saveFrom(node))));
     }

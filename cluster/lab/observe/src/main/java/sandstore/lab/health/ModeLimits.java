@@ -54,7 +54,7 @@ public record ModeLimits(ClusterView view) {
   String replacement() {
     return view.admin().getJoined()
         ? "deploy a new cluster to a new folder"
-        : "run \"down; reset\" and start your Raft again";
+        : "discard the cluster with all its files (\"down; reset\"), and start your Raft again";
   }
 
   /** Replaces a remedy that would be refused by words that say what works. */

@@ -15,6 +15,7 @@ import sandstore.wire.NodeId;
  * @param advice introduces the remedy, such as {@code to fix it}. Without a remedy, it says what to
  *     do or to wait for, or is empty
  * @param remedy the commands to type, in order
+ * @param discards the data that following the advice gives up, as a noun phrase; empty if none
  * @param nodes the nodes that have or cause the problem
  */
 public record Problem(
@@ -24,6 +25,7 @@ public record Problem(
     List<String> causes,
     String advice,
     List<String> remedy,
+    String discards,
     List<NodeId> nodes) {
   static final String TO_FIX = "to fix it";
 
@@ -35,7 +37,7 @@ public record Problem(
   }
 
   Problem(ProblemKind kind, String headline, String consequence) {
-    this(kind, headline, consequence, List.of(), "", List.of(), List.of());
+    this(kind, headline, consequence, List.of(), "", List.of(), "", List.of());
   }
 
   /** A fault whose sentence is its headline, followed by its effect. */
@@ -48,8 +50,17 @@ public record Problem(
     return kind.severity();
   }
 
-  /** The advice with its commands: {@code to fix it: heal; start node2}. It may be empty. */
+  /** The advice with its commands, and what they discard, in one line. It may be empty. */
   public String recommendation() {
+    return instruction() + (discards.isEmpty() ? "" : " (this discards " + discards + ")");
+  }
+
+  boolean hasHarmlessRemedy() {
+    return !remedy.isEmpty() && discards.isEmpty();
+  }
+
+  /** The advice with its commands: {@code to fix it: heal; start node2}. It may be empty. */
+  String instruction() {
     return remedy.isEmpty() ? advice : advice + ": " + String.join("; ", remedy);
   }
 
@@ -64,7 +75,7 @@ public record Problem(
   }
 
   Problem on(List<NodeId> affected) {
-    return new Problem(kind, headline, consequence, causes, advice, remedy, affected);
+    return new Problem(kind, headline, consequence, causes, advice, remedy, discards, affected);
   }
 
   Problem because(List<String> more) {
@@ -75,11 +86,29 @@ public record Problem(
         Stream.concat(causes.stream(), more.stream()).toList(),
         advice,
         remedy,
+        discards,
         nodes);
   }
 
   Problem advise(String words, List<String> commands) {
-    return new Problem(kind, headline, consequence, causes, words, commands, nodes);
+    return new Problem(
+        kind,
+        headline,
+        consequence,
+        causes,
+        words,
+        commands,
+        LastResort.discardedBy(commands),
+        nodes);
+  }
+
+  /**
+   * Says what the advice discards in this state, such as {@code the writes that only node1 has}.
+   * The last command of the remedy must be the one that completes the loss. Call it after the
+   * advice is set; {@link LastResort} then puts the remedy last.
+   */
+  Problem discarding(String data) {
+    return new Problem(kind, headline, consequence, causes, advice, remedy, data, nodes);
   }
 
   Problem fixedBy(String command) {
@@ -91,11 +120,20 @@ public record Problem(
     return remedy.isEmpty() ? advise(words, List.of()) : this;
   }
 
-  /** Takes the causes, the nodes and the remedy from the faults behind this problem. */
+  /**
+   * Takes the causes, the nodes and the remedy from the faults behind this problem. It takes a
+   * remedy that discards data only if there is no other.
+   */
   Problem causedBy(List<Problem> faults, String purpose) {
-    List<String> commands = faults.stream().flatMap(fault -> fault.remedy.stream()).toList();
+    List<Problem> harmless = faults.stream().filter(Problem::hasHarmlessRemedy).toList();
+    List<Problem> chosen =
+        harmless.isEmpty()
+            ? faults.stream().filter(fault -> !fault.remedy.isEmpty()).toList()
+            : harmless;
+    List<String> commands = chosen.stream().flatMap(fault -> fault.remedy.stream()).toList();
     return because(faults.stream().map(Problem::headline).toList())
         .on(faults.stream().flatMap(fault -> fault.nodes.stream()).toList())
-        .advise(commands.isEmpty() ? "" : purpose, commands);
+        .advise(commands.isEmpty() ? "" : purpose, commands)
+        .discarding(LastResort.join(chosen.stream().map(Problem::discards)));
   }
 }

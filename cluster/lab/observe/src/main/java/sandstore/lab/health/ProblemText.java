@@ -17,23 +17,36 @@ public final class ProblemText {
   /**
    * Returns a sentence for each problem, with its advice in an indented line below. It repeats no
    * remedy, and leaves out a fault that an earlier sentence has fully described as its cause.
+   * Advice that discards data follows all other remedies.
    */
   public static List<String> lines(List<Problem> problems) {
     List<String> lines = new ArrayList<>();
     Set<String> namedCauses = new HashSet<>();
     Set<String> namedCommands = new HashSet<>();
+    Set<String> namedLosses = new HashSet<>();
+    List<String> last = new ArrayList<>();
+    boolean hasHarmless = problems.stream().anyMatch(Problem::hasHarmlessRemedy);
     for (Problem problem : problems) {
       boolean newAdvice =
-          namedCommands.addAll(problem.remedy())
-              || (problem.remedy().isEmpty() && !problem.advice().isEmpty());
+          problem.remedy().isEmpty()
+              ? !problem.advice().isEmpty()
+                  && (problem.discards().isEmpty() || namedLosses.add(problem.discards()))
+              : namedCommands.addAll(problem.remedy());
       if (newAdvice || !problem.causes().isEmpty() || !namedCauses.contains(problem.headline())) {
         lines.add(style(problem).of(problem.sentence()));
       }
-      if (newAdvice) {
-        lines.add("  " + problem.recommendation());
+      if (newAdvice && problem.discards().isEmpty()) {
+        lines.add("  " + problem.instruction());
+      } else if (newAdvice) {
+        if (hasHarmless) {
+          last.add("last resort (" + problem.headline() + ")");
+        }
+        (hasHarmless ? last : lines)
+            .addAll(List.of("  " + problem.instruction(), "  this discards " + problem.discards()));
       }
       namedCauses.addAll(problem.causes());
     }
+    lines.addAll(last);
     return lines;
   }
 
@@ -51,13 +64,23 @@ public final class ProblemText {
 
   private static Map<String, Object> fields(Problem problem) {
     return ImmutableMap.of(
-        "problem", problem.kind().word(),
-        "severity", problem.severity().word(),
-        "headline", problem.headline(),
-        "consequence", problem.consequence(),
-        "causes", problem.causes(),
-        "advice", problem.advice(),
-        "remedy", problem.remedy(),
-        "nodes", NodeId.names(problem.nodes()));
+        "problem",
+        problem.kind().word(),
+        "severity",
+        problem.severity().word(),
+        "headline",
+        problem.headline(),
+        "consequence",
+        problem.consequence(),
+        "causes",
+        problem.causes(),
+        "advice",
+        problem.advice(),
+        "remedy",
+        problem.remedy(),
+        "discards",
+        problem.discards(),
+        "nodes",
+        NodeId.names(problem.nodes()));
   }
 }

@@ -50,14 +50,15 @@ public final class Problems {
             .sorted(WORST_FIRST)
             .toList();
     FaultList causes = new FaultList(faults);
-    return Streams.concat(
-            new LeadershipProblems(view, causes).find(),
-            new DataProblems(view, abilities, causes).find(),
-            new MaintenanceProblems(view.admin()).find(),
-            faults.stream())
-        .map(problem -> ClockAdvice.adapt(problem, view.clock()))
-        .sorted(WORST_FIRST)
-        .toList();
+    return LastResort.order(
+        Streams.concat(
+                new LeadershipProblems(view, causes).find(),
+                new DataProblems(view, abilities, causes).find(),
+                new MaintenanceProblems(view.admin()).find(),
+                faults.stream())
+            .map(problem -> ClockAdvice.adapt(problem, view.clock()))
+            .sorted(WORST_FIRST)
+            .toList());
   }
 
   /** The problems of stored chunks, worst first. */

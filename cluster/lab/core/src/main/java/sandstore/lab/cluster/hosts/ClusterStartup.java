@@ -10,6 +10,7 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.health.LastResort;
 import sandstore.lab.health.Problems;
 import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
@@ -59,7 +60,8 @@ public final class ClusterStartup {
 
   /** A learner's Raft has neither {@code up --survivors} nor {@code wipe}. */
   private static final String OWN_RAFT_REMEDY =
-      "your Raft cannot replace a member; reset removes the cluster and its files";
+      LastResort.after(
+          "your Raft cannot replace a member, so restore the home folder from a backup", "reset");
 
   /** The replay of this many log entries counts as progress, and updates the progress line. */
   private static final int REPLAY_STEP = 1_000;
@@ -100,7 +102,7 @@ public final class ClusterStartup {
     if (spec.isRaft() && intactVoters < quorum) {
       throw new UsageException(
           "so many nodes were wiped that no majority has its data",
-          "up --survivors, then recover, saves what is left; reset removes it");
+          LastResort.after("up --survivors, then recover, saves what is left", "reset"));
     }
     election.suspendTimers();
     processes.reservePorts();
@@ -411,10 +413,11 @@ public final class ClusterStartup {
           case LOST_FOLDER ->
               admin.getOwnRaft()
                   ? OWN_RAFT_REMEDY
-                  : (admin.getJoined() ? "" : "up --survivors starts the others; then ")
-                      + "wipe "
-                      + node
-                      + " and start it";
+                  : LastResort.after(
+                      (admin.getJoined() ? "" : "up --survivors starts the others; ")
+                          + "put its folder back",
+                      "wipe " + node,
+                      "start " + node);
           case OTHER -> "";
         });
   }

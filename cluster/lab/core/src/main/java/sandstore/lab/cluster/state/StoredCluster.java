@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import sandstore.lab.health.LastResort;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
@@ -37,6 +38,7 @@ import sandstore.wire.standalone.ClusterFile;
  */
 public record StoredCluster(
     String cluster, ClusterSpec spec, NodeList nodeList, int format, int copies) {
+  private static final String START_OR_RESET = LastResort.after(" starts it again", "reset");
 
   private static final int MAX_BYTES = 1 << 20;
 
@@ -135,7 +137,7 @@ public record StoredCluster(
               + spec.describe()
               + ", begun with "
               + spec.sites().options(),
-          spec.restartLine() + " starts it again; reset removes it");
+          spec.restartLine() + START_OR_RESET);
     }
     boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
@@ -146,7 +148,7 @@ public record StoredCluster(
         ("up " + spec.topology() + " --nodes " + spec.nodes())
             + (" --zones " + spec.zones() + " --replicas " + spec.replicas())
             + (usual ? "" : " --placement " + spec.placement())
-            + " starts it again; reset removes it");
+            + START_OR_RESET);
   }
 
   private static int number(Properties p, String key) {
@@ -227,7 +229,7 @@ public record StoredCluster(
     if (own != hasOwnRaft()) {
       throw new UsageException(
           home + " holds the data of a cluster " + (own ? "without" : "with") + " your own Raft",
-          restartLine() + " starts it again; reset removes it");
+          restartLine() + START_OR_RESET);
     }
   }
 }
