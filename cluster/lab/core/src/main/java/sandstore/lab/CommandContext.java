@@ -11,11 +11,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.members.OperatorTurn;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.syntax.Word;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 import sandstore.wire.clock.ClusterClock;
@@ -31,16 +34,17 @@ public final class CommandContext {
 
   private final Lab lab;
   private final Runner runner;
-  private final List<String> typed;
+  private final Statement statement;
   private final CommandSource source;
   private final CompletedChanges changes;
+  private Optional<OperatorTurn> turn = Optional.empty();
 
   CommandContext(
-      Lab lab, Runner runner, List<String> typed, CommandSource source, CompletedChanges changes) {
+      Lab lab, Runner runner, Statement statement, CommandSource source, CompletedChanges changes) {
     this.changes = changes;
     this.lab = lab;
     this.runner = runner;
-    this.typed = List.copyOf(typed);
+    this.statement = statement;
     this.source = source;
   }
 
@@ -93,6 +97,23 @@ public final class CommandContext {
             left);
   }
 
+  /**
+   * Waits for the {@link OperatorTurn}, and holds it until the command ends. Call it before the
+   * checks of a change. Not for a command whose {@link ClockUse} is immediate.
+   */
+  public void takeTurn() throws InterruptedException {
+    if (turn.isEmpty()) {
+      OperatorTurn next = cluster().operatorTurn();
+      next.take(Style.sanitize(statement.source()), this::note);
+      turn = Optional.of(next);
+    }
+  }
+
+  /** The turn, if this command has taken it. */
+  Optional<OperatorTurn> turn() {
+    return turn;
+  }
+
   /** The clock of the cluster; real time if none is up. */
   public ClusterClock clock() {
     return lab.cluster().map(Cluster::clock).orElse(ClusterClock.REAL);
@@ -133,7 +154,7 @@ public final class CommandContext {
    * and for commands that run another.
    */
   public List<String> typed() {
-    return typed;
+    return StatementArguments.of(statement).map(Word::typed).toList();
   }
 
   /**

@@ -29,9 +29,9 @@ import sandstore.wire.error.FileErrors;
 /**
  * Turns the exception of a command into its result.
  *
- * <p>Ctrl-C gives status 3 if it left an operation of the lab's client with an unknown outcome,
- * else 1. An unexpected exception is a bug: status 70 (EX_SOFTWARE of BSD's sysexits), one line for
- * the user, and the stack trace in the log.
+ * <p>Ctrl-C gives status 3 if it left an operation of the lab's client with an unknown outcome, or
+ * stopped a change of an operator, else 1. An unexpected exception is a bug: status 70 (EX_SOFTWARE
+ * of BSD's sysexits), one line for the user, and the stack trace in the log.
  */
 final class CommandOutcomes {
   private static final Logger LOG = LoggerFactory.getLogger(CommandOutcomes.class);
@@ -57,10 +57,12 @@ final class CommandOutcomes {
     return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
   }
 
-  CommandResult interrupted() {
-    return hasUnknownOutcome()
+  CommandResult interrupted(boolean changesCluster) {
+    return changesCluster || hasUnknownOutcome()
         ? new CommandResult(
-            3, "stopped by Ctrl-C; what was under way may have happened", LOOK_AT_IT)
+            3,
+            "stopped by Ctrl-C; what was under way may have happened",
+            changesCluster ? "status shows the cluster" : LOOK_AT_IT)
         : new CommandResult(1, "stopped by Ctrl-C", "");
   }
 

@@ -67,7 +67,7 @@ final class LineRunner {
   private CommandResult withCorrection(
       CommandResult refusal, Statement statement, CommandSource source) {
     CommandContext context =
-        new CommandContext(lab, this::run, List.of(), source, new CompletedChanges());
+        new CommandContext(lab, this::run, statement, source, new CompletedChanges());
     return new LineCorrection(catalog, new DryRun(catalog, context, source.access()))
         .addTo(refusal, statement);
   }
@@ -224,19 +224,23 @@ final class LineRunner {
 
   private CommandResult attempt(
       CommandLine parser, Statement statement, CommandSource source, Action action) {
-    List<String> typed = StatementArguments.of(statement).map(Word::typed).toList();
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     CompletedChanges changes = new CompletedChanges();
+    CommandContext context = new CommandContext(lab, this::run, statement, source, changes);
+    CommandResult failure = CommandResult.OK;
     try {
-      return action.run(new CommandContext(lab, this::run, typed, source, changes));
+      return action.run(context);
     } catch (ParameterException e) {
-      return changes.addTo(
-          withOtherMeanings(statement, outcomes.misuse(parser, clarify(statement, e))));
+      failure = outcomes.misuse(parser, clarify(statement, e));
     } catch (InterruptedException e) {
-      return changes.addTo(outcomes.interrupted());
+      failure = outcomes.interrupted(context.turn().isPresent());
     } catch (IOException | RuntimeException | Error e) {
-      return changes.addTo(withOtherMeanings(statement, outcomes.of(e)));
+      failure = outcomes.of(e);
+    } finally {
+      boolean unknown = failure.status() >= 3;
+      context.turn().ifPresent(turn -> turn.release(unknown));
     }
+    return changes.addTo(withOtherMeanings(statement, failure));
   }
 
   /** The first syntax or usage error of the line. Runs nothing. */

@@ -39,6 +39,7 @@ import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.cluster.members.MembershipChanges;
+import sandstore.lab.cluster.members.OperatorTurn;
 import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
@@ -128,6 +129,7 @@ public final class Cluster implements AutoCloseable {
   private final ProcessControl control;
   private final DiskCommands disks;
   private final MembershipChanges membershipChanges;
+  private final OperatorTurn operatorTurn;
   private final HiddenFaults hiddenFaults;
   private final RecoveryState recovery;
   private final AdminStateReporter adminState;
@@ -190,6 +192,7 @@ public final class Cluster implements AutoCloseable {
     membershipChanges =
         new MembershipChanges(
             control, processes, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
+    operatorTurn = new OperatorTurn(new ClusterTimeWait(feed, clock), this::settle);
     hiddenFaults = new HiddenFaults(faults, processes, disks, feed, labEvents);
     recovery = new RecoveryState(home, stateFile, faults, labEvents);
     adminState = new AdminStateReporter(stateFile, mode, recovery, labEvents);
@@ -380,6 +383,11 @@ public final class Cluster implements AutoCloseable {
   /** Adds and removes nodes, and transfers leadership. */
   public MembershipChanges membershipChanges() {
     return membershipChanges;
+  }
+
+  /** Orders the changes of operators. */
+  public OperatorTurn operatorTurn() {
+    return operatorTurn;
   }
 
   /** What the home holds for a forced recovery. */

@@ -106,6 +106,7 @@ public final class Member implements LabCommand {
             && !zone.matches("zone[1-9][0-9]{0,3}")) {
           throw new UsageException("a zone has a name like zone1, not " + Style.sanitize(zone));
         }
+        context.takeTurn();
         NodeId named = node == null ? null : new NodeId(node);
         List<NodeId> before = context.cluster().nodes();
         try {
@@ -120,6 +121,7 @@ public final class Member implements LabCommand {
         if (node == null) {
           throw new UsageException("NODE is missing", "member remove node2");
         }
+        context.takeTurn();
         changed = context.nodes(List.of(node)).get(0);
         long chunks = context.view().node(changed).map(NodeView::chunks).orElse(0L);
         boolean voted = context.view().voters().contains(changed);

@@ -78,6 +78,9 @@ public final class Recover implements LabCommand {
       confirm(context, recovery);
       return;
     }
+    if (force) {
+      context.takeTurn();
+    }
     RecoveryPlan plan = new ForcedRecovery(context.cluster()).plan();
     List<String> text = describe(plan);
     if (!force) {

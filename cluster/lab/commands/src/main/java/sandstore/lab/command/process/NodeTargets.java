@@ -86,6 +86,9 @@ public final class NodeTargets {
   /** Starts a node. A wiped one is first admitted again, which stays if its process then fails. */
   static void start(CommandContext context, NodeId node) throws InterruptedException {
     Cluster cluster = context.cluster();
+    if (cluster.isWiped(node) || cluster.isJoining(node)) {
+      context.takeTurn();
+    }
     boolean wiped = cluster.isWiped(node);
     try {
       cluster.start(node);

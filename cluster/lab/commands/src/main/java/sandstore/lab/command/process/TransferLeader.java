@@ -43,6 +43,7 @@ public final class TransferLeader implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
+    context.takeTurn();
     NodeId leader = NodeText.one(context, target);
     context.cluster().membershipChanges().transfer(leader);
     long term = context.view().term();

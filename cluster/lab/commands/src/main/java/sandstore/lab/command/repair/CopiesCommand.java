@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
-import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
@@ -35,14 +35,22 @@ import sandstore.lab.view.ClusterView;
       "",
       "Related words: replicate, replication, factor."
     })
-public final class CopiesCommand implements ImmediateCommand {
+public final class CopiesCommand implements LabCommand {
   private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(3);
 
   @Parameters(paramLabel = "N", arity = "0..1", description = "the new number of copies")
   private @Nullable Integer wanted;
 
   @Override
+  public ClockUse clockUse(CommandContext context) {
+    return wanted == null ? ClockUse.IMMEDIATE : ClockUse.JOB;
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
+    if (wanted != null) {
+      context.takeTurn();
+    }
     Cluster cluster = context.cluster();
     boolean raises = wanted != null && wanted != cluster.copies();
     if (wanted != null && raises) {

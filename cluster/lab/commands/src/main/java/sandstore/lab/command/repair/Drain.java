@@ -55,8 +55,8 @@ public final class Drain implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     NodeId node = NodeText.one(context, target);
-    ClusterView view = context.view();
-    if (!off && view.hasNode(node, known -> known.process() == NodeView.Process.QUARANTINED)) {
+    if (!off
+        && context.view().hasNode(node, known -> known.process() == NodeView.Process.QUARANTINED)) {
       new QuarantineDrain(context, node).await();
       context.result(
           "drain",
@@ -64,6 +64,12 @@ public final class Drain implements LabCommand {
           node + " is drained: no chunk depends on it");
       return;
     }
+    context.takeTurn();
+    drain(context, NodeText.one(context, target)); // the node may have left meanwhile
+  }
+
+  private void drain(CommandContext context, NodeId node) throws InterruptedException {
+    ClusterView view = context.view();
     Optional<String> noWrites =
         off || view.abilities(node).has(NodeCondition.DRAINING)
             ? Optional.empty()

@@ -136,7 +136,7 @@ public final class MembershipChanges {
 
   /** Transfers leadership to a voter. Returns when the view shows it as leader. */
   public void transfer(NodeId to) throws InterruptedException {
-    steps.transfer(to);
+    new LeadershipTransfer(steps, to).run();
   }
 
   /** Makes a node save a snapshot now, however long that takes. */

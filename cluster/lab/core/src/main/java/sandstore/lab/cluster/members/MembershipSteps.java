@@ -24,7 +24,6 @@ import sandstore.proto.RemovalRequest;
 import sandstore.proto.RemovalResponse;
 import sandstore.proto.TableRequest;
 import sandstore.proto.TableResponse;
-import sandstore.proto.TransferRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -39,11 +38,6 @@ import sandstore.wire.member.JoinProtocol;
 record MembershipSteps(
     ClusterStateFile stateFile, LabHome home, NodeHosts hosts, EventFeed feed, LeaderCall leader) {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(10);
-
-  /** Raft aborts a transfer after an election timeout, and the old leader continues. */
-  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
-
-  private static final int TRANSFER_ATTEMPTS = 5;
 
   /** Nodes repeat the report of their unlisted chunks every two seconds. */
   private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(5);
@@ -129,29 +123,6 @@ record MembershipSteps(
     if (answer.getResult().hasFailure()) {
       throw StoreException.of(answer.getResult().getFailure());
     }
-  }
-
-  void transfer(NodeId to) throws InterruptedException {
-    requireRaft();
-    if (leads(feed.view(), to)) {
-      return;
-    }
-    for (int i = 0; i < TRANSFER_ATTEMPTS; i++) {
-      leader.send(
-          "the transfer to " + to,
-          stub -> stub.transfer(TransferRequest.newBuilder().setTo(to.name()).build()));
-      if (await(view -> leads(view, to), TRANSFER_TIMEOUT)) {
-        return;
-      }
-      // Retry only when a node leads. Until then the transfer may still succeed.
-      awaitView("the transfer to " + to + " has not finished", view -> view.leader().isPresent());
-      if (leads(feed.view(), to)) {
-        return;
-      }
-    }
-    throw new DefiniteFailure(
-        Failure.Code.TIMEOUT,
-        to + " did not become leader: it may be unreachable, or lack entries");
   }
 
   static boolean leads(ClusterView view, NodeId node) {

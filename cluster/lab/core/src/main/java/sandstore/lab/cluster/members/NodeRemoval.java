@@ -50,27 +50,17 @@ record NodeRemoval(
     if (cost.needsForce() && !force) {
       throw new UsageException(loss(cost, node), advice(node, cost));
     }
-    requireEnoughNodes(node);
-    Optional<String> noWrites =
-        new WriteRule(stateFile.copies(), stateFile.spec().minReplicas(), feed.view().sites())
-            .objectionWithout(node, feed.view().abilities());
-    if (noWrites.isPresent() && !force) {
-      String site = feed.view().sites().siteOf(node);
-      throw new UsageException(
-          node + " was not removed, because all writes would fail without it: " + noWrites.get(),
-          "run \"member add"
-              + (site.isEmpty() ? "" : " --site " + site)
-              + "\" first, or add --force");
-    }
+    Optional<String> noWrites = checkRemainingNodes(node, force);
     String loss = cost.needsForce() ? loss(cost, node) : "";
     String unit = feed.view().failureUnit();
     report.accept(
         "quorum before the change: " + steps.quorum() + (loss.isEmpty() ? "" : "; " + loss));
     if (MembershipSteps.leads(feed.view(), node)) {
       NodeId successor = successor(node);
-      steps.transfer(successor);
+      new LeadershipTransfer(steps, successor).run();
       awaitHeartbeats("the new leader refuses the removal unless it has heard from a majority");
       report.accept(successor + " leads now");
+      noWrites = checkRemainingNodes(node, force); // a node may have failed meanwhile
     }
     steps.protocol(node).remove(member.generation());
     stateFile.change(r -> r.changed(node, s -> s.withVote(false)));
@@ -149,6 +139,23 @@ record NodeRemoval(
         + (cost.onlyCopies() == 0 ? "fewer copies" : "the loss");
   }
 
+  /** Returns why writes would fail without the node, which only {@code force} allows. */
+  private Optional<String> checkRemainingNodes(NodeId node, boolean force) {
+    requireEnoughNodes(node);
+    Optional<String> noWrites =
+        new WriteRule(stateFile.copies(), stateFile.spec().minReplicas(), feed.view().sites())
+            .objectionWithout(node, feed.view().abilities());
+    if (noWrites.isPresent() && !force) {
+      String site = feed.view().sites().siteOf(node);
+      throw new UsageException(
+          node + " was not removed, because all writes would fail without it: " + noWrites.get(),
+          "run \"member add"
+              + (site.isEmpty() ? "" : " --site " + site)
+              + "\" first, or add --force");
+    }
+    return noWrites;
+  }
+
   private void requireEnoughNodes(NodeId node) {
     int left = stateFile.nodeList().nodes().size() - 1;
     int copies = stateFile.spec().minReplicas();
@@ -175,9 +182,9 @@ record NodeRemoval(
     ClusterView view = feed.view();
     return view.running().stream()
         .filter(n -> !n.id().equals(leaving) && view.abilities(n.id()).votes())
+        .filter(n -> LeadershipTransfer.obstacle(view, n.id()).isEmpty())
         .max(Comparator.comparingLong(NodeView::lastIndex))
         .map(NodeView::id)
-        .orElseThrow(
-            () -> new UsageException("no other voter is running, to lead after " + leaving));
+        .orElseThrow(() -> new UsageException("no other voter can lead after " + leaving));
   }
 }
