@@ -27,6 +27,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.ChangingFiles;
 import sandstore.lab.CommandCatalog;
 
@@ -139,9 +141,10 @@ class JsonPageTest {
     assertThat(PAGE.undocumented(JsonFields.listed(released))).isEmpty();
   }
 
-  @Test
-  void listsEachFieldOfTheReleasedPage() {
-    var released = new JsonPage(Path.of("src/test/resources/released/1037146e/json.md.txt"));
+  @ParameterizedTest
+  @ValueSource(strings = {"1037146e", "83c5c4fb"})
+  void listsEachFieldOfTheReleasedPage(String release) {
+    var released = new JsonPage(Path.of("src/test/resources/released", release, "json.md.txt"));
     assertThat(released.fields()).hasSizeGreaterThan(400);
     assertThat(PAGE.undocumented(released.fields())).isEmpty();
   }

@@ -32,11 +32,12 @@ class ReleasedFilesTest {
     assertThat(answer.out()).contains("raft", "node1", "node2", "node3");
   }
 
-  @Test
-  void aRecordingWithReasonsAndASurveyPlays() throws Exception {
-    var answer = run("replay", RELEASED.resolve("1037146e/run.rec").toString(), "all", "--once");
+  @ParameterizedTest
+  @CsvSource({"1037146e, /logs/app", "83c5c4fb, /stepped"})
+  void aLaterRecordingShowsItsFile(String release, String file) throws Exception {
+    var answer = run("replay", RELEASED.resolve(release + "/run.rec").toString(), "all", "--once");
     assertThat(answer.status()).as(answer.err()).isZero();
-    assertThat(answer.out()).contains("/logs/app");
+    assertThat(answer.out()).contains(file);
   }
 
   @ParameterizedTest

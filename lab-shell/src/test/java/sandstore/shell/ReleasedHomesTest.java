@@ -212,6 +212,45 @@ class ReleasedHomesTest {
         lines("1037146e/files.sha256").stream().filter(line -> line.contains(" f7-")).toList());
   }
 
+  @Test
+  void aHomeThatWasWrittenInStepsIsWhole() throws Exception {
+    unpack("83c5c4fb/clock");
+    assertThat(outputOf(lines("83c5c4fb/clock.lab")).lines()).contains("first", "stepped");
+  }
+
+  @Test
+  void aBegunLessonResumesAtItsTask() throws Exception {
+    unpack("83c5c4fb/lesson");
+    assertThat(outputOf(lines("83c5c4fb/resume.lab")))
+        .contains("3/6", "has learned of the new term");
+  }
+
+  @Test
+  void aScriptPlaysTwoScreensOfALesson() throws Exception {
+    List<String> script = new ArrayList<>(lines("83c5c4fb/play.lab"));
+    script.add("lesson quit; lesson grade student.zip");
+    assertThat(outputOf(script)).containsPattern(" 1 +2 of 6 +0 of 1");
+  }
+
+  @Test
+  void aLessonOfFormat4HasNoMistakes() throws Exception {
+    Files.write(folder.resolve("chain.md"), lines("83c5c4fb/chain.lesson.md.txt"));
+    assertThat(outputOf(List.of("lesson lint chain.md"))).contains("no mistakes");
+  }
+
+  @Test
+  @Tag("prove")
+  void aLessonOfFormat4PassesItsTest() throws Exception {
+    Files.write(folder.resolve("chain.md"), lines("83c5c4fb/chain.lesson.md.txt"));
+    assertThat(outputOf(List.of("lesson test chain.md"))).contains("outside-chain");
+  }
+
+  private String outputOf(List<String> script) throws Exception {
+    LabProcess.Answer answer = run(script);
+    assertThat(answer.status()).as(answer.out() + answer.err()).isZero();
+    return answer.out();
+  }
+
   private static List<String> onFreePort(String script) throws IOException {
     return lines(script).stream()
         .map(line -> line.equals("serve s3") ? "serve s3 --port 0" : line)

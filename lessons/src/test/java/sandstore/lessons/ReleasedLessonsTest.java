@@ -88,8 +88,16 @@ class ReleasedLessonsTest {
         .doesNotContain("Remarks");
   }
 
+  @Test
+  void aSubmissionOfCardsGetsTheSameReport() throws IOException {
+    Files.copy(RELEASED.resolve("83c5c4fb/student.zip"), home.resolve("student.zip"));
+    learner.types("lesson grade student.zip --report grades.csv");
+    assertThat(Files.readAllLines(home.resolve("grades.csv")))
+        .isEqualTo(Files.readAllLines(RELEASED.resolve("83c5c4fb/grades.csv")));
+  }
+
   @ParameterizedTest
-  @CsvSource({"a138d7e6, 43", "1037146e, 46"})
+  @CsvSource({"a138d7e6, 43", "1037146e, 46", "83c5c4fb, 46"})
   void eachEditionOfALaterReleaseIsStillGraded(String release, int count) throws IOException {
     assertThat(Files.readAllLines(RELEASED.resolve("editions-" + release + ".txt")))
         .hasSize(count)
