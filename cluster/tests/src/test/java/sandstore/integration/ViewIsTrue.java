@@ -133,6 +133,7 @@ final class ViewIsTrue {
   private static Map<String, String> facts(NodeState s) {
     Map<String, String> facts = new TreeMap<>();
     facts.put("zone", s.getZone());
+    facts.put("sync", s.getSync().toString());
     facts.put("pid", text(s.getPid()));
     facts.put("port", text(s.getPort()));
     facts.put("role", s.getRole().name());
@@ -164,6 +165,7 @@ final class ViewIsTrue {
   private static Map<String, String> facts(NodeView n, long appliedIndex) {
     Map<String, String> facts = new TreeMap<>();
     facts.put("zone", n.zone());
+    facts.put("sync", n.sync().toString());
     facts.put("pid", text(n.pid()));
     facts.put("port", text(n.port()));
     facts.put("role", n.role().name());

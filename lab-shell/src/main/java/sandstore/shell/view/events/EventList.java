@@ -23,6 +23,7 @@ public final class EventList {
           RPC_ANSWERED,
           ELECTION_TIMER_RESET,
           REPLICATOR_MOVED,
+          IN_SYNC_CHANGED,
           APPLIED,
           COMMIT_ADVANCED,
           REPLICATION_COUNTED,

@@ -101,6 +101,12 @@ public final class EventSentence {
           fillTemplate(
               "{self} uses the configuration: voters {voters_list}[; learners {learners_list}]");
       case REPLICATOR_MOVED -> fillTemplate("{self} will next send entry {next} to {peer}");
+      case IN_SYNC_CHANGED ->
+          fillTemplate(
+                  "{self} knows the in-sync replicas of term {replicas.view}: {replicas.in_sync_list}")
+              + (event.getInSyncChanged().getConfirmed()
+                  ? ""
+                  : "; no primary has confirmed its log");
 
       // Messages
       case RPC_SENT ->

@@ -3,6 +3,7 @@ package sandstore.lab.health;
 
 import com.google.common.collect.Streams;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -16,10 +17,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
 
   Stream<Problem> find() {
     return Streams.concat(
-        severalLeaders(),
-        view.runs(TopologyKind.REPLICATED)
-            ? view.leader().stream().flatMap(this::outdatedPrimary)
-            : Stream.empty(),
+        view.runs(TopologyKind.REPLICATED) ? unreplicatedWrites() : severalLeaders(),
         view.leaders().stream()
             .filter(leader -> hasBackup(leader, NodeView.Replicator.LOG_DAMAGED))
             .map(this::damagedLog),
@@ -43,46 +41,36 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
     }
     String names = NodeCondition.enumerate(NodeId.names(leaders));
     String all = leaders.size() == 2 ? "both" : "all";
-    Problem problem =
-        view.runs(TopologyKind.RAFT)
-            ? new Problem(
-                ProblemKind.STALE_LEADER,
-                names + " " + all + " claim to lead",
-                names
-                    + " "
-                    + all
-                    + " claim to lead, but only "
-                    + view.leader().orElseThrow().id()
-                    + " has the newest term and can commit")
-            : new Problem(
-                ProblemKind.SPLIT_BRAIN,
-                names + " are primary",
-                "acknowledged writes will be lost: "
-                    + names
-                    + " are "
-                    + all
-                    + " primary, and the writes of only one will remain");
+    String headline = names + " " + all + " claim to lead";
+    String consequence =
+        "%s, but only %s has the newest term and can commit"
+            .formatted(headline, view.leader().orElseThrow().id());
+    Problem problem = new Problem(ProblemKind.STALE_LEADER, headline, consequence);
     return Stream.of(problem.causedBy(faults.disabling(leaders), Problem.TO_FIX).on(leaders));
   }
 
-  /** A split brain outlasts its partition while the side with the newer term is down. */
-  private Stream<Problem> outdatedPrimary(NodeView primary) {
-    List<NodeId> newer =
-        view.nodeIds(
-            node ->
-                !node.alive() && node.term() > primary.term() && !damaged().contains(node.id()));
-    if (newer.isEmpty()) {
-      return Stream.empty();
-    }
-    String headline =
-        "the primary %s has an older term than %s"
-            .formatted(primary.id(), NodeCondition.enumerate(NodeId.names(newer)));
-    return Stream.of(
-        new Problem(
-                ProblemKind.SPLIT_BRAIN, headline, "acknowledged writes can be lost: " + headline)
-            .causedBy(
-                faults.disabling(newer),
-                "\"get -r / saved\" copies the primary's files; to accept the loss"));
+  /** A node that is starting may have a log that the lab has not seen yet. */
+  private Stream<Problem> unreplicatedWrites() {
+    return view.nodeIds(
+                node ->
+                    !node.known() && node.term() == 0 && node.process() != NodeView.Process.EXITED)
+            .isEmpty()
+        ? view.nodes().keySet().stream().flatMap(holder -> onlyAt(holder).stream())
+        : Stream.empty();
+  }
+
+  private Optional<Problem> onlyAt(NodeId holder) {
+    List<NodeId> others = view.nodeIds(node -> !node.id().equals(holder));
+    return new FailoverForecast(view)
+        .missingFrom(others, holder)
+        .map(suffix -> "only " + holder + " has " + suffix.entries())
+        .map(
+            headline ->
+                Problem.fault(
+                        ProblemKind.UNREPLICATED_WRITES,
+                        headline,
+                        "acknowledged writes depend on one disk")
+                    .on(List.of(holder)));
   }
 
   private boolean hasBackup(NodeView primary, String state) {
@@ -224,29 +212,31 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
         "all files are lost: no node has intact metadata");
   }
 
-  /** After a total failure, the backups wait for each node that may have acknowledged more. */
   private Problem withoutPrimary() {
     List<NodeId> damaged = damaged();
     List<Problem> causes = faults.disabling(view.nodes().keySet());
     if (!damaged.isEmpty() && damaged.size() == view.nodes().size()) {
       return allLost().causedBy(causes, "to begin with an empty store");
     }
-    if (!damaged.isEmpty()) {
-      return new Problem(
-              ProblemKind.LOST_METADATA,
-              "no primary",
-              FAILS
-                  + "no node is primary, and any write that only "
-                  + NodeCondition.enumerate(NodeId.names(damaged))
-                  + " had is lost")
-          .causedBy(causes, "to continue without such writes");
-    }
-    String headline = view.running().isEmpty() ? "no node runs" : "no primary";
-    return new Problem(
+    List<NodeId> running = view.nodeIds(NodeView::alive);
+    String headline = running.isEmpty() ? "no node runs" : "no primary";
+    Problem problem =
+        new Problem(
             ProblemKind.NO_LEADER,
             headline,
-            FAILS + (view.running().isEmpty() ? headline : "no node is primary"))
-        .causedBy(causes, Problem.TO_FIX)
-        .otherwise("a failover usually takes a few seconds");
+            FAILS + (running.isEmpty() ? headline : "no node is primary"));
+    if (!running.isEmpty() && new FailoverForecast(view).decide(running).primary().isPresent()) {
+      return problem
+          .causedBy(causes, Problem.TO_FIX)
+          .otherwise("a failover usually takes a few seconds");
+    }
+    if (damaged.isEmpty()) {
+      return problem.causedBy(causes, Problem.TO_FIX);
+    }
+    String loss =
+        "any write that only " + NodeCondition.enumerate(NodeId.names(damaged)) + " had is lost";
+    return new Problem(
+            ProblemKind.LOST_METADATA, "no primary", FAILS + "no node is primary, and " + loss)
+        .causedBy(causes, "to continue without such writes");
   }
 }

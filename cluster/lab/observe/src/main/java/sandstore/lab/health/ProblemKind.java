@@ -8,7 +8,7 @@ public enum ProblemKind {
   /** In the last minute, an acknowledged write has disappeared from all logs. */
   LOST_WRITES(Severity.DATA_LOSS),
   BROKEN_INVARIANT(Severity.DATA_LOSS),
-  /** Several primaries accept writes. */
+  /** Nodes of {@code replicated} can discard acknowledged writes when they meet. */
   SPLIT_BRAIN(Severity.DATA_LOSS),
   /** Too few nodes have an intact log, so the cluster can continue only with a possible loss. */
   LOST_METADATA(Severity.DATA_LOSS),
@@ -32,6 +32,8 @@ public enum ProblemKind {
   /** A node runs, but the leader does not hear it, or does not wait for it. */
   NODE_BEHIND(Severity.DEGRADED),
   HELD_MESSAGES(Severity.DEGRADED),
+  /** Acknowledged entries are in only one log. */
+  UNREPLICATED_WRITES(Severity.DEGRADED),
   DAMAGED_COPIES(Severity.DEGRADED),
   UNDER_REPLICATED(Severity.DEGRADED),
   BAD_LINKS(Severity.DEGRADED),

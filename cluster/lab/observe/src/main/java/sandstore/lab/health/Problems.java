@@ -49,9 +49,15 @@ public final class Problems {
                 new NodeProblems(view, abilities).find().map(limits::adapt))
             .sorted(WORST_FIRST)
             .toList();
+    Optional<Problem> splitBrain =
+        SplitBrainProblem.find(view, new FaultList(faults)).map(limits::adapt);
+    if (splitBrain.filter(problem -> !problem.remedy().isEmpty()).isPresent()) {
+      faults = faults.stream().map(fault -> fault.advise("", List.of())).toList();
+    }
     FaultList causes = new FaultList(faults);
     return LastResort.order(
         Streams.concat(
+                splitBrain.stream(),
                 new LeadershipProblems(view, causes).find(),
                 new DataProblems(view, abilities, causes).find(),
                 new MaintenanceProblems(view.admin()).find(),

@@ -51,10 +51,11 @@ public final class EventFold {
       case ELECTION_TIMER_RESET -> RaftEventCases.electionTimerReset(node, e);
       case CONFIGURATION_CHANGED -> RaftEventCases.configurationChanged(node, e);
       case REPLICATOR_MOVED -> RaftEventCases.replicatorMoved(node, e);
+      case IN_SYNC_CHANGED -> node.sync = e.getInSyncChanged();
 
       case ENTRIES_APPENDED -> LogEventCases.entriesAppended(node, e);
       case ENTRIES_TRUNCATED -> LogEventCases.entriesTruncated(view, node, e);
-      case COMMIT_ADVANCED -> node.commitIndex = e.getCommitAdvanced().getTo();
+      case COMMIT_ADVANCED -> node.commit(e.getCommitAdvanced().getTo());
       case APPLIED -> LogEventCases.applied(node, e);
       case LOG_COMPACTED -> LogEventCases.logCompacted(node, e);
       case SNAPSHOT_SAVED -> node.snapshotIndex = e.getSnapshotSaved().getIndex();

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.pcollections.PMap;
+import org.pcollections.TreePMap;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
+import sandstore.proto.InSyncChanged;
 import sandstore.proto.NodeState;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
@@ -52,6 +55,8 @@ final class NodeDraft {
   List<NodeId> slow = List.of();
   boolean diskFull;
   boolean fsyncFailed;
+  InSyncChanged sync = InSyncChanged.getDefaultInstance();
+  PMap<Long, Long> acknowledged = TreePMap.empty();
 
   NodeDraft(NodeId id) {
     this.id = id;
@@ -95,6 +100,8 @@ final class NodeDraft {
     slow = from.slow();
     diskFull = from.diskFull();
     fsyncFailed = from.fsyncFailed();
+    sync = from.sync();
+    acknowledged = from.acknowledged();
   }
 
   NodeView view() {
@@ -135,7 +142,9 @@ final class NodeDraft {
         electionTimeoutMillis,
         slow,
         diskFull,
-        fsyncFailed);
+        fsyncFailed,
+        sync,
+        acknowledged);
   }
 
   /**
@@ -182,6 +191,7 @@ final class NodeDraft {
   /** Forgets what only a running process knows. */
   void clearVolatileState() {
     known = false;
+    sync = sync.toBuilder().clearConfirmed().build();
     role = Role.ROLE_UNKNOWN;
     leader = Optional.empty();
     replicators = new TreeMap<>();
@@ -211,8 +221,18 @@ final class NodeDraft {
 
   void setRole(Role newRole) {
     role = newRole;
+    commit(commitIndex);
     if (!leads()) {
       replicators = new TreeMap<>();
+    }
+  }
+
+  /** A backup of {@code replicated} applies entries early, so only the primary's index counts. */
+  void commit(long index) {
+    commitIndex = index;
+    boolean late = process == NodeView.Process.EXITED && acknowledged.containsKey(term);
+    if (role == Role.PRIMARY || late) {
+      acknowledged = acknowledged.plus(term, index);
     }
   }
 
@@ -233,7 +253,7 @@ final class NodeDraft {
     firstIndex = s.getFirstIndex();
     lastIndex = s.getLastIndex();
     terms = LogTerms.merged(s.getTermsList());
-    commitIndex = s.getCommitIndex();
+    commit(s.getCommitIndex());
     appliedIndex = s.getAppliedIndex();
     hashIndex = s.getAppliedIndex();
     stateHash = s.getStateHash();
@@ -256,6 +276,7 @@ final class NodeDraft {
     slow = names(s.getSlowList());
     diskFull = s.getDiskFull();
     fsyncFailed = s.getFsyncFailed();
+    sync = s.getSync();
     if (!quarantined.isEmpty() && process == NodeView.Process.RUNNING) {
       process = NodeView.Process.QUARANTINED;
     }
@@ -272,6 +293,7 @@ final class NodeDraft {
   /** Forgets all that was on the node's disk. */
   void wipe() {
     wiped = true;
+    sync = InSyncChanged.getDefaultInstance();
     process = NodeView.Process.EXITED;
     exitCause = "its data was wiped";
     term = 0;

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.pcollections.PMap;
 import sandstore.proto.Health;
+import sandstore.proto.InSyncChanged;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
@@ -39,6 +41,8 @@ import sandstore.wire.NodeId;
  * @param slow the nodes on which it places no new chunks, because they are slow
  * @param diskFull whether its real disk has no room for another whole chunk
  * @param fsyncFailed whether this process refuses chunks, because an fsync has failed
+ * @param sync in {@code replicated}, its in-sync replicas; the default instance if it reported none
+ * @param acknowledged its last commit index as the primary of each term; a wipe does not clear it
  */
 public record NodeView(
     NodeId id,
@@ -77,7 +81,9 @@ public record NodeView(
     long electionTimeoutMillis,
     List<NodeId> slow,
     boolean diskFull,
-    boolean fsyncFailed) {
+    boolean fsyncFailed,
+    InSyncChanged sync,
+    PMap<Long, Long> acknowledged) {
 
   /** The words with which a node of any release refuses an incomplete folder. */
   public static final String LOST_FOLDER = "has lost its folder";

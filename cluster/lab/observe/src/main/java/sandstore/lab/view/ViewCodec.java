@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.pcollections.TreePMap;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.ElectionPicture;
 import sandstore.proto.InvariantPicture;
@@ -123,6 +124,7 @@ public final class ViewCodec {
         .setProcess(node.process().name())
         .setExitCause(node.exitCause())
         .setWiped(node.wiped())
+        .putAllAcknowledged(node.acknowledged())
         .setIncarnation(node.incarnation())
         .setSequence(node.sequence())
         .setLastNanos(node.lastNanos())
@@ -160,6 +162,7 @@ public final class ViewCodec {
             .setElectionTimeoutMillis(node.electionTimeoutMillis())
             .setDiskFull(node.diskFull())
             .setFsyncFailed(node.fsyncFailed())
+            .setSync(node.sync())
             .addAllSlow(names(node.slow()));
     for (var entry : node.replicators().entrySet()) {
       NodeView.Replicator r = entry.getValue();
@@ -176,6 +179,7 @@ public final class ViewCodec {
     node.process = NodeView.Process.valueOf(picture.getProcess());
     node.exitCause = picture.getExitCause();
     node.wiped = picture.getWiped();
+    node.acknowledged = TreePMap.from(picture.getAcknowledgedMap());
     node.incarnation = picture.getIncarnation();
     node.sequence = picture.getSequence();
     node.lastNanos = picture.getLastNanos();

@@ -27,6 +27,9 @@ import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.failover.FailoverPolicy;
+import sandstore.wire.failover.HeartbeatState;
+import sandstore.wire.failover.InSyncReplicas;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -95,7 +98,7 @@ public final class PrimaryBackupJournal implements Journal {
   }
 
   private synchronized List<NamedTimer> takeover(long nextTickNanos) {
-    return !closed && leading == null && replica().decideFailover().takesOver()
+    return !closed && leading == null && replica().decideFailover().chooses(settings.node())
         ? List.of(new NamedTimer(NamedTimer.Kind.ELECTION, "", nextTickNanos))
         : List.of();
   }
@@ -119,7 +122,7 @@ public final class PrimaryBackupJournal implements Journal {
       } else {
         replica().checkPrimary();
         FailoverPolicy.Decision decision = replica().decideFailover();
-        if (decision.takesOver()) {
+        if (decision.chooses(settings.node())) {
           replica().lead(decision);
           leading = new PrimaryRole(replica(), events, timer);
           leading.advance();
@@ -315,6 +318,7 @@ public final class PrimaryBackupJournal implements Journal {
     Role role = leading != null ? Role.PRIMARY : Role.BACKUP;
     JournalEvents.describe(state, log.log(), log.namespace());
     state.setRole(role).setTerm(replica().view()).setLeader(leaderName());
+    state.setSync(replica().syncState());
     if (leading != null) {
       leading.describe(state);
     }

@@ -19,6 +19,7 @@ import sandstore.proto.ReplicateResponse;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.failover.InSyncReplicas;
 
 /**
  * The primary of one view: appends, replicates and acknowledges operations.

@@ -4,22 +4,22 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.membership.Membership;
 import sandstore.node.observe.Breakpoints;
+import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.Health;
 import sandstore.proto.HeartbeatRequest;
+import sandstore.proto.InSyncChanged;
 import sandstore.proto.Role;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
-import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.failover.FailoverPolicy;
+import sandstore.wire.failover.HeartbeatState;
+import sandstore.wire.failover.InSyncReplicas;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -33,9 +33,9 @@ final class ReplicaState implements Closeable {
   private final JournalEvents events;
   private final ViewNumberFile viewFile;
   private final AppliedLog log;
-  private final ClusterClock clock;
+  private final FailoverPolicy policy;
   private final Breakpoints breakpoints;
-  private OptionalLong ownerBehindSince = OptionalLong.empty();
+  private InSyncChanged reported = InSyncChanged.getDefaultInstance();
   private @Nullable NodeId primary;
   private boolean inSync;
   private long highestSeen;
@@ -49,14 +49,14 @@ final class ReplicaState implements Closeable {
   ReplicaState(JournalContext context, Membership membership) throws IOException {
     this.settings = context.settings();
     this.membership = membership;
-    this.clock = context.clock();
+    this.policy = new FailoverPolicy(settings.nodes());
     this.breakpoints = context.breakpoints();
     this.events = context.events();
     Disk disk = context.disk();
     Path folder = settings.folder().resolve("journal");
     disk.makeFolders(folder);
     disk.forceFolder(folder); // a killed process may have renamed the view file without a force
-    this.viewFile = new ViewNumberFile(disk, folder, settings.nodes());
+    this.viewFile = new ViewNumberFile(disk, folder, policy);
     RecordLog records = RecordLog.open(disk, folder.resolve("log"));
     if (records.term(records.lastIndex()) > viewFile.current().view()) {
       records.close();
@@ -107,7 +107,8 @@ final class ReplicaState implements Closeable {
    * @param primary whether this node believes that it is the primary
    */
   HeartbeatState heartbeatState(boolean primary) {
-    return new HeartbeatState(primary, inSync, inSyncReplicas(), log.lastView(), log.lastIndex());
+    return new HeartbeatState(
+        self(), primary, inSync, inSyncReplicas(), log.lastView(), log.lastIndex());
   }
 
   /** The latest heartbeat of a node that is alive. */
@@ -155,38 +156,39 @@ final class ReplicaState implements Closeable {
   }
 
   NodeId ownerOf(long view) {
-    return viewFile.owner(view, self());
+    return policy.ownerOf(view);
   }
 
   /** Durable on return. */
   void enter(InSyncReplicas inSyncReplicas) throws IOException {
     viewFile.enter(inSyncReplicas);
+    inSync(inSync && inSyncReplicas.has(self()));
   }
 
   /** Adopts the primary's in-sync replicas if they are newer. */
   void learn(InSyncReplicas theirs) throws IOException {
     if (theirs.newerThan(inSyncReplicas())) {
       enter(theirs);
-      inSync = inSync && theirs.has(self());
     }
   }
 
-  /** Like {@link #learn}, from the primary of a view that may be a new one. */
+  /**
+   * Like {@link #learn}, from a new primary. This node is not in sync until that primary confirms
+   * it.
+   */
   void enterViewOf(InSyncReplicas theirs) throws IOException {
     boolean higher = theirs.view() > view();
-    if (theirs.newerThan(inSyncReplicas())) {
-      enter(theirs);
-    }
+    inSync(false);
+    learn(theirs);
     if (higher) {
       events.termAdvanced(view());
     }
     observeView(view());
   }
 
-  /** Follows a new primary. This node is not in sync until that primary confirms it. */
+  /** Follows the primary of the view that it has entered. */
   void follow(NodeId newPrimary, String reason) {
     primary = newPrimary;
-    inSync = false;
     events.roleChanged(Role.BACKUP, view(), newPrimary.name(), reason);
     events.leaderElected(view(), newPrimary.name());
   }
@@ -194,6 +196,19 @@ final class ReplicaState implements Closeable {
   /** Records whether the primary's last request has brought this backup up to date. */
   void inSync(boolean upToDate) {
     inSync = upToDate;
+    InSyncChanged now = syncState();
+    if (!now.equals(reported)) {
+      reported = now;
+      events.report(Event.newBuilder().setInSyncChanged(now));
+    }
+  }
+
+  /** What the lab needs, beside role and log, to ask the {@link FailoverPolicy}. */
+  InSyncChanged syncState() {
+    return InSyncChanged.newBuilder()
+        .setReplicas(inSyncReplicas().toProto())
+        .setConfirmed(inSync)
+        .build();
   }
 
   /** Forgets the primary if it is believed down. */
@@ -205,55 +220,41 @@ final class ReplicaState implements Closeable {
     }
   }
 
-  /** Decides whether this backup becomes the primary. */
-  FailoverPolicy.Decision decideFailover() {
-    Map<NodeId, HeartbeatState> answers = new TreeMap<>();
-    List<NodeId> unheard = new ArrayList<>();
-    for (NodeId peer : others()) {
-      HeartbeatRequest answer = membership.answerOf(peer);
-      if (answer != null && answer.hasStanding()) {
-        answers.put(peer, HeartbeatState.of(answer));
-      }
-      Health health = membership.health(peer);
-      if (health == Health.HEALTH_UNKNOWN || (answer == null && health != Health.DEAD)) {
-        unheard.add(peer);
-      }
-    }
-    var alive = new HashSet<>(membership.alive());
-    alive.removeIf(peer -> !alive(peer));
-    if (hasOwnerLostItsView()) {
-      alive.remove(ownerOf(view()));
-    }
-    var decision =
-        FailoverPolicy.decide(
-            self(), heartbeatState(false), ownerOf(view()), alive, unheard, answers);
-    waitReason = decision.reason();
-    return decision;
-  }
-
   /**
-   * A primary that was wiped and started at once never seems down, but it has forgotten its view.
-   * One heartbeat with an older view may only be late, so this waits as the failure detector does.
+   * Decides which node becomes the primary. The states of the peers come from their replies: a peer
+   * that has replied knows that this node is alive, so both do not take over at the same time.
    */
-  private boolean hasOwnerLostItsView() {
-    HeartbeatState owner = stateOf(ownerOf(view()));
-    if (!inSync || owner == null || owner.inSyncReplicas().view() >= view()) {
-      ownerBehindSince = OptionalLong.empty();
-      return false;
+  FailoverPolicy.Decision decideFailover() {
+    List<HeartbeatState> present = new ArrayList<>();
+    List<NodeId> unheard = new ArrayList<>();
+    for (NodeId node : policy.nodes()) {
+      // A reply from before this view does not show that its primary has given up.
+      boolean led = node.equals(ownerOf(view()));
+      HeartbeatRequest answer = membership.answerOf(node, led ? view() : 0);
+      if (node.equals(self())) {
+        present.add(heartbeatState(false));
+      } else if (alive(node) && answer != null && answer.hasStanding()) {
+        observeView(answer.getView());
+        present.add(HeartbeatState.of(answer));
+      } else if (alive(node) && led && inSync) {
+        present.add(new HeartbeatState(node, true, true, inSyncReplicas(), 0, 0));
+      } else if (alive(node) || (answer == null && membership.health(node) != Health.DEAD)) {
+        unheard.add(node);
+      }
     }
-    long now = clock.nanos();
-    ownerBehindSince = OptionalLong.of(ownerBehindSince.orElse(now));
-    return now - ownerBehindSince.getAsLong() > 2 * settings.suspicionTimeout().toNanos();
+    var decision = policy.decide(present, unheard);
+    waitReason =
+        decision.primary().map(next -> "it expects " + next + " to lead").orElse(decision.reason());
+    return decision;
   }
 
   /** Starts a new view with this node as its primary. */
   void lead(FailoverPolicy.Decision decision) throws IOException {
-    long newView = viewFile.nextFor(self(), highestSeen);
+    long newView = policy.nextView(self(), highestSeen, viewFile.isRejoining());
     enter(new InSyncReplicas(newView, 1, decision.inSync()));
     highestSeen = newView;
-    ownerBehindSince = OptionalLong.empty();
     primary = self();
-    inSync = true;
+    inSync(true);
     events.termAdvanced(newView);
     events.roleChanged(Role.PRIMARY, newView, self().name(), decision.reason());
     events.leaderElected(newView, self().name());

@@ -6,29 +6,34 @@ import java.nio.file.Path;
 import java.util.List;
 import sandstore.node.disk.Disk;
 import sandstore.wire.NodeId;
+import sandstore.wire.failover.FailoverPolicy;
+import sandstore.wire.failover.InSyncReplicas;
 
 /**
- * Stores the view number and the newest known {@link InSyncReplicas}. As in Viewstamped Replication
- * (Liskov and Cowling, 2012), view v belongs to node (v - 1) mod n, so two primaries never share a
- * view. Unlike there, a view change needs no votes.
+ * Stores the view number, the newest known {@link InSyncReplicas}, and whether the node rejoins.
  */
 final class ViewNumberFile {
   private static final String FILE = "standing";
 
   private final Disk disk;
   private final Path file;
-  private final List<NodeId> nodes;
+
+  /** Exists while {@link FailoverPolicy#isRejoining}. */
+  private final Path marker;
+
+  private final FailoverPolicy policy;
   private InSyncReplicas current;
 
   /** Reads the file. Before the first view there is none, and all nodes are in sync. */
-  ViewNumberFile(Disk disk, Path folder, List<NodeId> nodes) throws IOException {
+  ViewNumberFile(Disk disk, Path folder, FailoverPolicy policy) throws IOException {
     this.disk = disk;
     this.file = folder.resolve(FILE);
-    this.nodes = nodes;
+    this.marker = folder.resolve("rejoining");
+    this.policy = policy;
     this.current =
         disk.exists(file)
             ? parse(new String(disk.readAll(file), StandardCharsets.US_ASCII))
-            : new InSyncReplicas(0, 0, nodes);
+            : new InSyncReplicas(0, 0, policy.nodes());
   }
 
   private static InSyncReplicas parse(String text) {
@@ -50,26 +55,24 @@ final class ViewNumberFile {
     return current;
   }
 
-  /** The primary of a view; {@code fallback} for view 0. */
-  NodeId owner(long view, NodeId fallback) {
-    return view == 0 ? fallback : nodes.get((int) ((view - 1) % nodes.size()));
-  }
-
-  /** The lowest view above {@code seen} that belongs to this node. */
-  long nextFor(NodeId node, long seen) {
-    long view = seen + 1;
-    while (!owner(view, node).equals(node)) {
-      view++;
-    }
-    return view;
+  boolean isRejoining() {
+    return disk.exists(marker);
   }
 
   /** Durable on return. */
   void enter(InSyncReplicas inSyncReplicas) throws IOException {
+    boolean marked = isRejoining();
+    boolean rejoining = policy.isRejoining(marked || current.view() == 0, inSyncReplicas);
+    if (rejoining && !marked) {
+      disk.writeAtomically(marker, new byte[0]);
+    }
     StringBuilder text = new StringBuilder();
     text.append(inSyncReplicas.view()).append(' ').append(inSyncReplicas.change());
     inSyncReplicas.inSync().forEach(n -> text.append(' ').append(n.name()));
     disk.writeAtomically(file, text.append('\n').toString().getBytes(StandardCharsets.US_ASCII));
     current = inSyncReplicas;
+    if (marked && !rejoining) {
+      disk.delete(marker);
+    }
   }
 }

@@ -51,6 +51,8 @@ public final class Membership implements AutoCloseable {
   /** Up to this number of nodes, all pairs exchange heartbeats. */
   private static final int MAX_FULL_MESH = 5;
 
+  private record Answer(long askedInView, HeartbeatRequest state) {}
+
   private final NodeSettings settings;
   private final Channels channels;
   private final EventReporter events;
@@ -60,7 +62,7 @@ public final class Membership implements AutoCloseable {
   private final long firstMillis;
   private final boolean mutual;
   private final Map<NodeId, HeartbeatRequest> last = new ConcurrentHashMap<>();
-  private final Map<NodeId, HeartbeatRequest> answers = new ConcurrentHashMap<>();
+  private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> stateMillis = new ConcurrentHashMap<>();
   private final Map<NodeId, ChunkRefusal> refusals = new ConcurrentHashMap<>();
   private final Set<NodeId> awaited = ConcurrentHashMap.newKeySet(); // their reply is outstanding
@@ -313,7 +315,7 @@ public final class Membership implements AutoCloseable {
               if (!response.getObjection().isEmpty()) {
                 refused.accept(peer, response.getObjection());
               }
-              answers.put(peer, response.getSaid());
+              answers.put(peer, new Answer(request.getView(), response.getSaid()));
               turns.answered(peer);
               if (response.getView() == 0) {
                 recordState(peer, response.getSaid());
@@ -427,9 +429,12 @@ public final class Membership implements AutoCloseable {
   /**
    * The peer's state in its latest reply to this node; null if there is none. Unlike with {@link
    * #lastOf}, the peer knew at that time that this node was alive.
+   *
+   * @param sinceView a reply to a heartbeat that this node sent in an earlier view does not count
    */
-  public @Nullable HeartbeatRequest answerOf(NodeId peer) {
-    return answers.get(peer);
+  public @Nullable HeartbeatRequest answerOf(NodeId peer, long sinceView) {
+    Answer answer = answers.get(peer);
+    return answer == null || answer.askedInView() < sinceView ? null : answer.state();
   }
 
   /** All members, with their health as this node sees it. */

@@ -30,6 +30,8 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
+import sandstore.wire.failover.HeartbeatState;
+import sandstore.wire.failover.InSyncReplicas;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
@@ -125,7 +127,7 @@ final class BackupRoleTest {
 
     assertThat(state().getAppliedIndex()).isEqualTo(1);
     assertThat(state().getStateHash()).isEqualTo(hash);
-    Event last = events.get(events.size() - 1);
+    Event last = events.stream().filter(Event::hasApplied).reduce((a, b) -> b).orElseThrow();
     assertThat(last.getApplied().getTo()).as("the applied index is reported").isEqualTo(1);
     assertThat(last.getApplied().getStateHash()).isEqualTo(hash);
     assertThat(backup.replicate(request(1, 3, 1, 4, 4)).getAccepted()).as("view 1").isFalse();

@@ -23,6 +23,7 @@ import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
+import sandstore.wire.failover.InSyncReplicas;
 import sandstore.wire.settings.NodeSettings;
 
 /**

@@ -1,6 +1,8 @@
-package sandstore.node.journal;
+package sandstore.wire.failover;
 
+import java.util.Comparator;
 import sandstore.proto.HeartbeatRequest;
+import sandstore.wire.NodeId;
 
 /**
  * The state that a node of {@code replicated} sends in heartbeats and their replies.
@@ -11,10 +13,22 @@ import sandstore.proto.HeartbeatRequest;
  * @param lastView the view of its last log entry; 0 for an empty log
  * @param lastIndex the index of that entry
  */
-record HeartbeatState(
-    boolean primary, boolean inSync, InSyncReplicas inSyncReplicas, long lastView, long lastIndex) {
-  static HeartbeatState of(HeartbeatRequest heartbeat) {
+public record HeartbeatState(
+    NodeId id,
+    boolean primary,
+    boolean inSync,
+    InSyncReplicas inSyncReplicas,
+    long lastView,
+    long lastIndex) {
+  /** Sorts the most up-to-date log last. */
+  static final Comparator<HeartbeatState> BY_LOG =
+      Comparator.comparingLong(HeartbeatState::lastView)
+          .thenComparingLong(HeartbeatState::lastIndex);
+
+  /** Reads the state of the sender. */
+  public static HeartbeatState of(HeartbeatRequest heartbeat) {
     return new HeartbeatState(
+        new NodeId(heartbeat.getNode()),
         heartbeat.getPrimary(),
         heartbeat.getInSync(),
         InSyncReplicas.of(heartbeat.getStanding()),
@@ -22,8 +36,10 @@ record HeartbeatState(
         heartbeat.getLastIndex());
   }
 
-  void writeTo(HeartbeatRequest.Builder heartbeat) {
+  /** The inverse of {@link #of}. */
+  public void writeTo(HeartbeatRequest.Builder heartbeat) {
     heartbeat
+        .setNode(id.name())
         .setPrimary(primary)
         .setInSync(inSync)
         .setView(inSyncReplicas.view())
@@ -32,8 +48,8 @@ record HeartbeatState(
         .setLastIndex(lastIndex);
   }
 
-  /** Whether this log is more up to date than the other. */
-  boolean isAheadOf(HeartbeatState other) {
-    return lastView != other.lastView ? lastView > other.lastView : lastIndex > other.lastIndex;
+  /** The node's view; 0 if its disk is empty. */
+  public long view() {
+    return inSyncReplicas.view();
   }
 }

@@ -1,4 +1,4 @@
-package sandstore.node.journal;
+package sandstore.wire.failover;
 
 import java.util.Comparator;
 import java.util.List;
@@ -14,42 +14,49 @@ import sandstore.wire.NodeId;
  * @param change counts the sets of one view, from 1
  * @param inSync sorted; the primary acknowledges an entry only when all of them have it
  */
-record InSyncReplicas(long view, long change, List<NodeId> inSync)
+public record InSyncReplicas(long view, long change, List<NodeId> inSync)
     implements Comparable<InSyncReplicas> {
   private static final Comparator<InSyncReplicas> BY_AGE =
       Comparator.comparingLong(InSyncReplicas::view).thenComparingLong(InSyncReplicas::change);
 
-  InSyncReplicas {
+  /** Sorts the nodes. */
+  public InSyncReplicas {
     inSync = inSync.stream().sorted().toList();
   }
 
-  static InSyncReplicas of(Standing proto) {
+  /** Reads the set from a message. */
+  public static InSyncReplicas of(Standing proto) {
     return new InSyncReplicas(
         proto.getView(),
         proto.getChange(),
         proto.getInSyncList().stream().map(NodeId::new).toList());
   }
 
-  Standing toProto() {
+  /** The inverse of {@link #of}. */
+  public Standing toProto() {
     List<String> names = inSync.stream().map(NodeId::name).toList();
     return Standing.newBuilder().setView(view).setChange(change).addAllInSync(names).build();
   }
 
-  boolean has(NodeId node) {
+  /** Whether the node is in the set. */
+  public boolean has(NodeId node) {
     return inSync.contains(node);
   }
 
-  InSyncReplicas with(NodeId node) {
+  /** The next set of this view, which adds the node. */
+  public InSyncReplicas with(NodeId node) {
     return new InSyncReplicas(
         view, change + 1, Stream.concat(inSync.stream(), Stream.of(node)).toList());
   }
 
-  InSyncReplicas without(NodeId node) {
+  /** The next set of this view, which lacks the node. */
+  public InSyncReplicas without(NodeId node) {
     return new InSyncReplicas(
         view, change + 1, inSync.stream().filter(n -> !n.equals(node)).toList());
   }
 
-  boolean newerThan(InSyncReplicas other) {
+  /** Whether this set replaces the other. */
+  public boolean newerThan(InSyncReplicas other) {
     return compareTo(other) > 0;
   }
 
