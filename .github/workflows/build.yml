@@ -19,8 +19,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
@@ -41,12 +41,13 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # Only an argument of Maven overrides a property of the POM.
+      - run: echo "-Dsource.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>.mvn/maven.config
+      - run: git update-index --assume-unchanged .mvn/maven.config # or lab --version says dirty
       - run: .ci/run
-        env:
-          MAVEN_OPTS: -Dsource.url=${{ github.server_url }}/${{ github.repository }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: zip
           path: lab-shell/target/sandstore-*.zip
@@ -58,7 +59,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with:
           name: zip
       # This fails if the tag is not the version of the build.

@@ -18,6 +18,6 @@ jobs:
     timeout-minutes: 240
     steps:
       - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run --processes
