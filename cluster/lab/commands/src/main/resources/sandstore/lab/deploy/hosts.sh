@@ -129,7 +129,8 @@ stop_node() {
   if [ $platform = ssh ]; then
     on_host "[ ! -d $remote/$node ] || $lab_node quit"
   else
-    on_host "systemctl --user disable --now $unit"
+    # After one disable, systemd no longer knows a linked unit. Status 5 of stop means not loaded.
+    on_host "systemctl --user disable --now $unit || systemctl --user stop $unit || [ \$? = 5 ]"
   fi && return
   echo "$host" >>"$scratch/silent"
   give_up "${said#ssh: }"

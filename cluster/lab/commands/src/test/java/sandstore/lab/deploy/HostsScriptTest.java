@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code hosts.sh} with stand-ins for ssh, Java and the lab. A host is a folder. */
 final class HostsScriptTest {
@@ -161,5 +163,19 @@ final class HostsScriptTest {
     assertThat(result.output()).contains("nodes may still run on u1@localhost");
     assertThat(result.status()).isEqualTo(3);
     assertThat(running()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 0", "0, 0", "1, 3"})
+  void aUnitWithoutAFileIsStoppedUnlessSystemdFails(int ofSystemctl, int expected)
+      throws Exception {
+    write(
+        "d/hosts.sh",
+        Files.readString(scratch.resolve("d/hosts.sh"))
+            .replace("platform='ssh'", "platform='systemd'"));
+    write(
+        "bin/systemctl",
+        "#!/bin/sh\n[ $2 = stop ] || exit 1\necho refused; exit " + ofSystemctl + "\n");
+    assertThat(run("stop").status()).isEqualTo(expected);
   }
 }
