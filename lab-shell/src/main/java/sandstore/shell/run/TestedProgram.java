@@ -48,7 +48,7 @@ final class TestedProgram implements AutoCloseable {
   /** Waits until the program has ended, or the condition is true. */
   void awaitEndOr(BooleanSupplier condition) throws IOException, InterruptedException {
     while (!condition.getAsBoolean() && !process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
-      track(process.descendants());
+      track(descendants());
     }
   }
 
@@ -57,7 +57,7 @@ final class TestedProgram implements AutoCloseable {
    * each wait.
    */
   void stop(StopSignals signals, Consumer<String> report) throws IOException {
-    track(Stream.concat(process.descendants(), marked()));
+    track(Stream.concat(descendants(), marked()));
     if (!signals.isTerminated() && process.isAlive()) {
       report.accept(
           "the command has " + CLEAN_UP.toSeconds() + " s to clean up; another Ctrl-C ends it");
@@ -71,6 +71,7 @@ final class TestedProgram implements AutoCloseable {
   /** Ends the children that have outlived the program, and returns their number. */
   int endLeftovers() throws IOException {
     track(marked());
+    track(descendants());
     int count = running.size();
     terminate(LEFTOVER_GRACE, () -> false);
     return count;
@@ -92,7 +93,7 @@ final class TestedProgram implements AutoCloseable {
     long deadline = System.nanoTime() + atMost.toNanos();
     while (!running.isEmpty() && !enough.getAsBoolean() && System.nanoTime() - deadline < 0) {
       Uninterruptibles.sleepUninterruptibly(POLL);
-      track(running.stream().flatMap(ProcessHandle::children));
+      track(descendants());
     }
   }
 
@@ -108,6 +109,13 @@ final class TestedProgram implements AutoCloseable {
         watchdog.forget(child.pid());
       }
     }
+  }
+
+  /** Also those of detached children, whose environment the system may hide. */
+  private Stream<ProcessHandle> descendants() {
+    return running.stream()
+        .filter(known -> known.isAlive() && known.parent().filter(running::contains).isEmpty())
+        .flatMap(ProcessHandle::descendants);
   }
 
   private Stream<ProcessHandle> marked() {

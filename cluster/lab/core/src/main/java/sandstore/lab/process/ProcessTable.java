@@ -70,7 +70,7 @@ public final class ProcessTable {
 
   /**
    * The processes that started with a variable in their environment, as far as the system shows it
-   * to this user.
+   * to this user. macOS hides it for system programs such as {@code /bin/sh}.
    *
    * @param assignment {@code NAME=value} in ASCII, with a unique value, because it is searched as
    *     text

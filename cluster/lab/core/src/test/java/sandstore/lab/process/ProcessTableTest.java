@@ -4,6 +4,7 @@ package sandstore.lab.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -23,7 +24,12 @@ final class ProcessTableTest {
   void psFindsAChildAndItsProcessorTime() throws Exception {
     assumeTrue(new ProcessBuilder("sh", "-c", "ps -p $$").start().waitFor() == 0, "needs ps -p");
     String id = UUID.randomUUID().toString();
-    ProcessBuilder builder = new ProcessBuilder("sh", "-c", "echo; read line");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            System.getProperty("java.home") + "/bin/java",
+            "-cp",
+            System.getProperty("java.class.path"),
+            WaitingChild.class.getName());
     builder.environment().put("LINES_OF_TEXT", "a\n1 b");
     builder.environment().put("MARK", id);
     Process child = builder.start();
@@ -39,5 +45,15 @@ final class ProcessTableTest {
     }
     assertThat(ProcessTable.hasEnded(child.toHandle())).isTrue();
     assertThat(ProcessTable.cpuTime(List.of(0L, child.pid()))).isEmpty();
+  }
+
+  /** It is no shell, because macOS hides the environment of its system programs. */
+  static final class WaitingChild {
+    private WaitingChild() {}
+
+    public static void main(String[] arguments) throws IOException {
+      System.out.println();
+      System.exit(System.in.read());
+    }
   }
 }
