@@ -18,7 +18,7 @@ record McpMode(ProgramCall call, Path home) {
     if (arguments().config) {
       call.out().print(program.settings());
     } else {
-      program.serve(call.out());
+      program.serve(call.out(), Streams.terminal());
     }
     return 0;
   }

@@ -17,11 +17,15 @@ import sandstore.log.ConsoleLog;
  * @param act whether the assistant may change the cluster
  */
 public record McpProgram(Path home, boolean act) {
-  /** Serves until standard input ends. Only the protocol goes to {@code out}. */
-  public void serve(PrintStream out) throws IOException, InterruptedException {
+  /**
+   * Serves until standard input ends. Only the protocol goes to {@code out}.
+   *
+   * @param atTerminal a user has started it by hand, and gets a hint
+   */
+  public void serve(PrintStream out, boolean atTerminal) throws IOException, InterruptedException {
     System.setOut(System.err); // for all that a library may print
     ConsoleLog.open(); // assistants keep the standard error of a server in their own log
-    if (System.console() != null) {
+    if (atTerminal) {
       System.err.println(
           "lab: waiting for an assistant; lab mcp --config prints its settings; Ctrl-D ends");
     }

@@ -2,8 +2,12 @@
 package sandstore.lab.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,13 +21,11 @@ final class McpEndpointTest {
 
   private static ServedLab.Answer call(ServedLab lab, String key, String tool, String... more)
       throws IOException {
-    String body =
-        """
-    {"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"%s","arguments":{"remote":"/a"},
-     "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28",
-              "io.modelcontextprotocol/clientCapabilities":{}}}}
-    """
-            .formatted(tool);
+    return post(lab, key, tool, request(tool, "{\"remote\":\"/a\"}"), more);
+  }
+
+  private static ServedLab.Answer post(
+      ServedLab lab, String key, String tool, String body, String... more) throws IOException {
     var usual =
         Stream.of(
             "content-type",
@@ -87,6 +89,44 @@ final class McpEndpointTest {
 
       assertThat(call(lab, "mcp-act", "mkdir").body()).contains("\"isError\":false");
       assertThat(call(lab, "mcp", "ls").body()).contains("\"isError\":false");
+      aDisconnectCancelsTheCall(lab);
     }
+  }
+
+  private static String request(String tool, String arguments) {
+    return """
+    {"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"%s","arguments":%s,
+     "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28",
+              "io.modelcontextprotocol/clientCapabilities":{}}}}
+    """
+        .formatted(tool, arguments);
+  }
+
+  private static void aDisconnectCancelsTheCall(ServedLab lab) throws IOException {
+    lab.ok("cut client -> node1");
+    String slow = request("ls", "{\"remote\":\"/a\",\"timeout\":\"1s\"}");
+    assertThat(post(lab, "mcp", "ls", slow).body()).contains("no answer within 1 s");
+
+    // The timeout of the read comes before the limit of a call, and would end it with another code.
+    String body = request("ls", "{\"remote\":\"/gone\",\"timeout\":\"30s\"}");
+    String head =
+        String.join(
+            "\r\n",
+            "POST /mcp HTTP/1.1",
+            "host: " + lab.uri("").getAuthority(),
+            "authorization: Bearer " + lab.server().settings.token("mcp"),
+            "content-type: application/json",
+            "content-length: " + body.length(),
+            "mcp-protocol-version: 2026-07-28",
+            "mcp-method: tools/call",
+            "mcp-name: ls");
+    try (Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), lab.server().names().port())) {
+      socket.getOutputStream().write((head + "\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8));
+      await().untilAsserted(() -> assertThat(lab.ok("events --all")).contains("/gone"));
+    }
+    await()
+        .untilAsserted(
+            () -> assertThat(lab.ok("events --all")).containsPattern("/gone.*cancelled"));
   }
 }

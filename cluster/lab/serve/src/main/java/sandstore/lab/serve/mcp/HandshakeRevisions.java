@@ -11,6 +11,7 @@ import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncPromptSpeci
 import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncResourceSpecification;
 import io.modelcontextprotocol.server.McpStatelessServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.server.McpStatelessServerHandler;
+import io.modelcontextprotocol.spec.McpError;
 import io.modelcontextprotocol.spec.McpSchema;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.GetPromptResult;
@@ -96,9 +97,17 @@ final class HandshakeRevisions {
     return new SyncResourceSpecification(
         McpJson.MAPPER.convertValue(entry.definition(), Resource.class),
         (context, request) -> {
-          String text = runner.call(entry.tool(), Map.of()).text();
+          ToolAnswer answer = runner.call(entry.tool(), Map.of());
+          if (answer.isError()) {
+            throw McpError.builder(ErrorCodes.INTERNAL_ERROR)
+                .message(entry.failure())
+                .data(answer.fields())
+                .build();
+          }
           var contents =
-              TextResourceContents.builder(entry.uri(), text).mimeType(McpJson.MEDIA_TYPE).build();
+              TextResourceContents.builder(entry.uri(), answer.text())
+                  .mimeType(McpJson.MEDIA_TYPE)
+                  .build();
           return ReadResourceResult.builder(List.of(contents)).build();
         });
   }

@@ -44,6 +44,11 @@ record McpCatalog(List<McpTool> tools) {
       return "sandstore://" + name;
     }
 
+    /** The message of a failed read. The data of the error has the cause. */
+    String failure() {
+      return uri() + " could not be read; nothing changed";
+    }
+
     Map<String, Object> definition() {
       return Map.of(
           "uri",

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +74,11 @@ final class McpDispatcher {
 
   /** Runs the request on this thread. Errors are in the response. */
   JSONRPCResponse answer(JSONRPCRequest request) {
+    return answer(request, () -> true);
+  }
+
+  /** The same. Only the stateless revision cancels a call whose client is no longer connected. */
+  JSONRPCResponse answer(JSONRPCRequest request, BooleanSupplier connected) {
     if (request.method().equals("tools/call")
         && field(request.params(), "name") instanceof String name
         && catalog.tool(name).isEmpty()) {
@@ -92,7 +98,7 @@ final class McpDispatcher {
     try {
       return version(request).isEmpty() && !request.method().equals("server/discover")
           ? handshake.get().answer(request)
-          : stateless.get().answer(request);
+          : stateless.get().answer(request, connected);
     } catch (RuntimeException | Error e) {
       LOG.error("a request failed unexpectedly", e);
       return JSONRPCResponse.error(

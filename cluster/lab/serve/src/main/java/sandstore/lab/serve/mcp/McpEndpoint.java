@@ -7,6 +7,7 @@ import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
 import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
 import io.modelcontextprotocol.modern.server.transport.McpHeaderDecoder;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,10 +94,26 @@ public final class McpEndpoint implements AutoCloseable {
       send(exchange, 400, McpDispatcher.refusal(request.id(), ErrorCodes.HEADER_MISMATCH, problem));
       return;
     }
-    JSONRPCResponse response = dispatcher.answer(request);
+    OutputStream early = exchange.beginLater(200, Map.of("content-type", McpJson.MEDIA_TYPE), -1);
+    JSONRPCResponse response = dispatcher.answer(request, () -> sendSpace(early));
+    if (exchange.status() != 0) {
+      early.write(bytes(response));
+      return;
+    }
     // Only the stateless revision shows errors in the status.
     boolean ok = response.error() == null || McpDispatcher.version(request).isEmpty();
     send(exchange, ok ? 200 : status(response.error().code()), response);
+  }
+
+  /** Returns false after a disconnect, which only a write detects. JSON may begin with spaces. */
+  private static boolean sendSpace(OutputStream body) {
+    try {
+      body.write(' ');
+      body.flush();
+      return true;
+    } catch (IOException disconnected) {
+      return false;
+    }
   }
 
   /** The stateless revision repeats parts of the body in headers, for proxies. */

@@ -32,8 +32,8 @@ import sandstore.lab.attach.ConfinedSession;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * MCP over two streams, with one message on each line. Requests run side by side, and the client
- * can cancel them.
+ * MCP over two streams, with one message on each line. Requests that need the lab run side by side,
+ * and the client can cancel them. The others, such as a ping, never wait for those.
  */
 public final class McpStdio {
   private static final int MAX_WAITING = 64;
@@ -185,7 +185,11 @@ public final class McpStdio {
       return;
     }
     try {
-      threads.execute(call);
+      if (request.method().equals("tools/call") || request.method().equals("resources/read")) {
+        threads.execute(call);
+      } else {
+        call.run();
+      }
     } catch (RejectedExecutionException e) {
       unanswered.remove(request.id());
       String problem = "too many requests are waiting before " + McpDispatcher.subject(request);

@@ -4,8 +4,10 @@ package sandstore.lab.serve.mcp;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import io.modelcontextprotocol.modern.McpException;
 import io.modelcontextprotocol.modern.McpSchema.CacheScope;
 import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
+import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
 import io.modelcontextprotocol.modern.McpSchema.GetPromptResult;
 import io.modelcontextprotocol.modern.McpSchema.Implementation;
 import io.modelcontextprotocol.modern.McpSchema.Prompt;
@@ -36,6 +38,8 @@ import io.modelcontextprotocol.modern.server.feature.ToolsPage;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatelessRevision {
   static final String VERSION = "2026-07-28";
+
+  private static final String CONNECTED = "connected";
 
   private final McpServer server;
 
@@ -73,12 +79,17 @@ final class StatelessRevision {
   }
 
   /** Runs on this thread. No feature streams, so there is one response. */
-  JSONRPCResponse answer(JSONRPCRequest request) {
+  JSONRPCResponse answer(JSONRPCRequest request, BooleanSupplier connected) {
+    var transport = McpTransportContext.create(Map.of(CONNECTED, connected));
     McpTransportResponse response =
-        server.handleBlocking(McpTransportContext.EMPTY, request).blockOptional().orElseThrow();
+        server.handleBlocking(transport, request).blockOptional().orElseThrow();
     return response instanceof McpTransportResponse.Error error
         ? error.response()
         : ((McpTransportResponse.Result) response).response();
+  }
+
+  private static BooleanSupplier connected(McpRequestContext context) {
+    return (BooleanSupplier) Objects.requireNonNull(context.transportContext().get(CONNECTED));
   }
 
   private record Tools(McpCatalog catalog, ToolRunner runner) implements McpSyncToolRepository {
@@ -100,7 +111,7 @@ final class StatelessRevision {
       return McpSyncTool.of(
           definition(tool),
           (context, request) -> {
-            ToolAnswer answer = runner.call(tool, request.arguments());
+            ToolAnswer answer = runner.call(tool, request.arguments(), connected(context));
             return McpSyncResponse.result(
                 CallToolResult.builder()
                     .addContent(TextContent.builder(answer.text()).build())
@@ -133,9 +144,12 @@ final class StatelessRevision {
     private McpSyncResource handler(McpCatalog.ResourceEntry entry) {
       return McpSyncResource.of(
           (context, request) -> {
-            String text = runner.call(entry.tool(), Map.of()).text();
+            ToolAnswer answer = runner.call(entry.tool(), Map.of(), connected(context));
+            if (answer.isError()) {
+              throw new McpException(ErrorCodes.INTERNAL_ERROR, entry.failure(), answer.fields());
+            }
             var contents =
-                TextResourceContents.builder(entry.uri(), text)
+                TextResourceContents.builder(entry.uri(), answer.text())
                     .mimeType(McpJson.MEDIA_TYPE)
                     .build();
             return McpSyncResponse.result(ReadResourceResult.builder(List.of(contents)).build());

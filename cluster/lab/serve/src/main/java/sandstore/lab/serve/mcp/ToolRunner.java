@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ final class ToolRunner implements AutoCloseable {
 
   static final int THREADS = 8;
 
+  private static final long PROBE_MILLIS = 500;
   private static final Logger LOG = LoggerFactory.getLogger(ToolRunner.class);
 
   private final ConfinedSession.Connector lab;
@@ -52,14 +54,20 @@ final class ToolRunner implements AutoCloseable {
 
   /** Errors are in the answer. An interrupt stops the command. */
   ToolAnswer call(McpTool tool, @Nullable Map<String, Object> given) {
-    return answer(tool, given == null ? Map.of() : given).naming(tool.name());
+    return call(tool, given, () -> true);
   }
 
-  private ToolAnswer answer(McpTool tool, Map<String, Object> arguments) {
+  /** The same. It asks {@code connected} twice a second, and stops the command if that is false. */
+  ToolAnswer call(McpTool tool, @Nullable Map<String, Object> given, BooleanSupplier connected) {
+    return answer(tool, given == null ? Map.of() : given, connected).naming(tool.name());
+  }
+
+  private ToolAnswer answer(
+      McpTool tool, Map<String, Object> arguments, BooleanSupplier connected) {
     try {
       requireKnown(tool, arguments.keySet());
       var work = tool.prepare(arguments);
-      return await(tool, threads.submit(() -> run(work)));
+      return await(tool, threads.submit(() -> run(work)), connected);
     } catch (UsageException e) {
       return ToolAnswer.failure(new CommandResult(2, String.valueOf(e.getMessage()), e.hint()));
     } catch (RejectedExecutionException e) {
@@ -94,15 +102,22 @@ final class ToolRunner implements AutoCloseable {
     }
   }
 
-  private ToolAnswer await(McpTool tool, Future<ToolAnswer> answer) {
-    String problem;
+  private ToolAnswer await(McpTool tool, Future<ToolAnswer> answer, BooleanSupplier connected) {
+    String problem = "the call was cancelled";
     try {
-      return answer.get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      problem = "the call was stopped after " + timeLimit.toSeconds() + " s";
+      long left = timeLimit.toMillis();
+      do {
+        try {
+          return answer.get(Math.min(left, PROBE_MILLIS), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+          left -= PROBE_MILLIS;
+        }
+      } while (left > 0 && connected.getAsBoolean());
+      if (left <= 0) {
+        problem = "the call was stopped after " + timeLimit.toSeconds() + " s";
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      problem = "the call was cancelled";
     } catch (ExecutionException e) {
       LOG.error("the tool {} failed unexpectedly", tool.name(), e);
       problem = "internal error; the log has the details";
