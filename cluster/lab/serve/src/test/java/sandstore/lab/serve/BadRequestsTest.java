@@ -127,6 +127,9 @@ final class BadRequestsTest {
     hasCode(
         lab.s3("PUT", "/bad/k", "", "x-amz-meta-a", "x".repeat(1 << 20)),
         "RequestHeaderSectionTooLarge");
+    String[] manyHeaders =
+        IntStream.range(0, 20_000).mapToObj(i -> "x-" + i).toArray(String[]::new);
+    hasCode(lab.s3("PUT", "/bad/k", "", manyHeaders), "RequestHeaderSectionTooLarge");
     hasCode(lab.s3("PUT", "/bad/k", "", "x-amz-meta-a", "x".repeat(3000)), "MetadataTooLarge");
     hasCode(lab.s3("PUT", "/bad/%ff", ""), "InvalidURI");
     hasCode(lab.s3("GET", "/bad?list-type=2&continuation-token=junk", ""), "InvalidArgument");

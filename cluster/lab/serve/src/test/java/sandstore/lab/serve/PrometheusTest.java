@@ -77,6 +77,14 @@ final class PrometheusTest {
   }
 
   @Test
+  void eachSeriesOfS3BeginsAtZero() throws IOException {
+    assertThat(page())
+        .contains(
+            "s3_transferred_bytes_total{operation=\"UploadPart\"} 0",
+            "s3_request_duration_seconds_count{operation=\"UploadPart\"} 0");
+  }
+
+  @Test
   void prometheusScrapesWhileTheLeaderDies() throws Exception {
     Programs programs = new Programs(folder);
     programs.assumeInstalled("prometheus", "command -v prometheus && command -v promtool");

@@ -42,8 +42,8 @@ public final class JdkServer implements HttpListener.Server {
             ? 2 * Exchange.MAX_HEADER_BYTES
             : 2 << 20;
     System.setProperty("sun.net.httpserver.maxReqHeaderSize", Integer.toString(headerBytes));
-    // The default of 200 is too few for 2 KiB of short metadata entries.
-    System.setProperty("sun.net.httpserver.maxReqHeaders", "2000");
+    // The server closes the connection above this number. Its default is 200.
+    System.setProperty("sun.net.httpserver.maxReqHeaders", "20000");
     // In seconds; longer than clients keep an idle connection.
     System.setProperty("sun.net.httpserver.idleInterval", "120");
     HttpServer server = tls.isPresent() ? HttpsServer.create() : HttpServer.create();

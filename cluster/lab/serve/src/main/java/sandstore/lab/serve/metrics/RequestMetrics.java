@@ -1,12 +1,9 @@
 package sandstore.lab.serve.metrics;
 
-import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import sandstore.gateway.s3.S3Handler;
 import sandstore.proto.RequestServed;
@@ -14,7 +11,6 @@ import sandstore.wire.transport.DurationHistogram;
 
 /** Counts the requests of the S3 server by operation. Thread-safe. */
 public final class RequestMetrics {
-  private static final Set<String> KNOWN = Set.copyOf(S3Handler.operations());
   private static final List<Integer> STATUSES =
       List.of(200, 400, 403, 404, 409, 412, 499, 500, 501, 503, 507);
 
@@ -23,37 +19,37 @@ public final class RequestMetrics {
 
   private final Map<String, Counts> operations = new ConcurrentHashMap<>();
 
+  /** Each series begins at 0, because rate() misses the request with which a series appears. */
+  public RequestMetrics() {
+    S3Handler.operations().forEach(name -> operations.put(name, zero()));
+  }
+
+  private static Counts zero() {
+    Map<Integer, Long> byStatus = new ConcurrentSkipListMap<>();
+    STATUSES.forEach(status -> byStatus.put(status, 0L));
+    return new Counts(new DurationHistogram(), new LongAdder(), byStatus);
+  }
+
   public void add(RequestServed request, long nanos) {
-    Counts counts =
-        operations.computeIfAbsent(
-            request.getOperation(),
-            name ->
-                new Counts(new DurationHistogram(), new LongAdder(), new ConcurrentHashMap<>()));
+    Counts counts = operations.computeIfAbsent(request.getOperation(), name -> zero());
     counts.durations.add(nanos);
     counts.bytes.add(request.getBytes());
     counts.byStatus.merge(request.getStatus(), 1L, Long::sum);
   }
 
   void addTo(MetricFamilies page) {
-    // rate() misses the first error of a series that begins with 1.
-    for (String name : Sets.union(KNOWN, Set.copyOf(operations.keySet()))) {
-      Map<Integer, Long> seen =
-          Optional.ofNullable(operations.get(name)).map(Counts::byStatus).orElse(Map.of());
-      Map<Integer, Long> byStatus = new TreeMap<>(seen);
-      STATUSES.forEach(status -> byStatus.putIfAbsent(status, 0L));
-      byStatus.forEach(
-          (status, count) ->
-              page.counter(
-                  "s3_requests",
-                  "Answered S3 requests.",
-                  count.doubleValue(),
-                  "operation",
-                  name,
-                  "status",
-                  status.toString()));
-    }
     operations.forEach(
         (name, counts) -> {
+          counts.byStatus.forEach(
+              (status, count) ->
+                  page.counter(
+                      "s3_requests",
+                      "Answered S3 requests.",
+                      count.doubleValue(),
+                      "operation",
+                      name,
+                      "status",
+                      status.toString()));
           page.histogram(counts.durations.snapshot("s3_request").build(), "operation", name);
           page.counter(
               "s3_transferred_bytes",
