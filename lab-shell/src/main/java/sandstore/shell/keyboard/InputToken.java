@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.keyboard;
 
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** One complete unit of a terminal's input. */
 public record InputToken(Kind kind, String text) {
@@ -11,17 +11,16 @@ public record InputToken(Kind kind, String text) {
   static final String PASTE_BEGIN = "\033[200~";
   static final String PASTE_END = "\033[201~";
 
-  /** The line editor would insert the end of a sequence that it does not know. */
-  private static final Pattern EDITING = Pattern.compile("[\\[O][A-D]|\\[Z|\\[[23]~|\\[1;[35][CD]");
-
   /** What the text of a token is. */
   public enum Kind {
     /** One code point, which may be a control character. */
     CHARACTER,
     /** The key Esc; the text is empty. */
     ESCAPE,
-    /** A character with Alt. Esc and the next key look the same if they arrive together. */
+    /** A character with Alt that edits the present line. */
     ALT,
+    /** The first two characters of a word, of which the first has arrived together with Esc. */
+    ESCAPED_WORD,
     /** A special key, a report of the mouse, or a reply of the terminal, without its first ESC. */
     SEQUENCE,
     /** Pasted text. */
@@ -35,13 +34,14 @@ public record InputToken(Kind kind, String text) {
       case ESCAPE -> EDITOR_ESCAPE;
       case ALT -> "\033" + text;
       case PASTE -> PASTE_BEGIN + text + PASTE_END;
+      case ESCAPED_WORD -> EDITOR_ESCAPE + text;
       case SEQUENCE ->
-          switch (text) {
-            case "[H", "OH", "[1~", "[7~" -> "\001"; // Home is Ctrl-A
-            case "[F", "OF", "[4~", "[8~" -> "\005"; // End is Ctrl-E
-            case "OM" -> "\r"; // Enter on the keypad
-            default -> EDITING.matcher(text).matches() ? "\033" + text : "";
-          };
+          key().filter(key -> !key.widget.isEmpty()).map(key -> key.codes.get(0)).orElse("");
     };
+  }
+
+  /** The special key of a character or a sequence. */
+  public Optional<TerminalKey> key() {
+    return TerminalKey.of(kind == Kind.CHARACTER ? text : "\033" + text);
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.spi.TerminalExt;
 import org.jline.utils.NonBlockingReader;
@@ -31,6 +32,7 @@ public final class Keyboard extends NonBlockingReader {
   private final Queue<InputToken> tokens = new ArrayDeque<>();
   private final InputDecoder decoder = new InputDecoder(this::decoded);
   private CharBuffer forEditor = CharBuffer.wrap("");
+  private Predicate<String> editorKeys = code -> false;
   private long lastInputMillis;
   private long replyUntilMillis = Long.MIN_VALUE;
   private boolean ended;
@@ -85,14 +87,16 @@ public final class Keyboard extends NonBlockingReader {
   /**
    * Waits at most so many milliseconds for a token. Empty if none is complete by then, or if the
    * input has ended.
+   *
+   * @param edits whether the code of a character with Alt edits a line now
    */
-  public Optional<InputToken> next(long millis) throws IOException {
+  public Optional<InputToken> next(long millis, Predicate<String> edits) throws IOException {
     long begun = nowMillis();
     while (tokens.isEmpty() && !ended) {
       int c = source.read(Math.max(1, Math.min(millis - (nowMillis() - begun), millisToExpiry())));
       if (c >= 0) {
         lastInputMillis = nowMillis();
-        decoder.accept((char) c);
+        decoder.accept((char) c, edits);
       } else if (c == EOF) {
         ended = true;
       } else if (millisToExpiry() <= 0) {
@@ -118,6 +122,11 @@ public final class Keyboard extends NonBlockingReader {
     return ended;
   }
 
+  /** Sets the predicate of {@link #next} for the line editor that reads this keyboard. */
+  public void setEditorKeys(Predicate<String> edits) {
+    editorKeys = edits;
+  }
+
   /** Gives keys that a view has not used to the line editor, before all later keys. */
   public void unread(String keys) {
     forEditor = CharBuffer.wrap(keys + forEditor);
@@ -127,7 +136,7 @@ public final class Keyboard extends NonBlockingReader {
   @Override
   protected int read(long timeout, boolean isPeek) throws IOException {
     while (!forEditor.hasRemaining()) {
-      Optional<InputToken> token = next(timeout > 0 ? timeout : Integer.MAX_VALUE);
+      Optional<InputToken> token = next(timeout > 0 ? timeout : Integer.MAX_VALUE, editorKeys);
       if (token.isPresent()) {
         forEditor = CharBuffer.wrap(token.get().forEditor());
       } else if (ended || timeout > 0) {

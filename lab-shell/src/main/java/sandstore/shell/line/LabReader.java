@@ -3,10 +3,8 @@ package sandstore.shell.line;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
 import org.jline.reader.EndOfFileException;
-import org.jline.reader.Macro;
 import org.jline.reader.Reference;
 import org.jline.reader.Widget;
 import org.jline.reader.impl.LineReaderImpl;
@@ -16,11 +14,12 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 import org.jline.utils.Display;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.shell.input.PastedLines;
 import sandstore.shell.keyboard.InputToken;
+import sandstore.shell.keyboard.Keyboard;
+import sandstore.shell.keyboard.TerminalKey;
 
 /**
  * JLine's line reader with a status line below the input. Other threads that write to the terminal
@@ -105,42 +104,23 @@ final class LabReader extends LineReaderImpl {
     return peekCharacter(1) >= ' ';
   }
 
-  /**
-   * Esc only ends a menu or a search. A key that arrives together with it is typed, unless it edits
-   * the line with Alt.
-   */
-  void bindEscape() {
+  /** Binds the table of keys, whatever the terminal's type. Esc only ends a menu or a search. */
+  void bindKeys() {
     bind((Widget) () -> true, InputToken.EDITOR_ESCAPE);
-    KeyMap<Binding> keys = Objects.requireNonNull(getKeyMaps().get(MAIN));
-    for (char c = ' '; c <= '~'; c++) {
-      if (c != '[' && c != 'O') {
-        keys.bindIfNotBound(new Macro(String.valueOf(c)), KeyMap.alt(c));
+    for (TerminalKey key : TerminalKey.values()) {
+      if (!key.widget.isEmpty()) {
+        bind(new Reference(key.widget), key.codes.get(0));
       }
+    }
+    if (terminal.reader() instanceof Keyboard keyboard) {
+      keyboard.setEditorKeys(this::editsWith);
     }
   }
 
-  /** An empty line has no word to edit, so Alt and a letter are Esc and the start of a command. */
-  @Override
-  public Binding readBinding(KeyMap<Binding> keys, @Nullable KeyMap<Binding> local) {
-    Binding binding = super.readBinding(keys, local);
-    String last = getLastBinding();
-    return binding != null && getBuffer().length() == 0 && last != null && last.matches("\033[a-z]")
-        ? new Macro(last.substring(1))
-        : binding;
-  }
-
-  /**
-   * Binds the second code that terminals send for each arrow key.
-   *
-   * <p>While JLine reads a line, the terminal sends {@code ESC O A}. Keys that are pressed while a
-   * command runs arrive as {@code ESC [ A} (ECMA-48, section 8.3.22). Without this binding JLine
-   * would insert those as text.
-   */
-  void bindArrowKeys() {
-    bind(new Reference(UP_LINE_OR_HISTORY), "\033[A");
-    bind(new Reference(DOWN_LINE_OR_HISTORY), "\033[B");
-    bind(new Reference(FORWARD_CHAR), "\033[C");
-    bind(new Reference(BACKWARD_CHAR), "\033[D");
+  /** An empty line has no word to edit, so a letter with Alt may be the start of a command. */
+  private boolean editsWith(String code) {
+    return code.matches(getBuffer().length() == 0 ? "\\e[.<>]" : "\\e[\b!-\177]")
+        && getKeys().getBound(code) != null;
   }
 
   private void bind(Binding action, String key) {

@@ -99,8 +99,7 @@ public final class Prompt {
     if (abilities.redraws()) {
       reader.suggests(GuardedEditor.suggestion(() -> suggestion(own), failures));
     }
-    reader.bindArrowKeys();
-    reader.bindEscape();
+    reader.bindKeys();
     reader.setHistory(new LineHistory(failures));
     reader.setVariable(LineReader.HISTORY_FILE, history);
     reader.setVariable(LineReader.BELL_STYLE, "none");

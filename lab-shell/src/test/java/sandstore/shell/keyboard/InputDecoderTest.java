@@ -18,7 +18,7 @@ final class InputDecoderTest {
   private String send(String... parts) {
     tokens.clear();
     for (String part : parts) {
-      part.chars().forEach(c -> decoder.accept((char) c));
+      part.chars().forEach(c -> decoder.accept((char) c, code -> false));
       if (decoder.timeoutMillis() > 0 && decoder.timeoutMillis() < 333) {
         decoder.expire();
       }
@@ -63,8 +63,11 @@ final class InputDecoderTest {
   void keysAfterEscapeStayKeys() {
     assertThat(send("\033", "status")).isEqualTo("<Esc>status");
     assertThat(send("\033", "]]")).isEqualTo("<Esc>]]");
-    assertThat(send("\033\033\r")).isEqualTo("<Esc><Esc>\r");
-    assertThat(send("\033Put")).isEqualTo("\033Put");
+    assertThat(send("\033\033", "\r")).isEqualTo("<Esc><Esc>\r");
+    assertThat(send("\033Put")).isEqualTo("<Esc>Put");
+    assertThat(send("\033s", "3 ls")).isEqualTo("<Esc>s3 ls");
+    assertThat(send("\033\033f", "ind")).isEqualTo("<Esc><Esc>find");
+    assertThat(send("\033\033[?62c")).isEqualTo("<Esc>");
   }
 
   @Test

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
+import sandstore.shell.keyboard.TerminalKey;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -23,9 +23,6 @@ import sandstore.wire.transport.DaemonThreads;
 final class CommandEditor implements AutoCloseable {
   private static final int MAX_PASTED = 500;
   private static final String ERASE_LINE = "\025";
-
-  /** Left, right and Backspace leave an empty line empty. */
-  private static final Pattern NO_TEXT = Pattern.compile("\\e[\\[O][CD]|[\b\177]");
 
   private final MemoryTerminal terminal;
   private final Function<Terminal, LineReader> readers;
@@ -64,7 +61,7 @@ final class CommandEditor implements AutoCloseable {
     if (keys.endsWith("\r")
         || keys.endsWith("\n")
         || keys.equals(ERASE_LINE)
-        || NO_TEXT.matcher(begun).matches()) {
+        || TerminalKey.of(begun()).filter(TerminalKey::addsNoText).isPresent()) {
       begun.setLength(0);
     }
     keys.codePoints().forEach(terminal::type);

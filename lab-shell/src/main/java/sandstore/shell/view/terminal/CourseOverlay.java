@@ -49,10 +49,10 @@ final class CourseOverlay {
     if (outcome instanceof CourseScreen.Start start) {
       start(start.item());
     } else if (alone) {
-      state.leaveWith(input instanceof TerminalInput.Alt alt ? alt.stroke().text() : "");
-    } else if (input instanceof TerminalInput.Alt alt) {
+      state.leaveWith(input instanceof TerminalInput.EscapedWord word ? word.start() : "");
+    } else if (input instanceof TerminalInput.EscapedWord word) {
       state.change(Mode.COMMANDING);
-      bar.editor().type(alt.stroke().text());
+      bar.editor().type(word.start());
     }
     return false;
   }

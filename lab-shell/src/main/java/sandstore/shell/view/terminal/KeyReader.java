@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import sandstore.shell.keyboard.InputToken;
 import sandstore.shell.view.KeyPress;
-import sandstore.shell.view.KeyPress.Key;
 
 /** Reads the key, the gesture of the mouse, or the reply in a token. Pure. */
 final class KeyReader {
@@ -15,39 +14,30 @@ final class KeyReader {
   private static final Pattern COLOUR =
       Pattern.compile("\\]11;rgba?:(\\p{XDigit})\\w*/(\\p{XDigit})\\w*/(\\p{XDigit})");
 
-  private static final TerminalInput NOTHING = keystroke(Key.NOTHING, "");
+  private static final TerminalInput NOTHING = keystroke(KeyPress.Key.NOTHING, "");
 
   private KeyReader() {}
 
   static TerminalInput read(InputToken token) {
     return switch (token.kind()) {
-      case CHARACTER -> character(token.text());
-      case ESCAPE -> keystroke(Key.ESCAPE, "");
-      case ALT -> new TerminalInput.Alt(character(token.text()));
-      case PASTE -> keystroke(Key.PASTE, token.text());
+      case CHARACTER ->
+          Character.isISOControl(token.text().charAt(0))
+              ? special(token)
+              : new TerminalInput.Keystroke(KeyPress.of(token.text().charAt(0)), token.text());
+      case ESCAPE -> keystroke(KeyPress.Key.ESCAPE, "");
+      case ALT -> special(token);
+      case ESCAPED_WORD -> new TerminalInput.EscapedWord(token.text());
+      case PASTE -> keystroke(KeyPress.Key.PASTE, token.text());
       case SEQUENCE -> sequence(token);
     };
   }
 
-  private static TerminalInput.Keystroke character(String text) {
-    char c = text.charAt(0);
-    if (!Character.isISOControl(c)) {
-      return new TerminalInput.Keystroke(KeyPress.of(c), text);
-    }
+  private static TerminalInput special(InputToken token) {
     return keystroke(
-        switch (c) {
-          case '\t' -> Key.TAB;
-          case '\r', '\n' -> Key.ENTER;
-          case '\b', '\177' -> Key.BACKSPACE;
-          case '\003', '\004' -> Key.INTERRUPT;
-          case '\f' -> Key.REDRAW;
-          case '\032' -> Key.SUSPEND;
-          default -> Key.NOTHING;
-        },
-        text);
+        token.key().map(key -> key.inView).orElse(KeyPress.Key.NOTHING), token.forEditor());
   }
 
-  private static TerminalInput.Keystroke keystroke(Key key, String text) {
+  private static TerminalInput.Keystroke keystroke(KeyPress.Key key, String text) {
     return new TerminalInput.Keystroke(KeyPress.of(key), text);
   }
 
@@ -64,24 +54,7 @@ final class KeyReader {
     if (code.startsWith("[M")) { // the older report of the mouse
       return mouse(code.charAt(2) - ' ', code.charAt(3) - ' ', code.charAt(4) - ' ');
     }
-    return code.startsWith("]") ? background(code) : keystroke(key(code), token.forEditor());
-  }
-
-  private static Key key(String code) {
-    return switch (code) {
-      case "[A", "OA" -> Key.UP;
-      case "[B", "OB" -> Key.DOWN;
-      case "[C", "OC" -> Key.RIGHT;
-      case "[D", "OD" -> Key.LEFT;
-      case "[H", "OH", "[1~", "[7~" -> Key.HOME;
-      case "[F", "OF", "[4~", "[8~" -> Key.END;
-      case "[5~" -> Key.PAGE_UP;
-      case "[6~" -> Key.PAGE_DOWN;
-      case "OM" -> Key.ENTER;
-      case "[Z" -> Key.BACK_TAB;
-      case "OQ", "[12~", "[[B" -> Key.PLAIN_PROMPT;
-      default -> Key.NOTHING;
-    };
+    return code.startsWith("]") ? background(code) : special(token);
   }
 
   /** The numbers of the buttons are those of xterm. */

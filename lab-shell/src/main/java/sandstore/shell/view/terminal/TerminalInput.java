@@ -8,8 +8,8 @@ sealed interface TerminalInput {
   /** A key, with the characters that a line editor needs for it. */
   record Keystroke(KeyPress key, String text) implements TerminalInput {}
 
-  /** A key with Alt, or Esc and then this key: a terminal sends both alike. */
-  record Alt(Keystroke stroke) implements TerminalInput {}
+  /** Esc, and the start of a word that has followed at once. */
+  record EscapedWord(String start) implements TerminalInput {}
 
   /** The left button or the wheel of the mouse, at a cell from 0. */
   record Mouse(Gesture gesture, int x, int y) implements TerminalInput {}

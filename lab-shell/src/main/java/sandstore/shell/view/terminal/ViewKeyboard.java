@@ -14,20 +14,14 @@ import sandstore.shell.view.screen.CardControl;
 
 /** Passes each key to its receiver: the filter, the card, the picture or the command line. */
 record ViewKeyboard(ViewState state, @Nullable CardInput cards, LongSupplier millis) {
-  /**
-   * Alt edits the words of a begun line. Anywhere else, the user has pressed Esc and then the key.
-   */
-  void typeWithAlt(TerminalInput.Keystroke stroke) {
-    boolean editsWord = stroke.key().is(KeyPress.Key.BACKSPACE) || "bfd".contains(stroke.text());
-    if (cards != null && state.isTyping() && editsWord && !cards.bar().editor().begun().isEmpty()) {
-      cards.bar().editor().type("\033" + stroke.text());
-      return;
-    }
+  /** The word continues on a command line. Its letters never act as keys of the picture. */
+  void typeAfterEscape(String start) {
     type(KeyPress.of(KeyPress.Key.ESCAPE), "");
     if (state.options().mode() == Mode.LEAVING) {
-      state.leaveWith(stroke.text());
-    } else {
-      type(stroke.key(), stroke.text());
+      state.leaveWith(start);
+    } else if (cards != null) {
+      state.change(Mode.COMMANDING);
+      cards.bar().editor().type(start);
     }
   }
 

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lessons.course.CourseMap;
+import sandstore.shell.keyboard.TerminalKey;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
@@ -228,6 +229,14 @@ final class ViewSession {
     }
   }
 
+  /** Whether the code of a character with Alt edits a begun line. */
+  boolean editsWith(String code) {
+    return bar != null
+        && state.isTyping()
+        && !bar.editor().begun().isEmpty()
+        && TerminalKey.of(code).isPresent();
+  }
+
   void accept(TerminalInput input) {
     try {
       if (input instanceof TerminalInput.Background background) {
@@ -238,8 +247,8 @@ final class ViewSession {
         course = course.accept(input, frame) ? course : null;
       } else if (input instanceof TerminalInput.Keystroke stroke) {
         keyboard.type(stroke.key(), stroke.text());
-      } else if (input instanceof TerminalInput.Alt alt) {
-        keyboard.typeWithAlt(alt.stroke());
+      } else if (input instanceof TerminalInput.EscapedWord word) {
+        keyboard.typeAfterEscape(word.start());
       } else if (input instanceof TerminalInput.Mouse report) {
         mouse.point(report, frame);
       }

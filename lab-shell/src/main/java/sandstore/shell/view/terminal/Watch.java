@@ -16,7 +16,6 @@ import sandstore.lessons.course.CourseMap;
 import sandstore.shell.keyboard.InputToken;
 import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.view.KeyPress;
-import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Mode;
@@ -144,15 +143,15 @@ public final class Watch {
               : pacer.pauseMillis(used, changed);
       for (var token = await(pause, pacer); token.isPresent(); token = await(1, pacer)) {
         TerminalInput next = KeyReader.read(token.get());
-        if (is(next, Key.SUSPEND)) {
+        if (is(next, KeyPress.Key.SUSPEND)) {
           return true;
         }
-        repaint |= is(next, Key.REDRAW);
+        repaint |= is(next, KeyPress.Key.REDRAW);
         pacer.onInput();
         session.accept(next);
       }
       if (backed.interrupted()) { // JLine makes a signal of Ctrl-C even if the terminal does not
-        session.accept(new TerminalInput.Keystroke(KeyPress.of(Key.INTERRUPT), "\003"));
+        session.accept(new TerminalInput.Keystroke(KeyPress.of(KeyPress.Key.INTERRUPT), "\003"));
       }
     }
     return false;
@@ -165,7 +164,7 @@ public final class Watch {
   private Optional<InputToken> await(long millis, FramePacer pacer) throws IOException {
     for (long left = millis; left > 0 && isOpen(); ) {
       long part = Math.min(left, session.isBusy() ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS);
-      Optional<InputToken> token = keys.next(part);
+      Optional<InputToken> token = keys.next(part, session::editsWith);
       if (token.isPresent()) {
         return token;
       }
@@ -182,7 +181,7 @@ public final class Watch {
     return !keys.hasEnded() && session.options().mode() != Mode.LEAVING && source.ended().isEmpty();
   }
 
-  private static boolean is(TerminalInput input, Key key) {
+  private static boolean is(TerminalInput input, KeyPress.Key key) {
     return input instanceof TerminalInput.Keystroke stroke && stroke.key().is(key);
   }
 

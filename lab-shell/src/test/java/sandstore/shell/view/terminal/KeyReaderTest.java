@@ -10,8 +10,10 @@ import org.jline.utils.NonBlocking;
 import org.jline.utils.NonBlockingPumpReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.shell.keyboard.Keyboard;
+import sandstore.shell.keyboard.TerminalKey;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Stories;
 import sandstore.shell.view.ViewOptions;
@@ -25,7 +27,9 @@ final class KeyReaderTest {
       writer.write(text);
       writer.flush();
       List<TerminalInput> all = new ArrayList<>();
-      for (var token = keyboard.next(1); token.isPresent(); token = keyboard.next(1)) {
+      for (var token = keyboard.next(1, code -> true);
+          token.isPresent();
+          token = keyboard.next(1, code -> true)) {
         all.add(KeyReader.read(token.get()));
       }
       return all;
@@ -71,5 +75,15 @@ final class KeyReaderTest {
     read("\033[200~nkq\033[201~/ü日😀😀\177").forEach(session::accept);
     assertThat(session.options().filter()).isEqualTo("ü日😀");
     assertThat(session.options().selection()).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachCodeOfTheTableIsItsKey(TerminalKey key) throws IOException {
+    for (String code : key.codes) {
+      assertThat(
+              read(code + "\033Oq").stream().map(input -> ((TerminalInput.Keystroke) input).key()))
+          .containsExactly(KeyPress.of(key.inView), KeyPress.of('1'));
+    }
   }
 }

@@ -160,10 +160,35 @@ final class ViewInputTest {
   }
 
   @Test
-  void aKeyThatArrivesWithEscapeBeginsThePromptsLine() {
-    type("\033s", 0);
+  void aWordThatArrivesWithEscapeBeginsThePromptsLine() {
+    type("\033st", 0);
     assertThat(session.options().mode()).isEqualTo(ViewOptions.Mode.LEAVING);
-    assertThat(session.leave()).isEqualTo("s");
+    assertThat(session.leave()).isEqualTo("st");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "n", ":", "/", "?"})
+  void aKeyWithoutAMeaningChangesNothing(String before) {
+    type(before, 5_000);
+    ViewOptions options = session.options();
+    for (String code : InputTokens.keysWithoutMeaningInViews()) {
+      type(code, 5_000);
+      assertThat(session.options()).as(code.replace('\033', '^')).isEqualTo(options);
+      assertThat(bar.editor().begun()).isEmpty();
+    }
+    assertThat(scrollback).isEmpty();
+  }
+
+  @Test
+  void eachCommandThatArrivesWithEscapeReachesTheLine() {
+    type(":", 0);
+    for (String command : lab.commands()) {
+      if (command.length() > 1) {
+        type("\033" + command, 600);
+        assertThat(bar.editor().begun()).isEqualTo(command);
+      }
+    }
+    assertThat(scrollback).isEmpty();
   }
 
   @Test
