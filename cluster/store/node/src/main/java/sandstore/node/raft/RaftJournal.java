@@ -285,7 +285,14 @@ public final class RaftJournal implements Journal {
         new ReadIndex(
             context.clock(),
             answer -> node.readIndex(NO_CONTEXT, answer),
-            () -> node.getLeaderId() != null,
+            () ->
+                new ReadProgress(
+                    settings.node(),
+                    leader(),
+                    node.isLeader()
+                        ? node.getLastCommittedIndex()
+                        : connections.listener().confirmedReadIndex(),
+                    node.getLastAppliedLogIndex()),
             EventLoops.SHARED, // it gets the reads and the replies, so no other thread must wake
             EventLoops.SHARED,
             2L * connections.timeoutMillis(),

@@ -3,11 +3,13 @@ package sandstore.node.raft;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.Message;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import sandstore.wire.NodeId;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.clock.RealTime;
@@ -23,6 +25,7 @@ final class RaftMessageListener {
   private final Runnable onActivity;
   private final Runnable beforeSend;
   private final ClusterClock clock;
+  private final AtomicLong readIndex = new AtomicLong();
   private final PreVoteTie tie = new PreVoteTie();
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
@@ -68,7 +71,14 @@ final class RaftMessageListener {
     if (request instanceof AppendEntriesRequest append
         && reply instanceof AppendEntriesResponse answer) {
       replication.answered(append, answer);
+    } else if (reply instanceof ReadIndexResponse read && read.getSuccess()) {
+      readIndex.accumulateAndGet(read.getIndex(), Math::max);
     }
+  }
+
+  /** The highest index that a leader has confirmed for a read of this node; 0 if none. */
+  long confirmedReadIndex() {
+    return readIndex.get();
   }
 
   @RealTime("the time of a fetch only orders it after a request")

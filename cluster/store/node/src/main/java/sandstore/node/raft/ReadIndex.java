@@ -10,9 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal.Reading;
 import sandstore.proto.Failure;
@@ -51,7 +51,7 @@ final class ReadIndex {
 
   private final Consumer<ReadIndexClosure> node;
   private final ClusterClock clock;
-  private final BooleanSupplier leaderKnown;
+  private final Supplier<ReadProgress> progress;
   private final ScheduledExecutorService timer;
   private final Executor executor;
   private final long timeoutNanos;
@@ -77,14 +77,14 @@ final class ReadIndex {
   ReadIndex(
       ClusterClock clock,
       Consumer<ReadIndexClosure> node,
-      BooleanSupplier leaderKnown,
+      Supplier<ReadProgress> progress,
       ScheduledExecutorService timer,
       Executor executor,
       long timeoutMillis,
       LongFunction<Reading> read) {
     this.clock = clock;
     this.node = node;
-    this.leaderKnown = leaderKnown;
+    this.progress = progress;
     this.timer = timer;
     this.executor = executor;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -132,7 +132,6 @@ final class ReadIndex {
     private final List<Waiter> waiters;
     private volatile long pauseMillis = FIRST_PAUSE_MILLIS;
     private volatile long startedNanos;
-    private volatile @Nullable Status problem;
     private volatile @Nullable Future<?> timeout;
 
     Round(List<Waiter> waiters) {
@@ -189,8 +188,7 @@ final class ReadIndex {
         }
         return;
       }
-      problem = status;
-      if (status.getRaftError() != RaftError.EAGAIN && !leaderKnown.getAsBoolean()) {
+      if (status.getRaftError() != RaftError.EAGAIN && progress.get().leader() == null) {
         fail(Failure.Code.NO_LEADER, "this node knows of no leader");
         return;
       }
@@ -222,10 +220,8 @@ final class ReadIndex {
         }
         waiters.forEach(w -> (w.deadlineNanos() - now > 0 ? remaining : expired).add(w));
       }
-      Status last = problem;
-      String why = last == null ? "" : ": " + last.getErrorMsg();
       if (end(remaining, 0)) {
-        fail(expired, Failure.Code.TIMEOUT, "no majority confirmed the leader in time" + why);
+        fail(expired, Failure.Code.TIMEOUT, progress.get().obstacle());
       }
     }
 

@@ -24,6 +24,7 @@ import sandstore.node.journal.Journal.Reading;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.clock.ClusterClock;
 
 /** Who shares a round with whom. */
@@ -47,7 +48,7 @@ class ReadIndexTest {
     return new ReadIndex(
         ClusterClock.REAL,
         asked::add,
-        () -> true,
+        () -> new ReadProgress(new NodeId("node3"), new NodeId("node1"), 14, 2),
         timer,
         Runnable::run,
         timeoutMillis,
@@ -158,6 +159,7 @@ class ReadIndexTest {
     assertThatThrownBy(lost::join)
         .isInstanceOf(CompletionException.class)
         .cause()
+        .hasMessage("node3 is behind: the read needs entry 14, but it has applied only up to 2")
         .isInstanceOfSatisfying(
             DefiniteFailure.class, f -> assertThat(f.code()).isEqualTo(Failure.Code.TIMEOUT));
 
@@ -179,7 +181,7 @@ class ReadIndexTest {
             answer -> {
               throw new IllegalStateException("stopping");
             },
-            () -> true,
+            () -> new ReadProgress(new NodeId("node3"), new NodeId("node1"), 14, 2),
             timer,
             Runnable::run,
             LONG,
@@ -188,5 +190,15 @@ class ReadIndexTest {
         .cause()
         .isInstanceOfSatisfying(
             DefiniteFailure.class, f -> assertThat(f.code()).isEqualTo(Failure.Code.NO_LEADER));
+  }
+
+  @Test
+  void onlyALeaderBlamesTheMajority() {
+    NodeId self = new NodeId("node3");
+    assertThat(new ReadProgress(self, self, 5, 5).obstacle()).contains("no majority");
+    assertThat(new ReadProgress(self, null, 5, 5).obstacle()).contains("knows of no leader");
+    assertThat(new ReadProgress(self, new NodeId("node1"), 5, 5).obstacle())
+        .contains("from the leader node1")
+        .doesNotContain("majority");
   }
 }

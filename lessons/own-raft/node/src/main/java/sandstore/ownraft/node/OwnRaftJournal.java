@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.Journal.Reading;
 import sandstore.node.journal.JournalContext;
+import sandstore.node.raft.ReadProgress;
 import sandstore.node.service.UnaryReply;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
@@ -110,9 +111,13 @@ final class OwnRaftJournal implements Journal {
                 CompletableFuture.failedFuture(
                     failure.getCause() instanceof DefiniteFailure definite
                         ? definite
-                        : new DefiniteFailure(
-                            Failure.Code.NO_LEADER,
-                            "no leader has confirmed the read with a majority")));
+                        : new DefiniteFailure(Failure.Code.NO_LEADER, progress(index).obstacle())));
+  }
+
+  private ReadProgress progress(CompletableFuture<Long> readIndex) {
+    long committed = readIndex.isCompletedExceptionally() ? 0 : readIndex.join();
+    return new ReadProgress(
+        context.settings().node(), leader(), committed, loop().machine.applied().appliedIndex());
   }
 
   private CompletableFuture<Long> commitEmptyEntry() {
