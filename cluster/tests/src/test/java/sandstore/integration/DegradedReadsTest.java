@@ -60,7 +60,7 @@ final class DegradedReadsTest {
               () -> lab.view().heldMessages().held(),
               held -> !held.isEmpty() && !held.equals(root));
       lab.ok("rm -r /a; rm -r /b; put --text file /b; heal");
-      assertThat(backup.get().message()).startsWith("2 entries were not copied");
+      assertThat(backup.get().message()).startsWith("2 entries were not copied (/");
       assertThat(lab.path("backup/c/f")).hasContent("one");
     }
   }

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
  */
 enum StoreRefusal {
   MISSING_FOLDER("\\(mkdir -p .* makes it\\)$", "$0"),
-  FULL_FOLDER("^folder .* is full: it has [0-9]+ entries$", "$0"),
+  FULL_FOLDER("folder .* is full: it has [0-9]+ entries$", "$0"),
   ROOT_REMOVAL("^the root folder stays$", "the root folder cannot be removed"),
-  ROOT_RENAME("^the root folder keeps its name$", "the root folder cannot be renamed"),
+  ROOT_RENAME("the root folder keeps its name$", "the root folder cannot be renamed"),
   REMOVED_PATH("^there is no (/.*) any more$", "$1 does not exist"),
-  REMOVED_NODES("^(the copies of .*) are gone with their nodes", "$1 were on removed nodes"),
+  REMOVED_NODES("(the copies of .*) are gone with their nodes", "$1 were on removed nodes"),
   EXISTING_FILE("^(/.*) has etag ([0-9]+), not 0$", "$1 already exists, with etag $2"),
   OTHER("^", "");
 

@@ -2,6 +2,7 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Operation;
@@ -10,7 +11,10 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.clock.ClusterClock;
 
-/** Numbers the operations of one client, and reports their start and end to the listener. */
+/**
+ * Numbers the operations of one client, reports their start and end to the listener, and names
+ * their path in each failure.
+ */
 final class OperationRecorder {
   private final AtomicLong ids = new AtomicLong();
   private final Listener listener;
@@ -60,13 +64,43 @@ final class OperationRecorder {
       return result;
     } catch (StoreException e) {
       listener.failed(id, kind, path, entry.content, e);
-      throw e;
+      throw naming(path, e);
     } catch (InterruptedException e) {
       var cancelled =
           new DefiniteFailure(Failure.Code.CANCELLED, "cancelled before anything happened", e);
       listener.failed(id, kind, path, entry.content, cancelled);
       throw e;
     }
+  }
+
+  interface Lookup<R> {
+    R run(CallContext context) throws InterruptedException;
+  }
+
+  /** Runs a read of metadata that the listener does not see. */
+  <R> R lookUp(String path, Call call, Lookup<R> lookup) throws InterruptedException {
+    try {
+      return lookup.run(CallContext.start(call, clock));
+    } catch (StoreException e) {
+      throw naming(path, e);
+    }
+  }
+
+  /** Puts the path before a message that does not name it. */
+  static StoreException naming(String path, StoreException e) {
+    String message = e.failure().getMessage();
+    boolean named =
+        switch (e.code()) {
+          case BAD_PATH -> true;
+          // These name the path that is wrong, which may be a parent, or the other path of a move.
+          case NOT_FOUND, ALREADY_EXISTS, NOT_EMPTY, NOT_A_FOLDER, IS_A_FOLDER ->
+              message.contains("/");
+          default ->
+              Pattern.compile("(^| )" + Pattern.quote(path) + "($|[ ,:;)])")
+                  .matcher(message)
+                  .find();
+        };
+    return named || path.isEmpty() || path.equals("/") ? e : e.withMessage(path + ": " + message);
   }
 
   /** Records an operation that is one log entry, and returns the file or folder that it made. */

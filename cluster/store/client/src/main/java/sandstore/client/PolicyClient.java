@@ -49,9 +49,17 @@ public final class PolicyClient {
 
   /** Counts the bytes of the files at or below a path, and of their copies and fragments. */
   public UsageResponse usage(String path, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call, client.clock());
-    var request = UsageRequest.newBuilder().setPath(path).setConsistency(context.consistency());
-    return client.loop().read(FileServiceGrpc.getUsageMethod(), request.build(), context);
+    var request = UsageRequest.newBuilder().setPath(path);
+    return recorder.lookUp(
+        path,
+        call,
+        context ->
+            client
+                .loop()
+                .read(
+                    FileServiceGrpc.getUsageMethod(),
+                    request.setConsistency(context.consistency()).build(),
+                    context));
   }
 
   /** Whether {@link #convert} would store a file again. */
@@ -109,12 +117,12 @@ public final class PolicyClient {
    */
   public boolean deduplicate(FileInfo file, Call call) throws InterruptedException {
     if (file.getSha256().isEmpty()
-        || new MetadataReads(client.loop())
-                .matches(
-                    file.getPath(),
-                    file.getLength(),
-                    file.getSha256(),
-                    CallContext.start(call, client.clock()))
+        || recorder.lookUp(
+                file.getPath(),
+                call,
+                context ->
+                    new MetadataReads(client.loop())
+                        .matches(file.getPath(), file.getLength(), file.getSha256(), context))
             < 2) {
       return false;
     }

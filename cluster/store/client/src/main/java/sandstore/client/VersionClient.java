@@ -52,9 +52,17 @@ public final class VersionClient {
 
   /** Finds the files and older versions that have a chunk of this file, the file included. */
   public OwnersResponse owners(String path, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call, client.clock());
-    var request = OwnersRequest.newBuilder().setPath(path).setConsistency(context.consistency());
-    return client.loop().read(FileServiceGrpc.getOwnersMethod(), request.build(), context);
+    var request = OwnersRequest.newBuilder().setPath(path);
+    return recorder.lookUp(
+        path,
+        call,
+        context ->
+            client
+                .loop()
+                .read(
+                    FileServiceGrpc.getOwnersMethod(),
+                    request.setConsistency(context.consistency()).build(),
+                    context));
   }
 
   /**
@@ -63,20 +71,26 @@ public final class VersionClient {
    * @param after starts after this path; empty for the beginning
    */
   public VersionsResponse list(String path, String after, Call call) throws InterruptedException {
-    CallContext context = CallContext.start(call, client.clock());
-    var request =
-        VersionsRequest.newBuilder()
-            .setPath(path)
-            .setAfter(after)
-            .setConsistency(context.consistency());
-    return client.loop().read(MetadataServiceGrpc.getVersionsMethod(), request.build(), context);
+    var request = VersionsRequest.newBuilder().setPath(path).setAfter(after);
+    return recorder.lookUp(
+        path,
+        call,
+        context ->
+            client
+                .loop()
+                .read(
+                    MetadataServiceGrpc.getVersionsMethod(),
+                    request.setConsistency(context.consistency()).build(),
+                    context));
   }
 
   /** Returns the chunks of a version, whose number counts from 1; NOT_FOUND if it is not kept. */
   public ManifestResponse manifest(String path, long version, Call call)
       throws InterruptedException {
-    return new MetadataReads(client.loop())
-        .manifest(request(path, version), CallContext.start(call, client.clock()));
+    return recorder.lookUp(
+        path,
+        call,
+        context -> new MetadataReads(client.loop()).manifest(request(path, version), context));
   }
 
   /** Like {@link StoreClient#getRange}, for a version. */

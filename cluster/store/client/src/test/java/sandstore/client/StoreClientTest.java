@@ -1,15 +1,19 @@
 package sandstore.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -116,6 +120,42 @@ class StoreClientTest {
         .isInstanceOf(DefiniteFailure.class)
         .hasMessageContaining("nothing was changed");
     assertThat(store.openQuestions()).isEmpty();
+  }
+
+  @Test
+  void eachFailureNamesItsFileOnce() {
+    nodes.onlyUnreachableNode();
+    Call brief = call(20);
+    var nowhere = OutputStream.nullOutputStream();
+    List<ThrowingCallable> operations =
+        List.of(
+            () -> store.get("/pear", nowhere, Optional.empty(), brief, Progress.NONE),
+            () -> store.put(InputStream.nullInputStream(), 0, "/pear", null, brief, Progress.NONE),
+            () -> store.append(InputStream.nullInputStream(), "/pear", brief, Progress.NONE),
+            () -> store.stat("/pear", brief),
+            () -> store.list("/pear", "", 0, brief),
+            () -> store.remove("/pear", false, brief),
+            () -> store.rename("/pear", "/b", false, brief),
+            () -> store.versions().copy("/a", "/pear", null, brief),
+            () -> store.versions().list("/pear", "", brief),
+            () -> store.versions().owners("/pear", brief),
+            () -> store.versions().manifest("/pear", 1, brief),
+            () -> store.policies().usage("/pear", brief));
+    for (ThrowingCallable operation : operations) {
+      assertThatThrownBy(operation)
+          .isInstanceOf(DefiniteFailure.class)
+          .message()
+          .containsOnlyOnce("/pear");
+    }
+  }
+
+  @Test
+  void aLongerPathDoesNotCountAsTheName() {
+    var lost = new DefiniteFailure(Failure.Code.DATA_LOSS, "/pear1 is lost", new IOException());
+    assertThat(OperationRecorder.naming("/pear1", lost)).isSameAs(lost);
+    assertThat(OperationRecorder.naming("/pear", lost))
+        .hasMessage("/pear: /pear1 is lost")
+        .hasCauseInstanceOf(IOException.class);
   }
 
   @Test

@@ -8,7 +8,11 @@ public final class DefiniteFailure extends StoreException {
   private static final long serialVersionUID = 1L;
 
   public DefiniteFailure(Failure failure) {
-    super(failure.toBuilder().setDefinite(true).build(), null);
+    this(failure, null);
+  }
+
+  DefiniteFailure(Failure failure, @Nullable Throwable cause) {
+    super(failure.toBuilder().setDefinite(true).build(), cause);
   }
 
   public DefiniteFailure(Failure.Code code, String message) {

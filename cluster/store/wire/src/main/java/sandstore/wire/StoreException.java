@@ -36,6 +36,17 @@ public abstract sealed class StoreException extends RuntimeException
     return failure.getCode();
   }
 
+  /** Returns the same failure, outcome and cause with another message. */
+  public StoreException withMessage(String message) {
+    Failure reworded = failure.toBuilder().setMessage(message).build();
+    StoreException copy =
+        failure.getDefinite()
+            ? new DefiniteFailure(reworded, getCause())
+            : new UnknownOutcome(reworded, getCause());
+    copy.setStackTrace(getStackTrace());
+    return copy;
+  }
+
   /** Returns the gRPC status that carries this failure. A long message is shortened. */
   public StatusRuntimeException toStatus() {
     String text = ShortText.within(MAX_TEXT_BYTES, failure.getMessage(), ShortText::utf8);

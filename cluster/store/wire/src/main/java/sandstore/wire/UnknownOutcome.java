@@ -8,7 +8,11 @@ public final class UnknownOutcome extends StoreException {
   private static final long serialVersionUID = 1L;
 
   public UnknownOutcome(Failure failure) {
-    super(failure.toBuilder().setDefinite(false).build(), null);
+    this(failure, null);
+  }
+
+  UnknownOutcome(Failure failure, @Nullable Throwable cause) {
+    super(failure.toBuilder().setDefinite(false).build(), cause);
   }
 
   public UnknownOutcome(Failure.Code code, String message) {

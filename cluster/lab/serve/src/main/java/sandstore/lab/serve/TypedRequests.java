@@ -374,7 +374,8 @@ record TypedRequests(
                     .formatted(
                         error.status(), error.code(), id(request), error.sentence() + hint)));
       }
-      throw StoreException.of(failure.build());
+      String subject = bucket.isEmpty() ? "" : Style.sanitize("s3://" + bucket + "/" + key) + ": ";
+      throw StoreException.of(failure.setMessage(subject + failure.getMessage()).build());
     }
   }
 

@@ -95,7 +95,10 @@ final class BatchTransfer {
     if (!failures.isEmpty()) {
       throw new ExpectationFailedException(
           Quantities.count(failures.size(), "entry was", "entries were")
-              + " not copied; all others were");
+              + " not copied ("
+              + Style.sanitize(failures.get(0).getOrDefault("name", ""))
+              + (failures.size() > 1 ? " and more" : "")
+              + "); all others were");
     }
   }
 
@@ -116,7 +119,9 @@ final class BatchTransfer {
   }
 
   private void fail(Item item, String outcome, String reason) {
-    failures.add(Map.of("name", item.name(), "outcome", outcome, "message", reason));
+    String named = item.name() + ": ";
+    String message = reason.startsWith(named) ? reason.substring(named.length()) : reason;
+    failures.add(Map.of("name", item.name(), "outcome", outcome, "message", message));
   }
 
   private void summarize(String destination, double seconds) {
