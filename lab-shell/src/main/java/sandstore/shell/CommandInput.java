@@ -24,14 +24,14 @@ record CommandInput(ProgramCall call, LabSession lab) {
   int run(Path home, Optional<Path> file, Runnable beforePrompt, Runnable afterCommand)
       throws StartException, IOException, InterruptedException {
     if (arguments().commands != null) {
-      return script(afterCommand).run(arguments().commands).status();
+      return finish(script(afterCommand).run(arguments().commands));
     }
     if (file.isPresent()) {
       Script script = script(afterCommand).run(TextFile.read(file.get(), LARGEST_SCRIPT));
       if (script.commands() == 0 && script.status() == 0) {
         call.err().println("lab: there is no command in " + file.get().getFileName());
       }
-      return script.status();
+      return finish(script);
     }
     if (Streams.terminal()) {
       beforePrompt.run();
@@ -43,7 +43,13 @@ record CommandInput(ProgramCall call, LabSession lab) {
       throw new StartException(
           "there is no terminal, and no command on standard input; try: lab -c 'help'");
     }
-    return script.status();
+    return finish(script);
+  }
+
+  private int finish(Script script) {
+    return script
+        .awaitJobs(() -> lab.view().clock().isStopped() || lab.endReason().isPresent())
+        .status();
   }
 
   Script script(Runnable afterCommand) {

@@ -2,10 +2,14 @@ package sandstore.shell;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
@@ -25,6 +29,7 @@ final class Script {
   private final BiFunction<String, Consumer<Reply>, CommandResult> lab;
   private final ReplyPrinter printer;
   private final boolean keepGoing;
+  private final StartedJobs<ScriptPosition> jobs = new StartedJobs<>(false);
   private int status;
   private int commands;
   private boolean over;
@@ -84,14 +89,41 @@ final class Script {
     }
     commands++;
     ScriptPosition position = new ScriptPosition(file, line, commands, statement.source());
-    Consumer<Reply> replies = reply -> printer.accept(alone ? reply : located(reply, position));
+    Consumer<Reply> replies =
+        reply -> {
+          printer.accept(alone ? reply : located(reply, position));
+          ambiguityOfJob(reply, statement).ifPresent(printer);
+          jobs.observe(position, reply);
+        };
     end(statement.withAmbiguityHint(lab.apply(statement.source(), replies)), position, alone);
+  }
+
+  /** The lab gets the statement in its plain form, so it cannot give this hint. */
+  private static Optional<Reply> ambiguityOfJob(Reply reply, Statement statement) {
+    return reply instanceof Reply.Note note && !statement.ambiguity().isEmpty()
+        ? note.job()
+            .flatMap(JobStatus::result)
+            .filter(end -> end.status() == 2)
+            .map(end -> new Reply.Note("  " + statement.ambiguity()))
+        : Optional.empty();
+  }
+
+  /**
+   * Lets the jobs of a stopped clock decide the status, if no line has failed; see {@link
+   * StartedJobs#await}.
+   */
+  Script awaitJobs(BooleanSupplier stalled) {
+    if (status == 0) {
+      jobs.await(stalled);
+      jobs.firstFailure().ifPresent(job -> end(job.result(), job.line(), false));
+    }
+    return this;
   }
 
   /** A job can fail long after the line that started it, so its report names that line. */
   private static Reply located(Reply reply, ScriptPosition position) {
     return reply instanceof Reply.Note note && note.jobFailed()
-        ? new Reply.Note(note.text() + " (" + position.words() + ")", true)
+        ? new Reply.Note(note.text() + " (" + position.words() + ")", note.job())
         : position.in(reply);
   }
 

@@ -62,6 +62,8 @@ class RunModeTest {
     assertThat(answer)
         .isEqualTo(
             new LabProcess.Answer(
-                2, "", "lab: f.lab:2: there is no command kil; the command was not started\n"));
+                2,
+                "",
+                "lab: f.lab:2: there is no command kil; the command was not started\nlab:   did you mean kill, skip?\n"));
   }
 }

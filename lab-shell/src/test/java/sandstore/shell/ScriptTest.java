@@ -12,8 +12,10 @@ import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.text.TextFile;
 import sandstore.lab.text.TextLines;
@@ -38,7 +40,10 @@ class ScriptTest {
           ran.add(line);
           if (line.endsWith("&")) {
             replies.accept(new Reply.Note("job 1: " + line));
-            replies.accept(new Reply.Note("job 1 failed: b: no", true));
+            replies.accept(
+                new Reply.Note(
+                    "job 1 failed: b: no",
+                    Optional.of(new JobStatus(1, Optional.of(new CommandResult(1, "no", ""))))));
           }
           return ENDINGS.getOrDefault(line, CommandResult.OK);
         },

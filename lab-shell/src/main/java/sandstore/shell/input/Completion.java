@@ -15,6 +15,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.EventTimeline;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.settings.TopologyKind;
 
@@ -62,6 +63,9 @@ public record Completion(
 
   /** All completions of the last word of {@code typed}, in order. */
   public List<CompletionOffer> offers(String typed) {
+    if (typed.length() > LineLimits.MAX_LENGTH) {
+      return List.of();
+    }
     TypedWords words = TypedWords.before(typed, typed.length());
     List<CompletionOffer> all = words.atCommand() ? commandNames() : parameters(words);
     Map<String, CompletionOffer> fitting = new LinkedHashMap<>();

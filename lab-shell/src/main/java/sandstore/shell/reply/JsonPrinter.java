@@ -16,8 +16,8 @@ public final class JsonPrinter implements ReplyPrinter {
   private final PrintStream out;
   private final PrintStream err;
 
-  /** The command itself has printed its failure, because it was called with {@code --json}. */
-  private boolean printedFailure;
+  /** The failure that a command or a job with {@code --json} has just printed itself. */
+  private volatile String printedFailure = "";
 
   public JsonPrinter(PrintStream out, PrintStream err) {
     this.out = out;
@@ -28,7 +28,8 @@ public final class JsonPrinter implements ReplyPrinter {
   public void accept(Reply reply) {
     if (reply instanceof Reply.Result result) {
       line(out, result.kind(), result.fields());
-      printedFailure = result.kind().equals("failure");
+      printedFailure =
+          result.kind().equals("failure") ? String.valueOf(result.fields().get("message")) : "";
     } else if (reply instanceof Reply.Note note) {
       line(err, "note", Map.of("text", Style.strip(note.text())));
     } else if (reply instanceof Reply.Progress progress) {
@@ -44,18 +45,18 @@ public final class JsonPrinter implements ReplyPrinter {
 
   @Override
   public void ended(CommandResult outcome) {
-    if (outcome.status() != 0 && !printedFailure) {
+    if (outcome.status() != 0 && !printedFailure.equals(Style.strip(outcome.message()))) {
       accept(outcome.result());
     }
-    printedFailure = false;
+    printedFailure = "";
   }
 
   @Override
   public void ended(CommandResult outcome, ScriptPosition position) {
-    if (outcome.status() != 0 && !printedFailure) {
+    if (outcome.status() != 0 && !printedFailure.equals(Style.strip(outcome.message()))) {
       accept(position.in(outcome.result()));
     }
-    printedFailure = false;
+    printedFailure = "";
   }
 
   private void line(PrintStream stream, String kind, Map<String, ?> fields) {

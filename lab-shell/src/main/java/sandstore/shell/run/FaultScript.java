@@ -4,9 +4,7 @@ package sandstore.shell.run;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import sandstore.lab.Job;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -46,7 +44,7 @@ final class FaultScript {
   private final CompletableFuture<Boolean> timeIsUp = new CompletableFuture<>();
   private final CompletableFuture<?> signalled;
   private final Thread player = THREADS.newThread(this::playRest);
-  private final Map<Job, Statement> jobs = new LinkedHashMap<>();
+  private final StartedJobs<Statement> jobs = new StartedJobs<>(true);
   private Optional<FailedLine> failure = Optional.empty();
   private volatile boolean finished;
 
@@ -127,18 +125,17 @@ final class FaultScript {
 
   /** Returns false if the line has failed, or was not finished. */
   private boolean play(Statement line) {
+    Consumer<Reply> replies =
+        reply -> {
+          print(reply);
+          jobs.observe(line, reply);
+        };
     Optional<CommandResult> result =
         switch (line.name()) {
-          case "expect" -> runUntil(signalled, line.source(), this::print);
-          case "wait" ->
-              runUntil(programEnded, line.source(), this::print).or(() -> checkOnce(line));
-          default -> runUntil(timeIsUp, line.source(), this::print);
+          case "expect" -> runUntil(signalled, line.source(), replies);
+          case "wait" -> runUntil(programEnded, line.source(), replies).or(() -> checkOnce(line));
+          default -> runUntil(timeIsUp, line.source(), replies);
         };
-    if (line.background()) {
-      lab.lab().jobs().list().stream()
-          .filter(job -> job.source().strip().equals(line.inForeground().source()))
-          .forEach(job -> jobs.putIfAbsent(job, line));
-    }
     return result.filter(ended -> succeeded(line, ended)).isPresent();
   }
 
@@ -178,6 +175,9 @@ final class FaultScript {
               + ": "
               + result.message()
               + (player.getState() == Thread.State.NEW ? "; the command was not started" : ""));
+      if (!result.hint().isEmpty()) {
+        report.accept("  " + result.hint());
+      }
     }
     return result.status() == 0;
   }
@@ -191,19 +191,10 @@ final class FaultScript {
     var unused =
         timeIsUp.completeOnTimeout(true, TIME_AFTER_PROGRAM.toMillis(), TimeUnit.MILLISECONDS);
     Uninterruptibles.joinUninterruptibly(player);
+    jobs.await(() -> timeIsUp.isDone() || signalled.isDone());
     finished = true;
     return failure.or(
-        () ->
-            jobs.entrySet().stream()
-                .flatMap(
-                    job ->
-                        job
-                            .getKey()
-                            .result()
-                            .map(result -> new FailedLine(job.getValue(), result.status()))
-                            .stream())
-                .filter(job -> job.status() != 0)
-                .findFirst());
+        () -> jobs.firstFailure().map(job -> new FailedLine(job.line(), job.result().status())));
   }
 
   private void print(Reply reply) {

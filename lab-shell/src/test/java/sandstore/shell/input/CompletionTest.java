@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandCatalog;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Role;
 import sandstore.shell.Views;
@@ -156,6 +157,7 @@ class CompletionTest {
                     .map(CompletionOffer::value)
                     .containsExactly(word));
     assertThat(completion.offers("clock stop ")).isEmpty();
+    assertThat(completion.offers(" ".repeat(LineLimits.MAX_LENGTH) + "clock s")).isEmpty();
   }
 
   @Test

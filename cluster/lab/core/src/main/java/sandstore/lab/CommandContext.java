@@ -291,6 +291,14 @@ public final class CommandContext {
     changes.add(action, target.toString());
   }
 
+  /** Repeats the results of a job for a caller on the network, whose first request has ended. */
+  public void repeatResults(Job job) {
+    if (isRemote()) {
+      job.resultsMissedBy(source.replies())
+          .forEach(reply -> result(reply.kind(), reply.fields(), reply.text()));
+    }
+  }
+
   /** If the result is a failure, ends this command with it. */
   public void propagateFailure(CommandResult result) {
     if (result.status() != 0) {

@@ -44,9 +44,11 @@ record CopiedCommand(CommandCatalog catalog) {
 
   private Statement withPlainName(Statement typed) {
     String plain = TypographicCharacters.plain(typed.name());
-    return typed.words().get(0).plain() && catalog.has(plain)
-        ? typed.with(replaced(typed.words(), 0, plain))
-        : typed;
+    List<Word> words = new ArrayList<>(typed.words());
+    if (words.get(0).plain() && catalog.has(plain)) {
+      words.set(0, replaced(words.get(0), plain));
+    }
+    return typed.with(words);
   }
 
   private Statement withOptions(Statement typed) {
@@ -54,12 +56,12 @@ record CopiedCommand(CommandCatalog catalog) {
     if (spec == null) {
       return typed;
     }
-    List<Word> words = typed.words();
+    List<Word> words = new ArrayList<>(typed.words());
     for (int i = 1; i < words.size(); i++) {
       String option = option(words.get(i));
       boolean value = takesValue(spec, words.get(i - 1).text());
       if (!value && hasOption(spec, option.replaceFirst("=.*", ""))) {
-        words = replaced(words, i, option);
+        words.set(i, replaced(words.get(i), option));
       }
     }
     return typed.with(words);
@@ -67,9 +69,9 @@ record CopiedCommand(CommandCatalog catalog) {
 
   /** Restores the hyphens of all words that look like options, known or not. */
   static Statement withAllOptions(Statement typed) {
-    List<Word> words = typed.words();
+    List<Word> words = new ArrayList<>(typed.words());
     for (int i = 1; i < words.size(); i++) {
-      words = replaced(words, i, option(words.get(i)));
+      words.set(i, replaced(words.get(i), option(words.get(i))));
     }
     return typed.with(words);
   }
@@ -92,15 +94,13 @@ record CopiedCommand(CommandCatalog catalog) {
             .anyMatch(c -> hasOption(c.getCommandSpec(), option));
   }
 
-  private static List<Word> replaced(List<Word> words, int at, String by) {
-    if (by.equals(words.get(at).text())) {
-      return words;
+  private static Word replaced(Word word, String by) {
+    if (by.equals(word.text())) {
+      return word;
     }
-    List<Word> others = new ArrayList<>(words);
     int value = by.indexOf('=') + 1;
     String typed =
         value == 0 ? by : by.substring(0, value) + CommandLineParser.quoted(by.substring(value));
-    others.set(at, new Word(by, typed));
-    return others;
+    return new Word(by, typed);
   }
 }

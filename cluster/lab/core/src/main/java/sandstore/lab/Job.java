@@ -1,7 +1,10 @@
 package sandstore.lab;
 
+import com.google.common.collect.EvictingQueue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -12,7 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -23,14 +28,18 @@ public final class Job {
   /** Reused, because each file command of a script needs one. */
   private static final Executor THREADS = Executors.newCachedThreadPool(new DaemonThreads("job"));
 
+  private static final int KEPT_RESULTS = 100;
+
   private final String source;
   private final Function<Consumer<Reply>, CommandResult> work;
   private final Consumer<Reply> replies;
   private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private volatile int number;
   private volatile Reply.Progress progress;
-  private volatile Optional<Reply.Result> lastReply = Optional.empty();
-  private volatile boolean waitedForClock;
+  private final Queue<Reply.Result> results = EvictingQueue.create(KEPT_RESULTS);
+  private volatile boolean keepsResults;
+
+  private boolean ended;
   private @Nullable Thread thread;
   private boolean interruptPending;
 
@@ -46,12 +55,12 @@ public final class Job {
   }
 
   /** Returns false, and keeps no number, if the command has ended already. */
-  synchronized boolean moveToBackground(int assigned, boolean forClock) {
-    if (running()) {
+  synchronized boolean moveToBackground(int assigned, boolean keepResults) {
+    if (!ended) {
       number = assigned;
-      waitedForClock = forClock;
+      keepsResults = keepResults;
     }
-    return running();
+    return !ended;
   }
 
   private void work() {
@@ -62,18 +71,47 @@ public final class Job {
     } finally {
       finish(end);
     }
-    if (number > 0) {
-      String how =
-          end.status() == 0
-              ? " done: " + source
-              : " "
-                  + end.outcome()
-                  + ": "
-                  + source
-                  + ": "
-                  + end.message().replace("stopped by Ctrl-C", "cancelled");
-      replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
+  }
+
+  /** Reports the end first, so that no waiter can exit before the report. */
+  private void finish(CommandResult outcome) {
+    synchronized (this) {
+      ended = true;
+      thread = null;
+      interruptPending = Thread.interrupted();
     }
+    CommandResult end = outcome;
+    try {
+      if (number > 0) {
+        end =
+            new CommandResult(
+                end.status(), end.message().replace("stopped by Ctrl-C", "cancelled"), end.hint());
+        report(end);
+      }
+    } finally {
+      result.complete(end);
+    }
+  }
+
+  private void report(CommandResult end) {
+    String how =
+        end.status() == 0
+            ? "done: " + source
+            : end.outcome() + ": " + source + ": " + end.message();
+    note(" " + how, Optional.of(end));
+    if (!end.hint().isEmpty()) {
+      replies.accept(new Reply.Note("  " + end.hint()));
+    }
+  }
+
+  void reportStart() {
+    note(": " + source, Optional.empty());
+  }
+
+  private void note(String text, Optional<CommandResult> end) {
+    replies.accept(
+        new Reply.Note(
+            "job " + number + LineLimits.shorten(text), Optional.of(new JobStatus(number, end))));
   }
 
   private synchronized void begin() {
@@ -83,12 +121,6 @@ public final class Job {
     }
   }
 
-  private synchronized void finish(CommandResult end) {
-    thread = null;
-    interruptPending = Thread.interrupted();
-    result.complete(end);
-  }
-
   /** In the background, progress is only stored, so that it does not disturb the prompt. */
   private void onReply(Reply reply) {
     if (reply instanceof Reply.Progress moved) {
@@ -96,8 +128,12 @@ public final class Job {
       if (number > 0) {
         return;
       }
-    } else if (waitedForClock && reply instanceof Reply.Result answer) {
-      lastReply = Optional.of(answer);
+    } else if (keepsResults
+        && reply instanceof Reply.Result answer
+        && !answer.kind().equals("failure")) {
+      synchronized (this) {
+        results.add(answer);
+      }
     }
     replies.accept(reply);
   }
@@ -112,9 +148,9 @@ public final class Job {
     return interruptPending;
   }
 
-  /** The last result of a command since the stopped clock made it a job; empty for other jobs. */
-  public Optional<Reply.Result> lastReply() {
-    return lastReply;
+  /** The last results that were kept, unless this consumer has received them already. */
+  synchronized List<Reply.Result> resultsMissedBy(Consumer<Reply> consumer) {
+    return consumer.equals(replies) ? List.of() : List.copyOf(results);
   }
 
   /** From 1, in the order of starting. */

@@ -16,11 +16,19 @@ public final class Jobs {
   private final Deque<Job> jobs = new ArrayDeque<>();
   private int started;
 
-  synchronized Job start(
-      String source, Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
+  /** With {@code keepResults}, a later request over the network can fetch the job's results. */
+  Job start(
+      String source,
+      Function<Consumer<Reply>, CommandResult> work,
+      Consumer<Reply> replies,
+      boolean keepResults) {
     Job job = new Job(source, work, replies);
-    var unused = add(job, false);
-    job.start();
+    var unused = add(job, keepResults);
+    try {
+      job.reportStart();
+    } finally {
+      job.start();
+    }
     return job;
   }
 
@@ -29,8 +37,8 @@ public final class Jobs {
     return add(job, true);
   }
 
-  private boolean add(Job job, boolean forClock) {
-    if (!job.moveToBackground(started + 1, forClock)) {
+  private synchronized boolean add(Job job, boolean keepResults) {
+    if (!job.moveToBackground(started + 1, keepResults)) {
       return false;
     }
     started++;

@@ -3,6 +3,7 @@ package sandstore.lab;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -13,6 +14,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
@@ -21,6 +23,9 @@ import sandstore.lab.view.ClockView;
 /**
  * Runs lines: finds each command, lets picocli parse its arguments, runs it, and turns its
  * exception into a {@link CommandResult}. A line stops at the first command that fails.
+ *
+ * <p>Each command ends in {@link #complete}, whether it runs in the foreground, ends with {@code
+ * &}, or becomes a job at a stop of the clock.
  */
 final class LineRunner {
   private final Lab lab;
@@ -37,7 +42,10 @@ final class LineRunner {
   CommandResult run(String line, CommandSource source) {
     // The words of an answer can have an apostrophe, or begin with the name of a command.
     Optional<String> answer =
-        lab.extension().front().flatMap(extension -> extension.answerIn(line));
+        lab.extension()
+            .front()
+            .filter(extension -> line.length() <= LineLimits.MAX_LENGTH)
+            .flatMap(extension -> extension.answerIn(line));
     List<Statement> statements;
     try {
       statements = CommandLineParser.parse(answer.orElse(line));
@@ -51,17 +59,45 @@ final class LineRunner {
           statement.background() ? startJob(statement, source) : run(statement, source);
       // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
-      if (result.status() == 2) {
-        result = withCorrection(result, statement, source);
-      }
       if (result.status() != 0) {
-        if (statement.asksForJson()) {
-          source.replies().accept(typed.withAmbiguityHint(result).result());
-        }
-        return typed.withAmbiguityHint(result);
+        return result;
       }
     }
     return CommandResult.OK;
+  }
+
+  /**
+   * What is left to do after a statement has been checked.
+   *
+   * @param detachable whether it becomes a job if it waits for the stopped clock
+   */
+  private record Prepared(boolean detachable, Function<CommandSource, CommandResult> work) {
+    static Prepared ended(CommandResult result) {
+      return new Prepared(false, source -> result);
+    }
+  }
+
+  private CommandResult run(Statement statement, CommandSource source) {
+    Prepared prepared = prepare(statement, source);
+    return prepared.detachable()
+        ? completeDetachably(prepared, statement, source)
+        : complete(prepared, statement, source);
+  }
+
+  private CommandResult complete(Prepared prepared, Statement statement, CommandSource source) {
+    CommandResult result = prepared.work().apply(source);
+    if (result.status() == 2) {
+      result = statement.withAmbiguityHint(withCorrection(result, statement, source));
+    }
+    result =
+        new CommandResult(
+            result.status(),
+            LineLimits.shorten(result.message()),
+            LineLimits.shorten(result.hint()));
+    if (result.status() != 0 && statement.asksForJson()) {
+      source.replies().accept(result.result());
+    }
+    return result;
   }
 
   private CommandResult withCorrection(
@@ -75,73 +111,82 @@ final class LineRunner {
   private CommandResult startJob(Statement statement, CommandSource source) {
     Optional<CommandLine> found = catalog.find(statement.name());
     if (found.isEmpty()) {
-      return unknownCommand(statement);
+      return complete(Prepared.ended(unknownCommand(statement)), statement.inForeground(), source);
     }
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
-      return CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
+      CommandResult refusal = CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
+      return complete(Prepared.ended(refusal), statement, source);
     }
     Statement foreground = statement.inForeground();
     CommandSource ofJob = source.in(source.folder()).waitingForClock();
     Function<Consumer<Reply>, CommandResult> work =
         sink -> run(foreground, ofJob.withReplies(sink));
     ForegroundWait wait = new ForegroundWait(lab.jobs(), lab::view);
-    Job job = lab.jobs().start(foreground.source(), work, source.replies());
-    source.replies().accept(new Reply.Note("job " + job.number() + ": " + job.source()));
+    Job job =
+        lab.jobs()
+            .start(
+                foreground.source(),
+                work,
+                source.replies(),
+                source.access() == CommandSource.Access.REMOTE);
     if (!(found.get().getCommand() instanceof ImmediateCommand)) {
       wait.awaitFirstMessage(job);
     }
     return CommandResult.OK;
   }
 
-  private CommandResult run(Statement statement, CommandSource source) {
+  private Prepared prepare(Statement statement, CommandSource source) {
     boolean wantsHelp = statement.arguments().stream().anyMatch(word -> isHelp(statement, word));
     if (wantsHelp && !statement.name().equals("help")) {
-      return run(helpFor(statement), source);
+      return prepare(helpFor(statement), source);
     }
     Optional<CommandLine> found = catalog.find(statement.name());
     if (source.access() == CommandSource.Access.READ_ONLY
         && found.filter(c -> CommandCatalog.isReadOnly(c.getCommandSpec())).isEmpty()) {
-      return new CommandResult(
-          2,
-          "this terminal is read-only, and cannot run " + Style.sanitize(statement.name()),
-          "help Looking lists what it can run; lab attach without --read-only allows all");
+      return Prepared.ended(
+          new CommandResult(
+              2,
+              "this terminal is read-only, and cannot run " + Style.sanitize(statement.name()),
+              "help Looking lists what it can run; lab attach without --read-only allows all"));
     }
     if (found.isEmpty()) {
       Optional<String> line = lab.extension().front().flatMap(e -> e.rewrite(statement.source()));
       if (line.isPresent()) {
-        return run(line.get(), source);
+        return new Prepared(false, from -> run(line.get(), from));
       }
       CommandResult unknown = unknownCommand(statement);
-      return lab.position().endsWith("?")
-          ? new CommandResult(
-              unknown.status(),
-              unknown.message(),
-              "to answer the question, type its letter; " + unknown.hint())
-          : unknown;
+      return Prepared.ended(
+          lab.position().endsWith("?")
+              ? new CommandResult(
+                  unknown.status(),
+                  unknown.message(),
+                  "to answer the question, type its letter; " + unknown.hint())
+              : unknown);
     }
-    return execute(found.get(), statement, source);
+    return check(found.get(), statement, source);
   }
 
-  private CommandResult execute(CommandLine parser, Statement statement, CommandSource caller) {
-    CommandSource source =
-        caller.withJson(
-            caller.json() || statement.arguments().stream().anyMatch(Word::asksForJson));
-    return attempt(
-        parser,
-        statement,
-        source,
-        context -> {
-          StatementArguments.parse(parser, statement);
-          requirePermission(parser, statement, source);
-          ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
-          requireClock(use, statement, source);
-          if (use == ClockUse.IMMEDIATE
-              || source.waitsForClock()
-              || !context.clock().isControllable()) {
-            return perform(parser, statement, source, context);
-          }
-          return performDetachably(parser, statement, source);
-        });
+  private Prepared check(CommandLine parser, Statement statement, CommandSource source) {
+    AtomicBoolean detachable = new AtomicBoolean();
+    CommandResult checked =
+        attempt(
+            parser,
+            statement,
+            source,
+            context -> {
+              StatementArguments.parse(parser, statement);
+              requirePermission(parser, statement, source);
+              ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
+              requireClock(use, statement, source);
+              detachable.set(
+                  use != ClockUse.IMMEDIATE
+                      && !source.waitsForClock()
+                      && context.clock().isControllable());
+            });
+    Action action = context -> perform(parser, statement, source, context);
+    return checked.status() != 0
+        ? Prepared.ended(checked)
+        : new Prepared(detachable.get(), from -> attempt(parser, statement, from, action));
   }
 
   private void requirePermission(CommandLine parser, Statement statement, CommandSource source) {
@@ -181,28 +226,24 @@ final class LineRunner {
   /**
    * Uses another thread, because the clock can stop at any moment, and must not block the caller.
    */
-  private CommandResult performDetachably(
-      CommandLine parser, Statement statement, CommandSource source) {
+  private CommandResult completeDetachably(
+      Prepared prepared, Statement statement, CommandSource source) {
     // A job keeps the folder in which it was typed, whatever the terminal does afterwards.
     CurrentFolder folder = source.folder();
     CommandSource own = source.in(folder).waitingForClock();
     Function<Consumer<Reply>, CommandResult> work =
-        sink ->
-            attempt(
-                parser,
-                statement,
-                own.withReplies(sink),
-                context -> perform(parser, statement, source, context));
+        sink -> complete(prepared, statement, own.withReplies(sink));
     UnaryOperator<CommandResult> publishCd =
         result -> {
           source.currentFolder().compareAndSet(folder, own.folder());
           return result;
         };
     Job command = new Job(statement.source().strip(), work.andThen(publishCd), source.replies());
-    return new ForegroundWait(lab.jobs(), lab::view).run(command, source);
+    return new ForegroundWait(lab.jobs(), lab::view)
+        .run(command, source.withJson(source.json() || statement.asksForJson()));
   }
 
-  private CommandResult perform(
+  private void perform(
       CommandLine parser, Statement statement, CommandSource source, CommandContext context)
       throws InterruptedException, IOException {
     FaultHistory.State before =
@@ -215,21 +256,27 @@ final class LineRunner {
                   FaultHistory.of(cluster)
                       .add(parser.getCommandName(), statement.source(), before, source));
     }
-    return CommandResult.OK;
   }
 
   private interface Action {
-    CommandResult run(CommandContext context) throws InterruptedException, IOException;
+    void run(CommandContext context) throws InterruptedException, IOException;
   }
 
   private CommandResult attempt(
       CommandLine parser, Statement statement, CommandSource source, Action action) {
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     CompletedChanges changes = new CompletedChanges();
-    CommandContext context = new CommandContext(lab, this::run, statement, source, changes);
+    CommandContext context =
+        new CommandContext(
+            lab,
+            this::run,
+            statement,
+            source.withJson(source.json() || statement.asksForJson()),
+            changes);
     CommandResult failure = CommandResult.OK;
     try {
-      return action.run(context);
+      action.run(context);
+      return CommandResult.OK;
     } catch (ParameterException e) {
       failure = outcomes.misuse(parser, clarify(statement, e));
     } catch (InterruptedException e) {

@@ -90,6 +90,7 @@ final class ForegroundWaitTest {
         .isEqualTo(CommandResult.OK);
     assertThat(jobs.runs("put")).isTrue();
     release.countDown();
-    await().until(() -> replies.contains(new Reply.Note("job 1 done: put")));
+    await().until(() -> !jobs.running());
+    assertThat(((Reply.Note) replies.get(1)).text()).isEqualTo("job 1 done: put");
   }
 }

@@ -26,19 +26,20 @@ class JobsTest {
               sink.accept(new Reply.Progress("put /big", 5, 9, "bytes", ""));
               sink.accept(new Reply.Note("half"));
               awaitQuietly(go);
-              return new CommandResult(3, "no answer", "");
+              return new CommandResult(3, "no answer", "look");
             },
-            said::add);
+            said::add,
+            false);
     await().until(() -> job.bytes() == 5);
     assertThat(job.running()).isTrue();
     assertThat(job.await(Duration.ofMillis(10))).isEmpty();
     go.countDown();
 
-    assertThat(job.await(Duration.ofSeconds(10))).contains(new CommandResult(3, "no answer", ""));
-    await().until(() -> said.size() == 2);
+    assertThat(job.await(Duration.ofSeconds(10)))
+        .contains(new CommandResult(3, "no answer", "look"));
     assertThat(said)
-        .containsExactly(
-            new Reply.Note("half"), new Reply.Note("job 1 unknown: put big: no answer", true));
+        .map(reply -> ((Reply.Note) reply).text())
+        .containsExactly("job 1: put big", "half", "job 1 unknown: put big: no answer", "  look");
     assertThat(jobs.job(1)).contains(job);
   }
 
@@ -48,19 +49,21 @@ class JobsTest {
         jobs.start(
             "repeat 1000 ls",
             sink -> awaitQuietly(new CountDownLatch(1)) ? CommandResult.OK : stopped(),
-            said::add);
+            said::add,
+            false);
     job.cancel();
-    assertThat(job.await(Duration.ofSeconds(10))).contains(stopped());
+    assertThat(job.await(Duration.ofSeconds(10))).contains(new CommandResult(1, "cancelled", ""));
   }
 
   @Test
   void jobsThatRunAreNeverForgotten() throws InterruptedException {
     CountDownLatch go = new CountDownLatch(1);
     Job first =
-        jobs.start("first", sink -> awaitQuietly(go) ? CommandResult.OK : stopped(), said::add);
+        jobs.start(
+            "first", sink -> awaitQuietly(go) ? CommandResult.OK : stopped(), said::add, false);
     for (int i : IntStream.range(0, 200).toArray()) {
       assertThat(
-              jobs.start("job " + i, sink -> CommandResult.OK, said::add)
+              jobs.start("job " + i, sink -> CommandResult.OK, said::add, false)
                   .await(Duration.ofSeconds(10)))
           .isPresent();
     }

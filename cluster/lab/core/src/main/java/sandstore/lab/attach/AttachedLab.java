@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CurrentFolder;
 import sandstore.lab.LabSession;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -20,7 +21,6 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.CommandLineParser;
-import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Address;
@@ -166,9 +166,8 @@ public final class AttachedLab implements LabSession {
 
   @Override
   public CommandResult run(String line, Consumer<Reply> replies) {
-    boolean jobs;
     try {
-      jobs = CommandLineParser.parse(line).stream().anyMatch(Statement::background);
+      var unused = CommandLineParser.parse(line); // a line that is too long may not fit a message
     } catch (UsageException e) {
       return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
     }
@@ -179,7 +178,7 @@ public final class AttachedLab implements LabSession {
     AtomicBoolean becameJob = new AtomicBoolean();
     Consumer<Reply> noticeJob =
         reply -> {
-          if (reply instanceof Reply.Result result && result.kind().equals("job")) {
+          if (StartedJobs.isAboutJob(reply)) {
             becameJob.set(true);
           }
         };
@@ -192,7 +191,7 @@ public final class AttachedLab implements LabSession {
         .setPreviousFolder(current.previous());
     command.start(lab::run, typed.setOnlyLooks(readOnly).setShowsCards(showsCards).build());
     CommandResult result = command.await();
-    if (jobs || becameJob.get()) {
+    if (becameJob.get()) {
       withJobs.add(command);
       command.forwardJobReplies();
     } else {

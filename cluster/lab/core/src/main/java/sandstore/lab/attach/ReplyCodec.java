@@ -2,6 +2,7 @@ package sandstore.lab.attach;
 
 import java.util.Optional;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.Ending;
 import sandstore.proto.Progress;
@@ -23,6 +24,10 @@ final class ReplyCodec {
               .setJson(r.json()));
     } else if (reply instanceof Reply.Note note) {
       response.setNote(note.text()).setJobFailed(note.jobFailed());
+      note.job().ifPresent(job -> response.setJob(job.number()));
+      note.job()
+          .flatMap(JobStatus::result)
+          .ifPresent(end -> response.setJobEnding(of(end).getEnding()));
     } else if (reply instanceof Reply.Progress p) {
       response.setProgress(
           Progress.newBuilder()
@@ -49,6 +54,12 @@ final class ReplyCodec {
     return new CommandResult(message.getStatus(), message.getMessage(), message.getHint());
   }
 
+  private static Optional<JobStatus> job(RunResponse note) {
+    Optional<CommandResult> end =
+        note.hasJobEnding() ? Optional.of(result(note.getJobEnding())) : Optional.empty();
+    return note.getJob() == 0 ? Optional.empty() : Optional.of(new JobStatus(note.getJob(), end));
+  }
+
   /** Empty for the end of a line, and for kinds from a later version. */
   static Optional<Reply> reply(RunResponse response) {
     return switch (response.getWhatCase()) {
@@ -63,7 +74,7 @@ final class ReplyCodec {
                 r.getJson(),
                 ScreenResultCodec.decode(r.getKind(), fields)));
       }
-      case NOTE -> Optional.of(new Reply.Note(response.getNote(), response.getJobFailed()));
+      case NOTE -> Optional.of(new Reply.Note(response.getNote(), job(response)));
       case PROGRESS -> {
         Progress p = response.getProgress();
         yield Optional.of(

@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
 
 /** Replies survive encoding and decoding. */
@@ -51,7 +53,9 @@ class ReplyCodecTest {
   void notesProgressAndResults() {
     for (Reply said :
         List.of(
-            new Reply.Note("a job", true),
+            new Reply.Note(
+                "a job",
+                Optional.of(new JobStatus(2, Optional.of(new CommandResult(3, "late", "look"))))),
             new Reply.Progress("put /big", 5, 10, "bytes", "on node1"))) {
       assertThat(heard(said)).isEqualTo(said);
     }

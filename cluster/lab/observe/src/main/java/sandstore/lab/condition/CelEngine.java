@@ -16,6 +16,7 @@ import dev.cel.common.types.StructTypeReference;
 import dev.cel.parser.CelStandardMacro;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sandstore.lab.syntax.LineLimits;
 
 /**
  * Sets up CEL with the names of {@link ConditionNames}. Structs are typed at compile time, so the
@@ -23,7 +24,7 @@ import java.util.Map;
  */
 final class CelEngine {
   /** The maximum length of a condition, in code points. */
-  private static final int MAX_LENGTH = 4_000;
+  static final int MAX_LENGTH = 4_000;
 
   private static final int MAX_ITERATIONS = 20_000;
 
@@ -32,12 +33,17 @@ final class CelEngine {
 
   private CelEngine() {}
 
+  /** The limits of an expression whose macros may make so many steps. */
+  static CelOptions options(int maxIterations) {
+    return CelOptions.current()
+        .maxExpressionCodePointSize(MAX_LENGTH)
+        .maxParseRecursionDepth(LineLimits.MAX_NESTING + 1) // CEL also counts the whole expression
+        .comprehensionMaxIterations(maxIterations)
+        .build();
+  }
+
   private static Cel make() {
-    CelOptions options =
-        CelOptions.current()
-            .maxExpressionCodePointSize(MAX_LENGTH)
-            .comprehensionMaxIterations(MAX_ITERATIONS)
-            .build();
+    CelOptions options = options(MAX_ITERATIONS);
     CelBuilder builder =
         CelFactory.standardCelBuilder()
             .setOptions(options)

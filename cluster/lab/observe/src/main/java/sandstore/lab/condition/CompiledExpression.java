@@ -36,6 +36,7 @@ record CompiledExpression(
    * @throws ConditionException if it is not a valid expression
    */
   static CompiledExpression of(String typed) throws ConditionException {
+    ConditionErrorText.checkLength(typed);
     String text = TypographicCharacters.condition(typed);
     SeenExpressions seen = SeenExpressions.in(text);
     try {
@@ -46,6 +47,7 @@ record CompiledExpression(
       CelRuntime.Program program = CelEngine.CEL.createProgram(tree);
       return new CompiledExpression(text, tree.getResultType(), program, uses, seen.all());
     } catch (CelValidationException e) {
+      ConditionErrorText.checkNesting(e.getErrors());
       throw ConditionErrorText.of(text, e.getErrors());
     } catch (CelEvaluationException e) {
       throw new ConditionException(

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.wire.NodeId;
 
@@ -42,6 +43,7 @@ final class ConditionErrorText {
               + "|no viable alternative at input) ('.+?')(?: expecting|$)");
 
   private static final int MAX_DEPTH = 3;
+  private static final String SPLIT = "split it into two simpler conditions";
 
   private ConditionErrorText() {}
 
@@ -79,6 +81,20 @@ final class ConditionErrorText {
     return new ConditionException(problem, position, KNOWN);
   }
 
+  static void checkLength(String text) throws ConditionException {
+    if (text.codePointCount(0, text.length()) > CelEngine.MAX_LENGTH) {
+      throw new ConditionException(
+          "a condition has at most " + CelEngine.MAX_LENGTH + " characters", 0, SPLIT);
+    }
+  }
+
+  /** Throws if the parser has stopped at the limit of the nesting. */
+  static void checkNesting(List<CelIssue> issues) throws ConditionException {
+    if (issues.stream().anyMatch(issue -> issue.getMessage().contains("recursion limit"))) {
+      throw new ConditionException(LineLimits.TOO_DEEP, 0, SPLIT);
+    }
+  }
+
   /** Refuses a constant argument of {@code node()} that is not a node name. */
   static void checkNodeNames(CelAbstractSyntaxTree tree) throws ConditionException {
     Optional<CelExpr> wrong =
@@ -106,7 +122,7 @@ final class ConditionErrorText {
       throw new ConditionException(
           "all, exists, filter and map can be nested at most " + MAX_DEPTH + " deep",
           tree.getSource().getPositionsMap().getOrDefault(deep.get().id(), 0),
-          "split it into two simpler conditions");
+          SPLIT);
     }
   }
 

@@ -7,7 +7,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelFactory;
-import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
@@ -32,7 +31,7 @@ import sandstore.proto.Event.KindCase;
  * {@code event.node} is the node that reported it, unless the kind has its own field {@code node}.
  */
 record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
-  private static final int MAX_LENGTH = 1_000;
+
   private static final int MAX_ITERATIONS = 1_000;
   private static final String STRUCT = "Event";
 
@@ -54,6 +53,7 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
       }
       return new SeenExpression(kind, cel.createProgram(tree));
     } catch (CelValidationException e) {
+      ConditionErrorText.checkNesting(e.getErrors());
       String why = e.getErrors().get(0).getMessage().lines().findFirst().orElse("not a condition");
       throw new ConditionException(why, at, fields(kind));
     } catch (CelEvaluationException e) {
@@ -71,11 +71,7 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
     message.getFields().forEach(f -> fields.put(f.getJsonName(), type(f)));
     fields.put("node", SimpleType.STRING);
     return CelFactory.standardCelBuilder()
-        .setOptions(
-            CelOptions.current()
-                .maxExpressionCodePointSize(MAX_LENGTH)
-                .comprehensionMaxIterations(MAX_ITERATIONS)
-                .build())
+        .setOptions(CelEngine.options(MAX_ITERATIONS))
         .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
         .setTypeProvider(new StructTypes(ImmutableList.of(StructTypes.struct(STRUCT, fields))))
         .addVar("event", StructTypeReference.create(STRUCT))

@@ -2,6 +2,7 @@ package sandstore.lab.reply;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Output of a running command. The user interface decides how to show it. */
 public sealed interface Reply {
@@ -34,15 +35,20 @@ public sealed interface Reply {
   /**
    * A remark that is not part of a result.
    *
-   * @param jobFailed whether it reports a job that did not succeed
+   * @param job present if it reports the start or the end of a job
    */
-  record Note(String text, boolean jobFailed) implements Reply {
+  record Note(String text, Optional<JobStatus> job) implements Reply {
     public Note {
       text = Style.sanitizeStyled(text);
     }
 
     public Note(String text) {
-      this(text, false);
+      this(text, Optional.empty());
+    }
+
+    /** Whether it reports a job that did not succeed. */
+    public boolean jobFailed() {
+      return job.flatMap(JobStatus::result).filter(end -> end.status() != 0).isPresent();
     }
   }
 

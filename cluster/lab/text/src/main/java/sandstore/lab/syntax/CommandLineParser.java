@@ -5,8 +5,10 @@ import static sandstore.lab.text.TypographicCharacters.isInvisible;
 import static sandstore.lab.text.TypographicCharacters.isLineEnd;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import sandstore.lab.reply.Style;
 import sandstore.lab.text.TypographicCharacters;
 
@@ -48,6 +50,15 @@ public final class CommandLineParser {
   /** Where the first quote opens that is closed on a later line; -1 if there is none. */
   private int longQuote = -1;
 
+  /** The offset after the last line end outside of quotes. */
+  private int lineStart;
+
+  /** For each typographic quote: no word ends with its closing quote before this offset. */
+  private final Map<Character, Integer> searched = new HashMap<>();
+
+  /** The end of the last run of invisible characters inside a word. */
+  private int invisibleEnd;
+
   private String ambiguity = "";
   private final List<Statement> statements = new ArrayList<>();
   private final List<Word> words = new ArrayList<>();
@@ -59,7 +70,8 @@ public final class CommandLineParser {
   /**
    * The commands on a line, in order; none for blanks and comments.
    *
-   * @throws UsageException if a quote is left open
+   * @throws UsageException if a quote is left open, or a line is longer than {@link
+   *     LineLimits#MAX_LENGTH}
    */
   public static List<Statement> parse(String text) {
     return new CommandLineParser(text).parse();
@@ -84,6 +96,7 @@ public final class CommandLineParser {
       if (c == ';' || isLineEnd(c)) {
         end(false);
         at++;
+        lineStart = isLineEnd(c) ? at : lineStart;
       } else if (isBlank(c) || isInvisible(c)) {
         noteUnusualBlank(c);
         at++;
@@ -102,6 +115,12 @@ public final class CommandLineParser {
         } else {
           words.add(word());
         }
+      }
+      if (at - lineStart > LineLimits.MAX_LENGTH) {
+        throw errorAt(
+            lineStart,
+            LineLimits.TOO_LONG,
+            "put a long text into a file, and each command on a line of its own");
       }
     }
     end(false);
@@ -131,7 +150,8 @@ public final class CommandLineParser {
     int start = at;
     StringBuilder unquoted = new StringBuilder();
     StringBuilder typed = new StringBuilder();
-    while (at < text.length() && !endsWord(at)) {
+    while (at < text.length() && (at < invisibleEnd || !endsWord(at))) {
+      invisibleEnd = at < invisibleEnd ? invisibleEnd : skipInvisible(at);
       int from = at;
       char c = text.charAt(at++);
       if (from == start || (text.charAt(from - 1) == '=' && isOption(start, from - 1))) {
@@ -193,18 +213,21 @@ public final class CommandLineParser {
    */
   private int typographicEnd(char quote) {
     String closing = TypographicCharacters.closing(quote);
-    if (closing.isEmpty()) {
+    boolean again = !closing.isEmpty() && at < searched.getOrDefault(quote, 0);
+    if (closing.isEmpty() || (again && TypographicCharacters.isApostrophe(quote))) {
       return 0;
     }
     int first = 0;
-    for (int i = at; i < text.length() && !isLineEnd(text.charAt(i)); i++) {
+    int i = at;
+    for (; i < text.length() && !isLineEnd(text.charAt(i)); i++) {
       if (closing.indexOf(text.charAt(i)) >= 0) {
-        if (i + 1 == text.length() || endsWord(i + 1)) {
+        if (again || i + 1 == text.length() || endsWord(i + 1)) {
           return i;
         }
         first = first == 0 ? i : first;
       }
     }
+    searched.put(quote, i);
     if (first == 0 && !TypographicCharacters.isApostrophe(quote)) {
       throw notClosed(at - 1);
     }
@@ -216,21 +239,30 @@ public final class CommandLineParser {
    */
   private UsageException notClosed(int last) {
     int place = longQuote < 0 ? last : longQuote;
+    return errorAt(
+        place,
+        "a quote (" + text.charAt(place) + ") is not closed",
+        "close it, or put \\ before it");
+  }
+
+  private UsageException errorAt(int place, String message, String hint) {
     counted = 0;
     line = 1;
     int begins = Math.max(text.lastIndexOf('\n', place), text.lastIndexOf('\r', place)) + 1;
     return new UsageException(
-        "a quote (" + text.charAt(place) + ") is not closed",
-        "close it, or put \\ before it",
-        lineOf(place),
-        text.substring(begins).lines().findFirst().orElse(""));
+        message, hint, lineOf(place), text.substring(begins).lines().findFirst().orElse(""));
   }
 
-  private boolean endsWord(int from) {
+  private int skipInvisible(int from) {
     int place = from;
     while (place < text.length() && isInvisible(text.charAt(place))) {
       place++;
     }
+    return place;
+  }
+
+  private boolean endsWord(int from) {
+    int place = skipInvisible(from);
     if (place == text.length()) {
       return true;
     }
@@ -242,8 +274,8 @@ public final class CommandLineParser {
   }
 
   private void noteUnusualBlank(char c) {
-    if (TypographicCharacters.isUnusualBlank(c) && !words.isEmpty()) {
-      String word = Style.sanitize(words.get(words.size() - 1).text());
+    if (TypographicCharacters.isUnusualBlank(c) && !words.isEmpty() && text.charAt(at - 1) != c) {
+      String word = Style.sanitize(LineLimits.shorten(words.get(words.size() - 1).text()));
       String space = String.format(Locale.ROOT, "an unusual space (U+%04X)", (int) c);
       ambiguity = word + " is followed by " + space + "; if it is part of a name, quote the name";
     }

@@ -12,6 +12,7 @@ import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
@@ -65,7 +66,12 @@ public final class Repeat implements LabCommand {
     List<String> typed = context.typed();
     int command = typed.get(0).equals("--quiet") ? 2 : 1;
     String line = String.join(" ", typed.subList(command, typed.size()));
-    Consumer<Reply> replies = quiet ? reply -> {} : context::reply;
+    Consumer<Reply> replies =
+        reply -> {
+          if (!quiet || StartedJobs.isAboutJob(reply)) {
+            context.reply(reply);
+          }
+        };
     boolean changes = mayChange(context, words.get(0));
     for (int i = 1; i <= times; i++) {
       if (Thread.interrupted()) {

@@ -41,7 +41,7 @@ public final class Wait implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    if (words.get(0).equals("job") && words.size() > 1 && words.get(1).matches("[0-9]+")) {
+    if (words.get(0).equals("job") && words.size() > 1 && words.get(1).matches("[0-9]{1,9}")) {
       awaitJob(context, Integer.parseInt(words.get(1)));
     } else {
       ConditionOptions.parse(context.typed(), Duration.ofSeconds(30)).await(context, "wait");
@@ -55,10 +55,7 @@ public final class Wait implements ImmediateCommand {
         .await(context, time -> job.await(time).isPresent())) {
       WaitLimit.fail(context, "job " + number + " is still running: " + job.source());
     }
-    if (context.isRemote()) { // the request that started the job has ended without its result
-      job.lastReply()
-          .ifPresent(reply -> context.result(reply.kind(), reply.fields(), reply.text()));
-    }
+    context.repeatResults(job);
     context.result("wait", Map.of("job", number), "job " + number + " has ended");
     context.propagateFailure(job.result().orElseThrow());
   }

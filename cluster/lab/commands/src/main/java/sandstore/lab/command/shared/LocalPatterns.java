@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
@@ -21,6 +22,12 @@ import sandstore.lab.syntax.UsageException;
 /** Expands {@code *}, {@code ?} and {@code [a-z]} in local paths, as a Unix shell does. */
 public final class LocalPatterns {
   private static final CharMatcher WILDCARDS = CharMatcher.anyOf("*?[");
+
+  /** In one name, several stars mean the same as one, but each multiplies the matcher's work. */
+  private static final Pattern STARS = Pattern.compile("(?<!\\\\)\\*+");
+
+  /** No supported system has longer paths. */
+  private static final int MAX_PATH = 4096;
 
   private LocalPatterns() {}
 
@@ -51,6 +58,9 @@ public final class LocalPatterns {
 
   /** The sorted paths that match a pattern or a plain path; none if there are none. */
   public static List<String> find(CommandContext context, String pattern) throws IOException {
+    if (pattern.length() > MAX_PATH) {
+      return List.of();
+    }
     List<String> found = List.of(pattern.startsWith("/") ? "/" : "");
     for (String part : Splitter.on('/').omitEmptyStrings().split(pattern)) {
       List<String> longer = new ArrayList<>();
@@ -79,7 +89,8 @@ public final class LocalPatterns {
       return List.of();
     }
     try (Stream<Path> entries = Files.list(folder)) {
-      PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:" + pattern);
+      PathMatcher matcher =
+          folder.getFileSystem().getPathMatcher("glob:" + STARS.matcher(pattern).replaceAll("*"));
       return entries
           .map(Path::getFileName)
           .filter(matcher::matches)

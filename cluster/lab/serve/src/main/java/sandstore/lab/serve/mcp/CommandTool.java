@@ -11,6 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.RemoteLimits;
 import sandstore.lab.Rights;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.attach.ConfinedSession;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.text.TypographicCharacters;
@@ -75,7 +76,17 @@ final class CommandTool implements McpTool {
     String line = line(arguments);
     return session -> {
       ClusterData data = new ClusterData(WITH_TEXT.contains(command.name()));
-      CommandResult result = session.run(line, readOnly(), data::add);
+      StartedJobs<String> jobs = new StartedJobs<>(false);
+      CommandResult returned =
+          session.run(
+              line,
+              readOnly(),
+              reply -> {
+                data.add(reply);
+                jobs.observe(line, reply);
+              });
+      CommandResult result =
+          jobs.firstFailure().map(StartedJobs.FailedJob::result).orElse(returned);
       return ToolAnswer.of(result, mayHaveChanged(result), data.fields(), session.lastEvent());
     };
   }

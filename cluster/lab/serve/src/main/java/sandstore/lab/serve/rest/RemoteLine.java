@@ -15,17 +15,21 @@ import java.util.function.Consumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
+import sandstore.lab.StartedJobs;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.LineLimits;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextLines;
 
 /** Runs the line of one request. The body is the line as text, or {@code {"line": ".."}}. */
 public final class RemoteLine {
-  private static final int MAX_LINE_BYTES = 64 << 10;
+  /** JSON can take six bytes for a character. */
+  private static final int MAX_LINE_BYTES = 7 * LineLimits.MAX_LENGTH;
+
   private static final int MAX_ANSWER_BYTES = 16 << 20;
 
   private final Lab lab;
@@ -56,16 +60,17 @@ public final class RemoteLine {
 
   void run(boolean readOnly) throws IOException {
     byte[] body = exchange.body().readNBytes(MAX_LINE_BYTES + 1);
-    if (body.length > MAX_LINE_BYTES) {
-      RestApi.refuse(exchange, 413, "a line has at most 64 KiB; send files to /files/PATH");
+    String line = body.length > MAX_LINE_BYTES ? null : line(body);
+    if (line == null || line.length() > LineLimits.MAX_LENGTH) {
+      RestApi.refuse(exchange, 413, LineLimits.TOO_LONG + "; send files to /files/PATH");
       return;
     }
-    String line = line(body);
     Path folder = Files.createDirectories(lab.home().resolve("remote"));
     var access =
         readOnly
             ? CommandSource.Access.REMOTE_READ_ONLY
             : asText ? CommandSource.Access.PAGE : CommandSource.Access.REMOTE;
+    StartedJobs<String> jobs = new StartedJobs<>(false);
     CommandResult result =
         lab.runFrom(
             new CommandSource(
@@ -73,11 +78,21 @@ public final class RemoteLine {
                 access,
                 Optional.empty(),
                 !asText,
-                reply -> collect(asText ? text(reply) : reply)),
+                reply -> {
+                  collect(asText ? text(reply) : reply);
+                  jobs.observe(line, reply);
+                }),
             line);
+    boolean waits = false;
+    if (result.status() == 0 && !asText) { // the page gets the end of a job later
+      jobs.await(() -> lab.view().clock().isStopped());
+      var failed = jobs.firstFailure();
+      waits = failed.filter(StartedJobs.FailedJob::waits).isPresent();
+      result = waits ? result : failed.map(StartedJobs.FailedJob::result).orElse(result);
+    }
     int status =
         switch (result.status()) {
-          case 0 -> 200;
+          case 0 -> waits ? 202 : 200;
           case 1 -> 409;
           case 2 -> 400;
           case 3 -> 503;
