@@ -167,7 +167,7 @@ public final class Node implements AutoCloseable {
               runtime.fatal().run();
             },
             parts);
-    slowWriters = new SlowNodeTracker(reporter, network.channels()::sites, clock);
+    slowWriters = parts.add(new SlowNodeTracker(reporter, network.channels()::sites, clock));
     placement = PlacementPolicy.named(settings.placement());
     copies = new ClusterCopies(settings.replicas(), settings.minReplicas(), faults::copies);
     scheduler =

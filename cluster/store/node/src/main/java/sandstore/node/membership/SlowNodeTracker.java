@@ -1,7 +1,10 @@
 package sandstore.node.membership;
 
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyReport;
@@ -11,12 +14,13 @@ import sandstore.proto.Waited;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
  * ask for plans, and each node decides from the reports that it gets. Thread-safe.
  */
-public final class SlowNodeTracker {
+public final class SlowNodeTracker implements AutoCloseable {
   /** Older samples are ignored. */
   private static final long OLDEST_MILLIS = 10_000;
 
@@ -28,6 +32,7 @@ public final class SlowNodeTracker {
   private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
   private long judgedMillis;
+  private @Nullable ScheduledExecutorService timer;
 
   public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites, ClusterClock clock) {
     this.clock = clock;
@@ -59,7 +64,19 @@ public final class SlowNodeTracker {
     List<SlowNodeDetector.Change> changes = detector.judge(clock.millis());
     known = detector.slow();
     changes.forEach(this::reportChange);
+    if (timer == null && !known.isEmpty()) {
+      // The verdict must also end if the clients turn to another node, and no report arrives.
+      timer = clock.newScheduler("slow-nodes");
+      var unused = PeriodicTask.withFixedDelay(timer, this::slow, 1, 1, TimeUnit.SECONDS);
+    }
     return known;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (timer != null) {
+      timer.shutdownNow();
+    }
   }
 
   /** Like {@link #slow}, but under load many plans share one evaluation. Each report causes one. */
