@@ -82,6 +82,9 @@ record ChunkUpload(
         double jitter = 1 - ThreadLocalRandom.current().nextDouble() / 2;
         long millis = (long) ((FIRST_PAUSE.toMillis() << (attempt - 1)) * jitter);
         call.deadline().pause(Duration.ofMillis(millis));
+        if (call.deadline().passed()) {
+          break; // the timeout of the next plan would hide why the nodes refused
+        }
       }
       if (attempt == MAX_ATTEMPTS - 1 && mostStored > 0 && noneRefused(failed)) {
         awaitFailureDetection(index);
