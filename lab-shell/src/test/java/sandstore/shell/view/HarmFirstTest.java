@@ -12,6 +12,7 @@ import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.storage.ChunkRow;
 import sandstore.shell.view.storage.ChunkRows;
+import sandstore.wire.NodeId;
 
 /** The picture shows what a fault does to the user's data, also at 80x24. */
 final class HarmFirstTest {
@@ -105,6 +106,22 @@ final class HarmFirstTest {
     assertThat(ChunkRows.at(scene.now()))
         .extracting(ChunkRow::summary)
         .containsExactly("2 of 3 copies, 1 cut off");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,MISSING", "true,OFFLINE"})
+  void aWipedNodeHasNoCopyUnlessItsChunksWereKept(boolean kept, ChunkRow.State state) {
+    Scene scene =
+        Stories.calm()
+            .killed("node3")
+            .reports("lab", "node_wiped { node: 'node3' kept_chunks: " + kept + " }");
+    assertThat(ChunkRows.at(scene.now()))
+        .singleElement()
+        .satisfies(
+            row -> {
+              assertThat(row.cell(NodeId.of(3)).state()).isEqualTo(state);
+              assertThat(row.summary()).isEqualTo("2 of 3 copies, 1 wiped");
+            });
   }
 
   @Test

@@ -22,6 +22,7 @@ import sandstore.proto.ChunkState;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.FileRenamed;
+import sandstore.proto.NodeWiped;
 import sandstore.proto.RepairDone;
 import sandstore.proto.SurveyStamp;
 import sandstore.proto.SurveyedChunk;
@@ -35,7 +36,7 @@ import sandstore.wire.member.WriteRule;
  */
 final class ChunkMap {
   private static final int MAX_REMEMBERED = 20_000;
-  private static final String QUEUED = "repair queued";
+  static final String QUEUED = "repair queued";
 
   /** These apply again after the next survey, if that began before them. */
   private final Queue<LabEvent> applied = EvictingQueue.create(MAX_REMEMBERED);
@@ -63,6 +64,7 @@ final class ChunkMap {
   void add(LabEvent at) {
     if (ChunkEvents.changesPlacement(at.event())
         || at.event().hasEntriesTruncated()
+        || at.event().hasNodeWiped()
         || at.event().hasNodeExited()) {
       waiting.add(at);
     }
@@ -86,6 +88,7 @@ final class ChunkMap {
     List<Object> now =
         List.of(
             view.abilities(),
+            view.repairState().underWay().isEmpty(),
             view.writeRule().map(WriteRule::wanted),
             view.nodeIds(NodeView::leads));
     if (surveyed || !waiting.isEmpty() || !now.equals(nodes)) {
@@ -152,8 +155,27 @@ final class ChunkMap {
     switch (event.getKindCase()) {
       case FILE_COMMITTED -> commit(event.getFileCommitted());
       case FILE_REMOVED -> take(event.getFileRemoved().getPath());
+      case NODE_WIPED -> wipe(event.getNodeWiped());
       case FILE_RENAMED -> rename(event.getFileRenamed());
       default -> ChunkEvents.id(event).ifPresent(id -> change(id, event));
+    }
+  }
+
+  /** Without this, the copies would return with the node until the next survey. */
+  private void wipe(NodeWiped wipe) {
+    for (SurveyedChunk chunk : chunks.values()) {
+      var copies = chunk.getCopiesList();
+      if (!wipe.getKeptChunks()
+          && copies.stream().anyMatch(copy -> copy.getNode().equals(wipe.getNode()))) {
+        SurveyedChunk.Builder changed = chunk.toBuilder().clearCopies();
+        copies.stream()
+            .filter(copy -> !copy.getNode().equals(wipe.getNode()))
+            .forEach(changed::addCopies);
+        if (chunk.getListedCount() == 0) { // no survey has seen this write yet
+          copies.forEach(copy -> changed.addListed(copy.getNode()));
+        }
+        put(changed);
+      }
     }
   }
 

@@ -204,7 +204,8 @@ public final class ChunkRows {
     var stored = cells.values().stream().filter(cell -> cell.state() == ChunkRow.State.STORED);
     int live = (int) (coded ? stored.distinct() : stored).count();
     int unavailable =
-        Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.OFFLINE));
+        Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.OFFLINE))
+            + Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.MISSING));
     int wanted =
         chunk.getListedCount() == 0 || owner == ChunkRow.Owner.NONE
             ? 0
@@ -225,11 +226,18 @@ public final class ChunkRows {
         live - code.needed(),
         live < total && (unavailable > 0 || !unknown),
         (unknown ? "at least " : "") + amount,
-        Stream.concat(
-                shortfall(cells, live < total),
-                Stream.of(live < total ? remark.replaceFirst("^repaired(, )?", "") : remark))
+        Stream.concat(shortfall(cells, live < total), Stream.of(withoutEnded(remark, live < total)))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", ")));
+  }
+
+  /**
+   * No event reports that a queued repair is no longer needed, for example after a node's return.
+   */
+  private String withoutEnded(String remark, boolean tooFew) {
+    return tooFew || view.repairState().underWay().isEmpty()
+        ? remark.replaceFirst("^" + (tooFew ? "repaired" : ChunkMap.QUEUED) + "(, )?", "")
+        : remark;
   }
 
   /**
@@ -250,6 +258,10 @@ public final class ChunkRows {
           case TRASHED -> ChunkRow.State.TRASHED;
           default -> unreported(chunk, name, counts);
         };
+    if (view.hasLostChunks(new NodeId(name))) {
+      boolean had = state == ChunkRow.State.OFFLINE || state == ChunkRow.State.CORRUPT;
+      return ChunkRow.Cell.of(had ? ChunkRow.State.MISSING : ChunkRow.State.NONE);
+    }
     return state != ChunkRow.State.STORED || copy.getFragment() == 0
         ? ChunkRow.Cell.of(state)
         : new ChunkRow.Cell(
@@ -288,7 +300,9 @@ public final class ChunkRows {
     Set<String> sites = new HashSet<>();
     cells.forEach(
         (node, cell) -> {
-          if (tooFew && cell.state() == ChunkRow.State.OFFLINE) {
+          if (tooFew
+              && (cell.state() == ChunkRow.State.OFFLINE
+                  || cell.state() == ChunkRow.State.MISSING)) {
             whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
           } else if (cell.state() == ChunkRow.State.STORED && !view.sites().isEmpty()) {
             sites.add(view.sites().siteOf(node));

@@ -102,7 +102,9 @@ final class FaultPeriods {
     }
     Set<String> some = new LinkedHashSet<>();
     rules.forEach(r -> some.add(r.getFrom() + " -> " + r.getTo()));
-    return "faulty: " + String.join(", ", some.stream().limit(3).toList());
+    return "faulty: "
+        + String.join(", ", some.stream().limit(3).toList())
+        + (some.size() > 3 ? " and " + (some.size() - 3) + " more" : "");
   }
 
   List<FaultPeriod> periods() {

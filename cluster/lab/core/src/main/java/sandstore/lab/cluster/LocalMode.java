@@ -143,7 +143,7 @@ final class LocalMode implements ClusterMode {
   private void reportWithoutData(NodeId node) {
     Event.Builder event = Event.newBuilder();
     if (stateFile.nodeList().member(node).wiped()) {
-      event.getNodeWipedBuilder().setNode(node.name());
+      event.getNodeWipedBuilder().setNode(node.name()).setKeptChunks(home.keptChunks(node).exist());
     } else {
       event
           .getNodeExitedBuilder()

@@ -104,7 +104,11 @@ public final class ChunkQuestion implements Question {
     latest.forEach(
         (node, event) -> {
           Optional<LabEvent> wipe =
-              story.firstAfter(event, e -> e.getNodeWiped().getNode().equals(node.name()));
+              story.firstAfter(
+                  event,
+                  e ->
+                      e.getNodeWiped().getNode().equals(node.name())
+                          && !e.getNodeWiped().getKeptChunks());
           wipe.ifPresent(story::cite);
           String lost = wipe.isPresent() ? "'s copy was wiped" : lost(event.event());
           String trouble = lost.isEmpty() ? whyUnreadable(story, node) : "";

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.explain;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.reply.Style;
@@ -9,6 +13,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
+import sandstore.proto.LinkRule;
 
 /** Lists the problems at the end of a story, and cites the events that caused them. */
 final class CitedProblems {
@@ -44,9 +49,11 @@ final class CitedProblems {
         story.citeNewest(EventStory.by(node.id(), e -> e.getDiskFailed().getRefusesChunks()));
       }
     }
-    view.faults().stream()
-        .limit(MAX_CITED_RULES)
-        .forEach(rule -> story.citeNewest(e -> e.getFaultSet().getRule().equals(rule)));
+    Map<LinkRule, LabEvent> newest = new HashMap<>();
+    story.all(Event::hasFaultSet).forEach(at -> newest.put(at.event().getFaultSet().getRule(), at));
+    story.citeSome(
+        view.faults().stream().flatMap(rule -> Stream.ofNullable(newest.get(rule))),
+        MAX_CITED_RULES);
     view.nodeFaults().stream()
         .filter(NodeFault::isFault)
         .forEach(rule -> story.citeNewest(e -> e.getFaultSet().getNodeRule().equals(rule)));

@@ -1,10 +1,13 @@
 package sandstore.lab.explain;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
@@ -31,6 +35,7 @@ final class EventStory {
   private final ClusterView view;
   private final List<LabEvent> retained;
   private final TreeMap<Long, Explanation.Citation> chain = new TreeMap<>();
+  private final Set<Long> relevant = new HashSet<>();
 
   EventStory(EventTimeline timeline) {
     this.timeline = timeline;
@@ -119,6 +124,13 @@ final class EventStory {
     chain.putIfAbsent(event.order(), new Explanation.Citation(event));
   }
 
+  /** Cites the first of these events. The answer says how many it leaves out. */
+  void citeSome(Stream<LabEvent> events, int limit) {
+    List<LabEvent> all = events.toList();
+    all.forEach(event -> relevant.add(event.order()));
+    all.stream().limit(limit).forEach(this::cite);
+  }
+
   /** Cites the event that reported the held message, if the timeline still has it. */
   void citeHeld(Held message) {
     newestIn(message.order(), message.order(), e -> true).ifPresent(this::cite);
@@ -138,7 +150,16 @@ final class EventStory {
   Explanation answer(String says) {
     Comparator<Explanation.Citation> byTime =
         Comparator.comparingLong(citation -> citation.event().event().getNanos());
-    return new Explanation(says, chain.values().stream().sorted(byTime).toList());
+    int omitted = Sets.difference(relevant, chain.keySet()).size();
+    return new Explanation(
+        says,
+        chain.values().stream().sorted(byTime).toList(),
+        omitted == 0
+            ? List.of()
+            : List.of(
+                "not listed below: "
+                    + EventSentence.count(omitted, "more event")
+                    + "; \"events --all\" shows all"));
   }
 
   /**

@@ -1,6 +1,7 @@
 package sandstore.lab.explain;
 
 import java.util.List;
+import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 
@@ -16,8 +17,9 @@ public record Explanation(String says, List<Citation> chain, List<String> detail
     this(says, chain, List.of());
   }
 
+  /** Puts these lines before the other details. */
   Explanation withDetails(List<String> lines) {
-    return new Explanation(says, chain, List.copyOf(lines));
+    return new Explanation(says, chain, Stream.concat(lines.stream(), details.stream()).toList());
   }
 
   /** One step of the chain. */

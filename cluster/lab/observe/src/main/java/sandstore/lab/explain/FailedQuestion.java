@@ -64,6 +64,7 @@ public final class FailedQuestion implements Question {
             isAboutTheRequest(failure.getCode()) ? List.of() : CitedProblems.earlier(then));
     majority.ifPresent(details::remove);
     Problems.stoppingWrites(story.view())
+        .or(() -> Problems.blocking(failure.getCode(), story.view()))
         .map(Problem::recommendation)
         .filter(advice -> !advice.isEmpty())
         .ifPresent(details::add);

@@ -64,8 +64,7 @@ public final class ProblemsQuestion implements Question {
 
   /**
    * The last failure, if the cluster seemed healthy during it, and neither a later success of that
-   * command nor a change of the cluster has ended it. A hidden fault causes such a failure, and so
-   * does a policy that needs more nodes than there are.
+   * command nor a change of the cluster has ended it. A hidden fault causes such a failure.
    */
   private static Optional<LabEvent> unexplainedFailure(EventStory story, EventTimeline timeline) {
     return story

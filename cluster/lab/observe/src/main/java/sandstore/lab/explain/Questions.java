@@ -52,7 +52,9 @@ public final class Questions {
         || answer.details().stream().anyMatch(line -> line.endsWith("clock run"))) {
       return answer;
     }
-    return answer.withDetails(
+    return new Explanation(
+        answer.says(),
+        answer.chain(),
         Stream.concat(answer.details().stream(), Stream.of(ClockAdvice.reason(clock))).toList());
   }
 

@@ -51,7 +51,7 @@ public final class RequestQuestion implements Question {
     String id = String.join(" ", words).replaceFirst("^[0-9]+$", "r$0");
     Optional<LabEvent> waiting = findWaiting(id, story);
     if (waiting.isPresent()) {
-      activeFaults(events).stream().limit(MAX_CITED).forEach(story::cite);
+      story.citeSome(activeFaults(events).stream(), MAX_CITED);
       story.cite(waiting.get());
       String store =
           Problems.withoutMajority(story.view())
@@ -75,7 +75,7 @@ public final class RequestQuestion implements Question {
     RequestPath path = RequestPath.of(request, story.viewBefore(end));
     active.stream().filter(fault -> path.meets(fault.event())).forEach(story::cite);
     if (hadTrouble(end)) {
-      active.stream().limit(MAX_CITED).forEach(story::cite);
+      story.citeSome(active.stream(), MAX_CITED);
     }
     causes.stream()
         .filter(e -> e.event().getNanos() >= began)
@@ -172,9 +172,9 @@ public final class RequestQuestion implements Question {
             change -> {
               story.cite(change);
               List<String> uploads = change.event().getFileCommitted().getUploadsList();
-              story.all(e -> uploads.contains(e.getChunkStored().getId().getUpload())).stream()
-                  .limit(MAX_CITED)
-                  .forEach(story::cite);
+              story.citeSome(
+                  story.all(e -> uploads.contains(e.getChunkStored().getId().getUpload())).stream(),
+                  MAX_CITED);
             });
   }
 

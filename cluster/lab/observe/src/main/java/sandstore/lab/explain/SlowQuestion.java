@@ -78,14 +78,14 @@ public final class SlowQuestion implements Question {
     List<String> problems = new ArrayList<>(CitedProblems.earlier(then));
     then.cite(last.start());
     then.cite(last.end());
-    story.all(RetainedEvents::isCause).stream()
-        .filter(e -> last.start().order() < e.order() && e.order() < last.end().order())
-        .filter(
-            e ->
-                !e.event().getRpcHeld().getForClock()
-                    && !e.event().getRpcReleased().getMessage().getForClock())
-        .limit(MAX_CITED)
-        .forEach(then::cite);
+    then.citeSome(
+        story.all(RetainedEvents::isCause).stream()
+            .filter(e -> last.start().order() < e.order() && e.order() < last.end().order())
+            .filter(
+                e ->
+                    !e.event().getRpcHeld().getForClock()
+                        && !e.event().getRpcReleased().getMessage().getForClock()),
+        MAX_CITED);
     OperationOk ok = last.end().event().getOperationOk();
     String parts =
         ok.getChunkMicros() == 0

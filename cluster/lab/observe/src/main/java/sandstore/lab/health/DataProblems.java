@@ -6,7 +6,6 @@ import com.google.common.collect.Streams;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.BlockedRepairText;
@@ -20,12 +19,11 @@ import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
 
-/** Finds the chunks that are lost or at risk, and what prevents new chunks from being stored. */
+/** Finds the chunks that are lost or at risk. */
 record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, FaultList faults) {
   Stream<Problem> find() {
     return Streams.concat(
         brokenInvariants(),
-        QuorumState.workingLeader(view).flatMap(this::noWrites).stream(),
         view.repairState().health().recent().stream()
             .flatMap(
                 count -> Streams.concat(unreadable(count), underReplicated(count), siteLag(count))),
@@ -45,40 +43,15 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
                     .otherwise("\"invariants\" shows the evidence"));
   }
 
-  private List<NodeId> lacking(Predicate<NodeAbilities> ability) {
+  List<NodeId> lacking(Predicate<NodeAbilities> ability) {
     return List.copyOf(
         Maps.filterValues(
                 abilities, node -> !ability.test(node) && !node.has(NodeCondition.WITNESS))
             .keySet());
   }
 
-  private Optional<Problem> noWrites(NodeView leader) {
-    if (view.leaders().stream().noneMatch(node -> view.connected(NodeId.CLIENT, node.id()))) {
-      return Optional.of(
-          new Problem(
-                  ProblemKind.NO_WRITES,
-                  "writes fail",
-                  "writes fail: the client is cut off from " + leader.id() + ", which leads")
-              .causedBy(faults.disabling(List.of(NodeId.CLIENT)), Problem.TO_FIX));
-    }
-    if (view.leaders().size() > 1) {
-      return Optional.empty(); // each primary has its own nodes
-    }
-    List<Problem> causes = faults.refusingChunks(lacking(NodeAbilities::acceptsChunks));
-    return view.writeRule()
-        .flatMap(rule -> rule.shortage(abilities))
-        .map(
-            shortage ->
-                new Problem(ProblemKind.NO_WRITES, "writes fail", "writes fail: " + shortage))
-        .map(
-            problem ->
-                causes.isEmpty()
-                    ? needingMember(problem)
-                    : problem.causedBy(causes, Problem.TO_FIX));
-  }
-
   /** With sites, the new node belongs in the data site that has the fewest. */
-  private Problem needingMember(Problem problem) {
+  Problem needingMember(Problem problem) {
     String site =
         view.sites().names().stream()
             .filter(name -> !name.equals(view.sites().proto().getWitness()))
@@ -96,14 +69,15 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
 
   private Stream<Problem> unreadable(ReplicationCounted count) {
     long chunks = count.getBlocked().getNoSource();
+    LostChunks lost = new LostChunks(count.getUnreadable(), faults);
     if (chunks == 0) {
       return count.getTolerance().getNodes() < 0
-          ? Stream.of(lost("some chunks are"))
+          ? Stream.of(lost.problem("some chunks are"))
           : onFailingDisks(count);
     }
     List<NodeId> holders = view.nodeIds(node -> mayReturnChunks(node, count));
     if (holders.isEmpty()) {
-      return Stream.of(lost(chunksAre(chunks)));
+      return Stream.of(lost.problem(chunksAre(chunks)));
     }
     boolean clientReaches =
         holders.stream()
@@ -117,6 +91,10 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
                 ProblemKind.UNREADABLE_CHUNKS,
                 headline,
                 headline + " without " + NodeCondition.enumerate(NodeId.names(holders)))
+            .because(
+                lost.sparesCurrentVersions()
+                    ? List.of("only older versions are affected")
+                    : List.of())
             .causedBy(
                 faults.disabling(holders, ProblemKind.DISK_FAULT, ProblemKind.NODE_BEHIND),
                 Problem.TO_FIX));
@@ -147,21 +125,12 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
    */
   private boolean mayReturnChunks(NodeView node, ReplicationCounted count) {
     if (node.process() == NodeView.Process.EXITED && (node.wiped() || node.hasBadMetadata())) {
-      return node.hasBadMetadata();
+      return !view.hasLostChunks(node.id());
     }
     return abilities.getOrDefault(node.id(), NodeAbilities.HEALTHY).has(NodeCondition.DISK_FAILING)
         || (count.hasCopies()
             ? count.getRisks().getAbsentHoldersList().contains(node.id().name())
             : !count.getBelievedAliveList().contains(node.id().name()));
-  }
-
-  private static Problem lost(String subject) {
-    return new Problem(
-            ProblemKind.LOST_CHUNKS,
-            subject + " lost",
-            subject + " lost: no intact copy is left, or too few fragments")
-        .otherwise(
-            "\"get -r / saved\" names the affected files; put them again from a backup, or remove them");
   }
 
   private Stream<Problem> underReplicated(ReplicationCounted count) {

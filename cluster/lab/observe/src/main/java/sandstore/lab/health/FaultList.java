@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.NodeCondition;
 
 /** The faults of single nodes and links, among which a problem of the store finds its causes. */
 record FaultList(List<Problem> all) {
@@ -30,5 +32,25 @@ record FaultList(List<Problem> all) {
 
   List<Problem> of(ProblemKind... kinds) {
     return all.stream().filter(fault -> List.of(kinds).contains(fault.kind())).toList();
+  }
+
+  /**
+   * For chunks, a cut between two nodes matters only if it cuts one of them off from the leader.
+   */
+  FaultList forChunks(ClusterView view) {
+    return new FaultList(
+        all.stream()
+            .map(
+                fault ->
+                    fault.kind() != ProblemKind.CUT_LINKS
+                        ? fault
+                        : fault.on(
+                            fault.nodes().stream()
+                                .filter(
+                                    end ->
+                                        !end.isNode()
+                                            || view.abilities(end).has(NodeCondition.CUT_OFF))
+                                .toList()))
+            .toList());
   }
 }

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
@@ -21,6 +25,7 @@ import sandstore.wire.settings.TopologyKind;
 /** Finds the faults that the user has injected into links, disks, clocks and safety mechanisms. */
 record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
   private static final int MAX_NAMED_LINKS = 2;
+  private static final int MAX_LISTED_LINKS = 6;
 
   Stream<Problem> find() {
     return Streams.concat(
@@ -75,8 +80,15 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             : others.isEmpty()
                 ? "the network is partitioned"
                 : NodeCondition.CUT_OFF.describe(cutOff);
+    // The headline of a partition stands for the links between its two sides.
+    List<LinkRule> inside =
+        cuts.stream().filter(rule -> ends(rule).filter(cutOff::contains).count() != 1).toList();
     return Stream.of(
         Problem.fault(ProblemKind.CUT_LINKS, headline, effectOfCuts(cutOff))
+            .because(
+                isPartition
+                    ? listed(others.isEmpty() ? "cut: " : "also cut: ", inside, 0)
+                    : listed("", cuts, MAX_NAMED_LINKS))
             .on(isPartition ? cutOff : cuts.stream().flatMap(InjectedProblems::ends).toList())
             .fixedBy("heal"));
   }
@@ -102,6 +114,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
         : Stream.of(
             Problem.fault(
                     ProblemKind.CUT_LINKS, describe(cuts), "some requests may be slow or fail")
+                .because(listed("", cuts, MAX_NAMED_LINKS))
                 .on(
                     cuts.stream()
                         .flatMap(InjectedProblems::ends)
@@ -110,13 +123,34 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
                 .fixedBy("heal"));
   }
 
+  /** Two rules for opposite directions are one link. */
+  private static List<String> links(List<LinkRule> rules) {
+    Set<List<String>> pairs =
+        rules.stream()
+            .map(rule -> List.of(rule.getFrom(), rule.getTo()))
+            .collect(Collectors.toSet());
+    return pairs.stream()
+        .map(
+            pair ->
+                pairs.contains(Lists.reverse(pair))
+                    ? String.join(" <-> ", new TreeSet<>(pair))
+                    : String.join(" -> ", pair))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** A cause that lists the links, if they are more than the headline has named. */
+  private static List<String> listed(String label, List<LinkRule> rules, int named) {
+    List<String> links = links(rules);
+    return links.size() <= named
+        ? List.of()
+        : List.of(
+            label + NamedItems.of(links.stream().limit(MAX_LISTED_LINKS).toList(), links.size()));
+  }
+
   private String describe(List<LinkRule> cuts) {
-    List<String> links =
-        cuts.stream()
-            .filter(rule -> !isCutBothWays(rule) || rule.getFrom().compareTo(rule.getTo()) < 0)
-            .map(rule -> rule.getFrom() + (isCutBothWays(rule) ? " <-> " : " -> ") + rule.getTo())
-            .sorted()
-            .toList();
+    List<String> links = links(cuts);
     if (links.size() > MAX_NAMED_LINKS) {
       boolean ofClient = cuts.stream().allMatch(rule -> ends(rule).anyMatch(NodeId.CLIENT::equals));
       return links.size()
@@ -140,6 +174,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
                     ProblemKind.BAD_LINKS,
                     headline,
                     "requests may be slow or time out: " + headline)
+                .because(listed("", view.faults().stream().filter(which).toList(), 0))
                 .fixedBy("heal"));
   }
 

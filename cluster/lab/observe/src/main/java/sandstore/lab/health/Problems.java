@@ -59,7 +59,9 @@ public final class Problems {
         Streams.concat(
                 splitBrain.stream(),
                 new LeadershipProblems(view, causes).find(),
-                new DataProblems(view, abilities, causes).find(),
+                new DataProblems(view, abilities, causes.forChunks(view)).find(),
+                QuorumState.workingLeader(view).stream()
+                    .flatMap(new WriteProblems(view, abilities, causes.forChunks(view))::find),
                 new MaintenanceProblems(view.admin()).find(),
                 faults.stream())
             .map(problem -> ClockAdvice.adapt(problem, view.clock()))
@@ -86,12 +88,13 @@ public final class Problems {
   /** The worst problem that stops all writes, if there is one. */
   public static Optional<Problem> stoppingWrites(ClusterView view) {
     return first(
-        view,
-        EnumSet.of(
-            ProblemKind.LOST_METADATA,
-            ProblemKind.NO_MAJORITY,
-            ProblemKind.NO_LEADER,
-            ProblemKind.NO_WRITES));
+            view,
+            EnumSet.of(
+                ProblemKind.LOST_METADATA,
+                ProblemKind.NO_MAJORITY,
+                ProblemKind.NO_LEADER,
+                ProblemKind.NO_WRITES))
+        .filter(problem -> !WriteProblems.isPartial(problem));
   }
 
   /** The missing majority behind a failure whose own message names only the last node asked. */
@@ -105,12 +108,15 @@ public final class Problems {
 
   /** The problem whose remedy ends a failure to store or to read chunks, if there is one. */
   public static Optional<Problem> blocking(Failure.Code code, ClusterView view) {
-    return switch (code) {
-      case INSUFFICIENT_REPLICAS, DISK_FAILED, NO_SPACE, UNREACHABLE, TIMEOUT, DATA_LOSS ->
-          first(view, EnumSet.of(ProblemKind.NO_WRITES, ProblemKind.UNREADABLE_CHUNKS))
-              .filter(problem -> !problem.remedy().isEmpty());
-      default -> Optional.empty();
-    };
+    Set<ProblemKind> kinds =
+        switch (code) {
+          case INSUFFICIENT_REPLICAS, NO_SPACE -> Set.of(ProblemKind.NO_WRITES);
+          case DATA_LOSS -> Set.of(ProblemKind.LOST_CHUNKS, ProblemKind.UNREADABLE_CHUNKS);
+          case DISK_FAILED, UNREACHABLE, TIMEOUT ->
+              Set.of(ProblemKind.NO_WRITES, ProblemKind.UNREADABLE_CHUNKS);
+          default -> Set.of();
+        };
+    return first(view, kinds).filter(problem -> !problem.remedy().isEmpty());
   }
 
   /** Whether a leader works, but has not counted the chunks since the last fault. */

@@ -224,6 +224,16 @@ public record ClusterView(
         : Optional.of(new WriteRule(copies.getWanted(), copies.getMinimum(), sites()));
   }
 
+  /** Whether the node is wiped, and will start without chunks. A quarantined node keeps them. */
+  public boolean hasLostChunks(NodeId id) {
+    return hasNode(
+        id,
+        node ->
+            node.wiped()
+                && !node.exitCause().equals(LabEventCases.KEPT_CHUNKS)
+                && (!node.hasBadMetadata() || runs(TopologyKind.BASIC)));
+  }
+
   /** Whether a running node places no new chunks on this node, because it is slow. */
   public boolean slow(NodeId node) {
     return running().stream().anyMatch(n -> n.slow().contains(node));

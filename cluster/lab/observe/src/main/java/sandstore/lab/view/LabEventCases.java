@@ -12,6 +12,8 @@ import sandstore.wire.settings.TopologyKind;
 
 /** Folds the events of the lab and its client: processes, faults and operations. */
 final class LabEventCases {
+  static final String KEPT_CHUNKS = "its data was wiped, except its chunks";
+
   private LabEventCases() {}
 
   static void fold(ViewDraft view, Event event) {
@@ -19,7 +21,7 @@ final class LabEventCases {
       case NODE_SPAWNED -> nodeSpawned(view, event);
       case NODE_EXITED -> nodeExited(view, event);
       case NODE_LEFT -> view.remove(new NodeId(event.getNodeLeft().getNode()));
-      case NODE_WIPED -> view.node(new NodeId(event.getNodeWiped().getNode())).wipe();
+      case NODE_WIPED -> nodeWiped(view, event);
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
@@ -74,6 +76,16 @@ final class LabEventCases {
     node.clearVolatileState();
     view.elections.withdrawExcept(node.id, -1);
     view.forgetCounts();
+  }
+
+  private static void nodeWiped(ViewDraft view, Event event) {
+    NodeDraft node = view.node(new NodeId(event.getNodeWiped().getNode()));
+    node.wipe();
+    if (event.getNodeWiped().getKeptChunks()) {
+      node.exitCause = KEPT_CHUNKS;
+    } else if (view.repair.orphans().containsKey(node.id)) {
+      view.repair = view.repair.withOrphans(node.id, 0);
+    }
   }
 
   private static void nodePaused(ViewDraft view, Event event) {

@@ -192,7 +192,13 @@ public record RepairState(
   /** Forgets a node that left the cluster. */
   RepairState without(NodeId node) {
     return new RepairState(
-        works, orphans.minus(node), draining, drained, drainingIndex, awaited, health);
+        works,
+        orphans.minus(node),
+        draining.minus(node),
+        drained.minus(node),
+        drainingIndex,
+        awaited,
+        health);
   }
 
   /** Sets the draining nodes as of a log index, unless a later index is already known. */

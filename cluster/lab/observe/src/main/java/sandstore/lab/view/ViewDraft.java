@@ -147,7 +147,7 @@ final class ViewDraft {
         chunks,
         underReplicated,
         namespaceIndex,
-        waiting(repair.without(this::isAbandoned)),
+        withoutEnded(repair),
         held,
         invariants,
         sites,
@@ -156,23 +156,39 @@ final class ViewDraft {
         clock);
   }
 
-  /** Ends the wait for absent nodes when the node that waited no longer leads. */
-  private RepairState waiting(RepairState now) {
-    boolean waits =
-        now.awaited()
-            .map(a -> nodes.get(a.by()))
-            .filter(by -> by.process() != NodeView.Process.EXITED && by.leads())
-            .isPresent();
-    return waits || now.awaited().isEmpty() ? now : now.withAwaited(Optional.empty());
+  /** No event reports the end of a task whose cause is gone, so each view checks the causes. */
+  private RepairState withoutEnded(RepairState before) {
+    RepairState now = before.without(work -> !continues(work));
+    return now.awaited()
+            .filter(
+                wait ->
+                    !directsRepair(wait.by())
+                        || wait.nodes().stream().noneMatch(nodes::containsKey))
+            .isPresent()
+        ? now.withAwaited(Optional.empty())
+        : now;
   }
 
-  /** A task ends with its process. All tasks except a scrub also end with the leadership. */
-  private boolean isAbandoned(RepairState.Work work) {
-    NodeView by = nodes.get(work.by());
-    if (by == null || by.process() == NodeView.Process.EXITED) {
-      return true;
+  /** A scrub needs its process, any other task its leader, and a drain also its draining node. */
+  private boolean continues(RepairState.Work work) {
+    if (work.is(RepairState.WorkKind.SCRUB)) {
+      NodeView by = nodes.get(work.by());
+      return by != null
+          && by.process() != NodeView.Process.EXITED
+          && by.process() != NodeView.Process.STARTING;
     }
-    return !work.is(RepairState.WorkKind.SCRUB) && !by.leads();
+    return directsRepair(work.by())
+        && (!work.is(RepairState.WorkKind.DRAIN)
+            || repair.draining().stream().anyMatch(node -> work.what().endsWith(" " + node)));
+  }
+
+  /** A paused or cut-off leader does not report that it has a successor. */
+  private boolean directsRepair(NodeId id) {
+    NodeView by = nodes.get(id);
+    return by != null
+        && by.leads()
+        && by.process() != NodeView.Process.EXITED
+        && nodes.values().stream().noneMatch(other -> other.leads() && other.term() > by.term());
   }
 
   private static boolean isSameLeadership(@Nullable NodeView a, @Nullable NodeView b) {

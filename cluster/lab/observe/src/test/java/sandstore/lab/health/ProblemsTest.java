@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
@@ -21,10 +23,12 @@ import sandstore.proto.DiskFailed;
 import sandstore.proto.DrainingSet;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
+import sandstore.proto.NodeLeft;
 import sandstore.proto.NodeState;
 import sandstore.proto.NodeWiped;
 import sandstore.proto.Quarantined;
 import sandstore.proto.ReplicationCounted;
+import sandstore.proto.UnreadableFiles.Left;
 import sandstore.wire.GoldenFile;
 import sandstore.wire.NodeId;
 
@@ -120,7 +124,78 @@ final class ProblemsTest {
     stories.put("a survivor with a file", survivorWithAFile());
     stories.put("no survivor", survivorWithAFile().node(1, quarantine()));
     stories.put("too few nodes", counted(healthy(), blocked));
+    stories.put(
+        "a last resort beside a harmless remedy",
+        healthy().node(3, quarantine()).cut("client", "node2"));
+    Trace apart = healthy();
+    Trace isolated = healthy();
+    for (int node = 1; node <= 3; node++) {
+      String next = "node" + (node % 3 + 1);
+      apart.cut("node" + node, next).cut(next, "node" + node);
+      isolated.cut("client", next);
+    }
+    stories.put("all links cut", apart);
+    stories.put("an isolated client", isolated);
+    stories.put("a code without enough nodes", withCodedFolders().exited(3));
+    for (Left left : EnumSet.complementOf(EnumSet.of(Left.UNRECOGNIZED))) {
+      var count = withoutSource().clearRisks().setUnderReplicated(2);
+      count
+          .getUnreadableBuilder()
+          .addGroupsBuilder()
+          .setLeft(left)
+          .setCount(1)
+          .addPaths("/a b")
+          .addVersions(4);
+      stories.put("a lost chunk leaves " + left, counted(healthy(), count));
+    }
     return stories;
+  }
+
+  private static Trace withCodedFolders() {
+    var count = ReplicationCounted.newBuilder();
+    count.getCopiesBuilder().addFoldersBuilder().setCount(1).addPaths("/");
+    count
+        .getCopiesBuilder()
+        .addFoldersBuilder()
+        .setData(2)
+        .setParity(1)
+        .setCount(5)
+        .addAllPaths(List.of("/a", "/b", "/c"));
+    return counted(healthy(), count);
+  }
+
+  @Test
+  void aStoreIsReadyWhileOnlyFoldersWithAPolicyRefuseWrites() {
+    assertThat(Problems.stoppingWrites(withCodedFolders().exited(3).view())).isEmpty();
+  }
+
+  @Test
+  void theProgressOfADrainEndsWithTheDrainItsNodeOrItsLeader() {
+    Event.Builder progress = Event.newBuilder();
+    progress.getRepairProgressBuilder().getWorkBuilder().setWhat("drain node2").setTotal(6);
+    List<UnaryOperator<Trace>> ends =
+        List.of(
+            trace ->
+                trace.node(
+                    1,
+                    Event.newBuilder().setDrainingSet(DrainingSet.newBuilder().setNode("node2"))),
+            trace ->
+                trace.lab(Event.newBuilder().setNodeLeft(NodeLeft.newBuilder().setNode("node2"))),
+            trace -> trace.paused(1).wins(2, 2, 3));
+    for (UnaryOperator<Trace> end : ends) {
+      Trace trace = healthy().node(1, drain("node2")).node(1, progress.clone());
+      assertThat(trace.view().repairState().underWay()).hasSize(1);
+      assertThat(end.apply(trace).view().repairState().underWay()).isEmpty();
+    }
+  }
+
+  @Test
+  void chunksThatAWipeHasKeptAreNotLost() {
+    Event.Builder wipe = wipe("node3");
+    wipe.getNodeWipedBuilder().setKeptChunks(true);
+    assertThat(Problems.of(counted(healthy().exited(3).lab(wipe), withoutSource()).view()))
+        .extracting(Problem::kind)
+        .startsWith(ProblemKind.UNREADABLE_CHUNKS);
   }
 
   @Test

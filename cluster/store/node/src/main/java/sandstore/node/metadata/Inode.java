@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
 import sandstore.proto.Attribute;
 import sandstore.proto.BucketSettings;
 import sandstore.proto.FileInfo;
@@ -33,6 +34,7 @@ sealed interface Inode {
    * @param limits its quota
    * @param policy its own; null if that of its parent applies
    * @param bucket counts only for a top-level folder
+   * @param towardsPolicies the names of the subfolders with a policy at or below them; derived
    */
   record Folder(
       long id,
@@ -42,7 +44,8 @@ sealed interface Inode {
       long bytes,
       FolderLimits limits,
       @Nullable StoragePolicy policy,
-      BucketSettings bucket)
+      BucketSettings bucket,
+      TreePSet<String> towardsPolicies)
       implements Inode {
     static Folder empty(long id, long madeMillis) {
       return new Folder(
@@ -53,7 +56,8 @@ sealed interface Inode {
           0,
           FolderLimits.NONE,
           null,
-          BucketSettings.getDefaultInstance());
+          BucketSettings.getDefaultInstance(),
+          TreePSet.empty());
     }
 
     /** An empty folder with the settings of a snapshot's record. */
@@ -79,15 +83,18 @@ sealed interface Inode {
 
     /** The same folder without its entries. */
     Folder emptied() {
-      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, limits, policy, bucket);
+      return new Folder(
+          id, madeMillis, FolderEntries.EMPTY, 0, 0, limits, policy, bucket, TreePSet.empty());
     }
 
     Folder withPolicy(@Nullable StoragePolicy other) {
-      return new Folder(id, madeMillis, entries, files, bytes, limits, other, bucket);
+      return new Folder(
+          id, madeMillis, entries, files, bytes, limits, other, bucket, towardsPolicies);
     }
 
     Folder withBucket(BucketSettings other) {
-      return new Folder(id, madeMillis, entries, files, bytes, limits, policy, other);
+      return new Folder(
+          id, madeMillis, entries, files, bytes, limits, policy, other, towardsPolicies);
     }
 
     boolean hasBucket() {
@@ -100,14 +107,15 @@ sealed interface Inode {
 
     /** Like {@link #with}, for a caller that knows the old entry; null if there is none. */
     Folder replacing(String name, @Nullable Inode old, Inode child) {
-      return changed(entries.with(name, child), old, child);
+      return changed(name, entries.with(name, child), old, child);
     }
 
     Folder without(String name) {
-      return changed(entries.without(name), entries.get(name), null);
+      return changed(name, entries.without(name), entries.get(name), null);
     }
 
-    private Folder changed(FolderEntries now, @Nullable Inode removed, @Nullable Inode added) {
+    private Folder changed(
+        String name, FolderEntries now, @Nullable Inode removed, @Nullable Inode added) {
       return new Folder(
           id,
           madeMillis,
@@ -116,11 +124,16 @@ sealed interface Inode {
           bytes - (removed == null ? 0 : removed.bytes()) + (added == null ? 0 : added.bytes()),
           limits,
           policy,
-          bucket);
+          bucket,
+          added instanceof Folder child
+                  && (child.policy != null || !child.towardsPolicies.isEmpty())
+              ? towardsPolicies.plus(name)
+              : towardsPolicies.minus(name));
     }
 
     Folder limited(FolderLimits other) {
-      return new Folder(id, madeMillis, entries, files, bytes, other, policy, bucket);
+      return new Folder(
+          id, madeMillis, entries, files, bytes, other, policy, bucket, towardsPolicies);
     }
 
     @Override

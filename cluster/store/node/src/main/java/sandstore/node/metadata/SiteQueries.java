@@ -3,7 +3,6 @@ package sandstore.node.metadata;
 
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.SetMultimap;
-import java.util.List;
 import java.util.function.Predicate;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.proto.ExposedRequest;
@@ -31,20 +30,28 @@ public record SiteQueries(
 
   /** Counts the lag. It visits only the damaged chunks. The time is that of the wall clock. */
   public Lag lag(long nowMillis) {
-    List<PlacedChunk> byDamage =
-        faulty.keySet().stream()
-            .map(key -> namespace.chunk(key.toProto()))
-            .filter(chunk -> chunk != null && !chunk.list().lags(sites) && sound(chunk).lags(sites))
-            .toList();
-    ReplicaCounts counts = namespace.replicaCounts();
+    long chunks = namespace.replicaCounts().chunks(this::lags);
+    long bytes = namespace.replicaCounts().chunkBytes(this::lags);
+    for (ChunkKey key : faulty.keySet()) {
+      PlacedChunk chunk = namespace.chunk(key.toProto());
+      if (chunk != null) {
+        long change = (lags(sound(chunk)) ? 1L : 0) - (lags(chunk.list()) ? 1 : 0);
+        chunks += change;
+        bytes += change * chunk.length();
+      }
+    }
     var ages = namespace.lagging.ages();
     return Lag.newBuilder()
-        .setChunks(counts.chunks(list -> list.lags(sites)) + byDamage.size())
-        .setBytes(
-            counts.chunkBytes(list -> list.lags(sites))
-                + byDamage.stream().mapToLong(PlacedChunk::length).sum())
-        .setSeconds(ages.isEmpty() ? 0 : Math.max(0, nowMillis - ages.firstKey()) / 1000)
+        .setChunks(chunks)
+        .setBytes(bytes)
+        .setSeconds(
+            chunks == 0 || ages.isEmpty() ? 0 : Math.max(0, nowMillis - ages.firstKey()) / 1000)
         .build();
+  }
+
+  /** A lost chunk does not lag, because it will never reach a second site. */
+  private boolean lags(ReplicaList list) {
+    return list.lags(sites) && list.count(node -> true) >= list.redundancy().needed();
   }
 
   /**

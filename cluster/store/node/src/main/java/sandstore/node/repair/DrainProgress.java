@@ -76,12 +76,16 @@ final class DrainProgress {
                         < list.nodes().size() - list.count(n -> now.counts(n) && !n.equals(node)));
   }
 
-  void tick(Namespace namespace, ReportedReplicas reports, NodeAvailability now) {
-    Collection<NodeId> draining = namespace.draining();
+  /** Forgets the drains of all other nodes. */
+  void retain(Collection<NodeId> draining) {
     drained.retainAll(draining);
     chunksAtStart.keySet().retainAll(draining);
     reported.keySet().retainAll(draining);
-    for (NodeId node : draining) {
+  }
+
+  void tick(Namespace namespace, ReportedReplicas reports, NodeAvailability now) {
+    retain(namespace.draining());
+    for (NodeId node : namespace.draining()) {
       long left = chunksLeft(namespace, node, reports, now);
       long total = chunksAtStart.merge(node, left, Math::max);
       if (!Long.valueOf(left).equals(reported.put(node, left)) && total > 0) {

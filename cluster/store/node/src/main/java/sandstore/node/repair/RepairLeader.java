@@ -95,7 +95,8 @@ final class RepairLeader {
     this.placement = placement;
     repair =
         new ReplicationRepair(peers, proposals, thread, inputs.nanoTime(), reporter, copyEnded);
-    replicationCount = new ReplicationCount(reporter, proposals.clock(), inputs.copies());
+    replicationCount =
+        new ReplicationCount(reporter, proposals.clock(), inputs.nanoTime(), inputs.copies());
     gracePeriod = new GracePeriodReporter(reporter);
     drainProgress = new DrainProgress(reporter);
   }
@@ -225,6 +226,8 @@ final class RepairLeader {
   void checkDrain(NodeId node) {
     Namespace namespace = journal.readLocal().namespace();
     NodeAvailability cluster = cluster(namespace);
+    drainProgress.retain(
+        namespace.draining()); // an earlier drain may have ended since the last tick
     long stuck = DrainProgress.withoutFreeNode(namespace, node, cluster);
     if (stuck > 0) {
       throw stuck(

@@ -66,7 +66,7 @@ final class ReplicaHealth {
     }
   }
 
-  private boolean isReadable(ReplicaList list, Set<NodeId> faulty) {
+  boolean isReadable(ReplicaList list, Set<NodeId> faulty) {
     return list.count(node -> now.serves(node) && !faulty.contains(node))
         >= list.redundancy().needed();
   }

@@ -5,6 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
+import sandstore.node.metadata.HealthQueries;
+import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.ClusterCopies;
@@ -23,17 +25,28 @@ final class ReplicationCount {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final List<Long> NOT_BLOCKED = List.of(0L, 0L, 0L);
 
+  /** Files, folders and chunks together. */
+  private static final long LARGE_STORE = 2000;
+
+  /** In a large store, the search for paths uses at most this part of the time: one in 20. */
+  private static final long SEARCH_SHARE = 20;
+
   private final EventReporter reporter;
+  private final LongSupplier nanoTime;
   private final LongSupplier clock;
   private final ClusterCopies copies;
 
   private @Nullable ReplicationCounted last;
+  private @Nullable ReplicationCounted paths;
+  private long nextSearchNanos;
   private long reportedNanos;
   private List<Long> blockedCounts = NOT_BLOCKED;
   private List<Long> announcedCounts = NOT_BLOCKED;
   private long blockedSinceNanos;
 
-  ReplicationCount(EventReporter reporter, LongSupplier clock, ClusterCopies copies) {
+  ReplicationCount(
+      EventReporter reporter, LongSupplier clock, LongSupplier nanoTime, ClusterCopies copies) {
+    this.nanoTime = nanoTime;
     this.copies = copies;
     this.clock = clock;
     this.reporter = reporter;
@@ -73,13 +86,35 @@ final class ReplicationCount {
           new SiteQueries(now.namespace(), cluster.sites(), reported.faultyReplicas())
               .lag(clock.getAsLong()));
     }
-    ReplicationCounted counted = count.build();
+    ReplicationCounted counted = count.mergeFrom(paths(now.namespace(), health, reported)).build();
     announce(counted.getBlocked(), nowNanos);
     if (!counted.equals(last) || nowNanos - reportedNanos >= REPEAT_NANOS) {
       last = counted;
       reportedNanos = nowNanos;
       reporter.report(Event.newBuilder().setReplicationCounted(counted));
     }
+  }
+
+  /** The fields of a count that name folders and files. Their cost grows with the store. */
+  private ReplicationCounted paths(
+      Namespace namespace, ReplicaHealth health, ReportedReplicas reported) {
+    long began = nanoTime.getAsLong();
+    boolean large = namespace.files() + namespace.folders() + namespace.chunks() > LARGE_STORE;
+    if (large && paths != null && began - nextSearchNanos < 0) {
+      return paths;
+    }
+    HealthQueries queries = new HealthQueries(namespace);
+    ReplicationCounted.Builder found = ReplicationCounted.newBuilder();
+    found.getCopiesBuilder().addAllFolders(queries.folderNeeds());
+    if (health.blocked().getNoSource() > 0) {
+      found.setUnreadable(
+          queries.unreadableFiles(
+              chunk ->
+                  health.isReadable(chunk.list(), reported.of(chunk.name().toKey()).faulty())));
+    }
+    nextSearchNanos = began + SEARCH_SHARE * (nanoTime.getAsLong() - began);
+    paths = found.build();
+    return paths;
   }
 
   /** Reports new numbers when they have stayed the same for a second. */
@@ -98,5 +133,6 @@ final class ReplicationCount {
     blockedCounts = NOT_BLOCKED;
     announcedCounts = NOT_BLOCKED;
     last = null;
+    paths = null;
   }
 }

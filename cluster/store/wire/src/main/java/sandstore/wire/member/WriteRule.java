@@ -28,16 +28,14 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
    * node seems able to store it, and the planner does not know of a full or failing disk.
    */
   public int needed(Redundancy redundancy, Map<NodeId, NodeAbilities> nodes) {
-    long planned =
-        nodes.values().stream()
-            .filter(
-                node ->
-                    node.without(NodeCondition.DISK_FULL)
-                        .without(NodeCondition.DISK_FAILING)
-                        .acceptsChunks())
-            .count();
+    long planned = nodes.values().stream().filter(node -> asPlanned(node).acceptsChunks()).count();
     return Math.max(
         needed(redundancy), (int) Math.min(2, Math.min(planned, redundancy.nodes(wanted))));
+  }
+
+  /** The node as the planner of an upload sees it. */
+  public static NodeAbilities asPlanned(NodeAbilities node) {
+    return node.without(NodeCondition.DISK_FULL).without(NodeCondition.DISK_FAILING);
   }
 
   /** Says why a write to a folder without a policy is impossible; empty if it is possible. */
@@ -60,12 +58,8 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
             });
   }
 
-  /** Like {@link #objection(Map)}, without the causes. */
-  public Optional<String> shortage(Map<NodeId, NodeAbilities> nodes) {
-    return shortage(nodes, Redundancy.DEFAULT, false);
-  }
-
-  private Optional<String> shortage(
+  /** Like {@link #objection(Map, Redundancy, boolean)}, without the causes. */
+  public Optional<String> shortage(
       Map<NodeId, NodeAbilities> nodes, Redundancy redundancy, boolean async) {
     List<NodeId> accepting =
         nodes.entrySet().stream()

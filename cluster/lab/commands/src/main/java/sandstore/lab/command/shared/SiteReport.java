@@ -91,7 +91,7 @@ public final class SiteReport {
     text.add(
         Style.BAD.of(
             Quantities.count(answer.getUnavailableFiles(), "file is", "files are")
-                + " unavailable until the nodes return:"));
+                + " unavailable:"));
     answer.getFilesList().stream()
         .filter(ExposedFile::getUnavailable)
         .sorted(Comparator.comparing(file -> file.getSafeVersion() == 0))

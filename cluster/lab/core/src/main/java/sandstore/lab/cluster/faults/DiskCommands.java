@@ -119,7 +119,8 @@ public record DiskCommands(
     try {
       processes.wipe(node);
       labEvents.report(
-          Event.newBuilder().setNodeWiped(NodeWiped.newBuilder().setNode(node.name())));
+          Event.newBuilder()
+              .setNodeWiped(NodeWiped.newBuilder().setNode(node.name()).setKeptChunks(kept)));
     } catch (IOException e) {
       throw failed("the data of " + node + " may be only partly deleted", e);
     }
