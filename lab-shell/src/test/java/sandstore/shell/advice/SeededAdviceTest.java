@@ -1,15 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.integration;
+package sandstore.shell.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 
 /**
  * The advice of {@code why} repairs clusters that random plans have broken; see {@link
@@ -22,15 +31,30 @@ final class SeededAdviceTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 4, 129})
-  void theAdviceWorksOnEachTopology(int seed) {
+  @ValueSource(ints = {1, 3, 5})
+  void theAdviceWorksOnEachTopology(int seed) throws IOException {
     run(seed);
+  }
+
+  @Test
+  void theAdviceForALostSiteRestoresTheSafeVersion() throws IOException {
+    var plan =
+        new AdvicePlan(
+            "raft --sites 2+2+1 --witness site3 --rtt 4ms",
+            Map.of("/data", "--async"),
+            Stream.of("disk site2 full; put local /data/first", "kill site1; wipe site1")
+                .map(line -> new AdvicePlan.Step(line, 0, ""))
+                .toList());
+    assertThat(run(plan))
+        .contains("writes fail outside /data")
+        .containsPattern("> .*restore /data/first --safe")
+        .doesNotContain("rm --versions /data/first");
   }
 
   @Tag("prove")
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("seedsWithoutSignals")
-  void theAdviceWorksForManySeeds(int seed) {
+  void theAdviceWorksForManySeeds(int seed) throws IOException {
     run(seed);
   }
 
@@ -38,7 +62,7 @@ final class SeededAdviceTest {
   @OnProcesses
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("seedsWithSignals")
-  void theAdviceWorksAfterPausesAndPowerLosses(int seed) {
+  void theAdviceWorksAfterPausesAndPowerLosses(int seed) throws IOException {
     run(seed);
   }
 
@@ -61,9 +85,15 @@ final class SeededAdviceTest {
     return seed % 10 == 0;
   }
 
-  private void run(int seed) {
-    try (TestLab lab = new TestLab(folder)) {
-      new AdviceTrial(lab, AdvicePlan.of(seed, hasSignals(seed))).run();
+  private void run(int seed) throws IOException {
+    run(AdvicePlan.of(seed, hasSignals(seed)));
+  }
+
+  private String run(AdvicePlan plan) throws IOException {
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
+      AdviceTrial trial = new AdviceTrial(lab, plan);
+      trial.run();
+      return trial.transcript();
     }
   }
 }
