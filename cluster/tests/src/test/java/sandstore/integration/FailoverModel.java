@@ -1,11 +1,14 @@
 package sandstore.integration;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -28,10 +31,21 @@ import sandstore.wire.failover.InSyncReplicas;
  * line, the nodes run until nothing changes. They do not notice the states within a line.
  */
 final class FailoverModel {
-  static final String HOLD = "hold Replicate";
+  /** The fewest views that a wiped node skips. */
+  static final long SKIPPED = 100;
+
+  private static final String HOLD = "hold Replicate";
 
   /** An acknowledged write. */
   record Write(long view, int index) {}
+
+  /** What real nodes do in some runs. */
+  private enum Race {
+    /** An outdated primary updates its backups before it learns of a newer view. */
+    LATE_STEP_DOWN,
+    /** A resumed node reads a heartbeat that has waited in its socket. */
+    QUEUED_HEARTBEAT
+  }
 
   /** The disk, the process and the side of the partition of one node. */
   static final class Replica {
@@ -43,6 +57,9 @@ final class FailoverModel {
     boolean rejoining;
     InSyncReplicas set;
     List<Write> log = List.of();
+
+    /** The first newer set that a primary has sent to this paused node. */
+    Optional<InSyncReplicas> queued = Optional.empty();
 
     Replica(NodeId id, InSyncReplicas set) {
       this.id = id;
@@ -57,6 +74,7 @@ final class FailoverModel {
       copy.inSync = inSync;
       copy.rejoining = rejoining;
       copy.log = log;
+      copy.queued = queued;
       return copy;
     }
 
@@ -91,14 +109,18 @@ final class FailoverModel {
   boolean silenced;
 
   boolean held;
-  private boolean steppedDown;
+
+  /** The races that the last line could take, and those that it took. */
+  private final Set<Race> possible = EnumSet.noneOf(Race.class);
+
+  private Set<Race> taken = Set.of();
 
   FailoverModel(
       int nodes, BiFunction<FailoverPolicy, List<HeartbeatState>, FailoverPolicy.Decision> rule) {
     this.policy = new FailoverPolicy(IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).toList());
     this.rule = rule;
     this.replicas = policy.nodes().stream().map(id -> new Replica(id, emptyDisk())).toList();
-    settle(false);
+    settle();
   }
 
   private FailoverModel(FailoverModel before) {
@@ -142,24 +164,33 @@ final class FailoverModel {
         .collect(Collectors.joining(","));
   }
 
-  /**
-   * The state after a line.
-   *
-   * @param lateStepDown whether an outdated primary updates its backups before it learns of a newer
-   *     view
-   */
-  FailoverModel after(String line, boolean lateStepDown) {
+  /** The state after a line, without a race. */
+  FailoverModel after(String line) {
+    return after(line, Set.of());
+  }
+
+  private FailoverModel after(String line, Set<Race> races) {
     FailoverModel next = new FailoverModel(this);
-    next.lines.add(line);
+    next.taken = races;
+    next.lines.add(races.isEmpty() ? line : line + " " + races);
     Splitter.on("; ").split(line).forEach(next::run);
-    next.settle(lateStepDown);
+    next.settle();
     return next;
   }
 
   /** The states that can follow a line. */
   List<FailoverModel> outcomesOf(String line) {
-    FailoverModel usual = after(line, false);
-    return usual.steppedDown ? List.of(usual, after(line, true)) : List.of(usual);
+    FailoverModel usual = after(line);
+    return usual.possible.isEmpty()
+        ? List.of(usual)
+        : Sets.powerSet(EnumSet.allOf(Race.class)).stream()
+            .map(races -> after(line, races))
+            .toList();
+  }
+
+  private boolean takes(Race race) {
+    possible.add(race);
+    return taken.contains(race);
   }
 
   private void run(String command) {
@@ -175,6 +206,12 @@ final class FailoverModel {
 
   private void run(String verb, Replica node) {
     silenced |= verb.equals("pause") || verb.equals("isolate");
+    if (verb.equals("resume") || verb.equals("kill")) {
+      node.queued
+          .filter(set -> verb.equals("resume") && takes(Race.QUEUED_HEARTBEAT))
+          .ifPresent(set -> enter(node, set));
+      node.queued = Optional.empty();
+    }
     switch (verb) {
       case "start", "resume" -> node.process = NodeView.Process.RUNNING;
       case "pause" -> node.process = NodeView.Process.PAUSED;
@@ -208,11 +245,11 @@ final class FailoverModel {
     return group;
   }
 
-  private void settle(boolean lateStepDown) {
+  private void settle() {
     Set<Integer> sides = new HashSet<>();
     for (Replica node : replicas) {
       if (node.runs() && sides.add(node.side)) {
-        settle(groupOf(node), lateStepDown);
+        settle(groupOf(node));
       }
     }
     stable.retainAll(writes());
@@ -221,18 +258,17 @@ final class FailoverModel {
         .forEach(stable::add);
   }
 
-  private void settle(List<Replica> group, boolean lateStepDown) {
+  private void settle(List<Replica> group) {
     Set<Write> before = new HashSet<>();
     group.forEach(node -> before.addAll(node.log));
     InSyncReplicas newest = Collections.max(group.stream().map(node -> node.set).toList());
     for (Replica node : group.stream().sorted(Comparator.comparing(one -> one.set)).toList()) {
       // Only the reply to a Replicate request shows a primary that a backup has a newer view.
       boolean deposed = node.primary && node.set.view() < newest.view() && !held;
-      if (node.primary && (!deposed || lateStepDown)) {
+      if (node.primary && (!deposed || takes(Race.LATE_STEP_DOWN))) {
         replicate(node, group);
       }
       if (deposed) {
-        steppedDown = true;
         enter(node, newest);
       }
     }
@@ -240,7 +276,10 @@ final class FailoverModel {
       var decision = rule.apply(policy, group.stream().map(Replica::heartbeat).toList());
       for (Replica node : group) {
         if (decision.chooses(node.id)) {
-          lead(node, policy.nextView(node.id, newest.view(), node.rejoining), decision.inSync());
+          // The model assumes that a random skip leads to an unused view.
+          long highest = replicas.stream().mapToLong(one -> one.set.view()).max().orElseThrow();
+          long seen = node.rejoining ? highest + SKIPPED : newest.view();
+          lead(node, policy.nextView(node.id, seen), decision.inSync());
           replicate(node, group);
         }
       }
@@ -263,6 +302,11 @@ final class FailoverModel {
     for (Replica node : replicas) {
       if (!group.contains(node) && primary.set.has(node.id)) {
         enter(primary, primary.set.without(node.id));
+      }
+      if (node.process == NodeView.Process.PAUSED
+          && node.side == primary.side
+          && node.queued.isEmpty()) {
+        node.queued = Optional.of(primary.set).filter(set -> set.newerThan(node.set));
       }
     }
     List<Replica> backups =
@@ -306,6 +350,8 @@ final class FailoverModel {
                 + (node.set.has(other.id) ? 2 : 0)
                 + (node.set.newerThan(other.set) ? 4 : 0));
       }
+      node.queued.ifPresent(
+          set -> key.append(set.view()).append(set.inSync()).append(set.change()));
       key.append(node.set.view()).append(node.rejoining ? 'r' : ':');
       node.log.forEach(
           write -> key.append(write.view()).append(stable.contains(write) ? '!' : ','));

@@ -67,7 +67,7 @@ final class FailoverReplayTest {
     play(
         3,
         "isolate node1, write node2, kill node3, kill node2, wipe node2, heal, start node2, kill node1, write node2");
-    assertThat(lab.view().term()).isEqualTo(104);
+    assertThat(lab.view().term()).isGreaterThan(FailoverModel.SKIPPED);
     assertThat(filesAfterAdvice()).containsExactly("/f0", "/f2");
   }
 
@@ -110,7 +110,8 @@ final class FailoverReplayTest {
   }
 
   private void type(String line) {
-    model = model.after(line, false);
+    List<FailoverModel> outcomes = model.outcomesOf(line);
+    model = outcomes.get(0);
     Replica writer =
         model.replicas.stream()
             .filter(node -> line.equals("write " + node.id))
@@ -123,11 +124,16 @@ final class FailoverReplayTest {
       files.put(path, writer.log.get(writer.log.size() - 1));
       lab.ok("put --text %1$s %1$s --timeout 60s --at %2$s".formatted(path, writer.id));
     }
-    await(model.lines.toString()).untilAsserted(this::requireSameState);
+    await(model.lines.toString()).untilAsserted(() -> requireOneOf(outcomes));
   }
 
-  private void requireSameState() {
+  private void requireOneOf(List<FailoverModel> outcomes) {
     ClusterView real = lab.view();
+    model =
+        outcomes.stream()
+            .filter(one -> states(one.view()).equals(states(real)))
+            .findFirst()
+            .orElse(model);
     assertThat(states(real)).isEqualTo(states(model.view()));
     assertThat(warnings(real)).isEqualTo(warnings(model.view()));
     for (Replica node : model.replicas.stream().filter(Replica::runs).toList()) {
@@ -151,7 +157,7 @@ final class FailoverReplayTest {
                     .formatted(
                         node.id(),
                         node.role(),
-                        node.term(),
+                        Math.min(node.term(), FailoverModel.SKIPPED),
                         node.sync().getConfirmed(),
                         node.sync().getReplicas().getInSyncList()))
         .toList();

@@ -13,10 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.integration.FailoverModel.Replica;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -46,6 +48,28 @@ final class FailoverSearchTest {
   @CsvSource({"2, 12", "3, 8", "4, 5"})
   void eachPromiseHoldsInLongerRuns(int nodes, int commands) {
     eachPromiseHolds(nodes, commands);
+  }
+
+  @Tag("prove")
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5})
+  void eachPromiseHoldsInRandomRunsOf25Lines(int nodes) {
+    Random random = new Random(nodes);
+    for (int run = 0; run < 150_000 / (nodes * nodes * nodes); run++) {
+      FailoverModel before = model(nodes).after("write node1");
+      while (before.lines.size() <= 25) {
+        List<Problem> problems = Problems.of(before.view());
+        checkAdvice(before, problems);
+        List<String> writes =
+            before.moves().stream().filter(line -> line.startsWith("write")).toList();
+        List<String> moves = writes.isEmpty() || random.nextInt(3) > 0 ? before.moves() : writes;
+        List<FailoverModel> outcomes = before.outcomesOf(moves.get(random.nextInt(moves.size())));
+        FailoverModel after = outcomes.get(random.nextInt(outcomes.size()));
+        checkPromises(before, after);
+        checkAnnouncement(before, problems, after);
+        before = after;
+      }
+    }
   }
 
   @Test
@@ -79,7 +103,7 @@ final class FailoverSearchTest {
   private static int search(FailoverModel empty, int commands) {
     Map<String, Integer> shortest = new HashMap<>();
     ListMultimap<Integer, FailoverModel> byLength = ArrayListMultimap.create();
-    byLength.put(0, empty.after("write node1", false));
+    byLength.put(0, empty.after("write node1"));
     int losses = 0;
     for (int length = 0; length < commands; length++) {
       for (FailoverModel before : byLength.removeAll(length)) {
@@ -156,8 +180,10 @@ final class FailoverSearchTest {
         problems.stream().filter(problem -> !problem.remedy().isEmpty()).toList();
     require(healthy || !advised.isEmpty(), "why has a remedy", state);
     for (Problem problem : advised) {
+      // A hold only delays the loss.
+      String release = problem.discards().isEmpty() ? "" : "; heal holds";
       List<FailoverModel> outcomes =
-          state.outcomesOf(String.join("; ", problem.remedy()) + "; heal holds");
+          state.outcomesOf(String.join("; ", problem.remedy()) + release);
       boolean discards = outcomes.stream().anyMatch(after -> !after.discarded.isEmpty());
       require(
           discards != problem.discards().isEmpty(),

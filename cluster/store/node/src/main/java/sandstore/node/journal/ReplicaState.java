@@ -250,7 +250,7 @@ final class ReplicaState implements Closeable {
 
   /** Starts a new view with this node as its primary. */
   void lead(FailoverPolicy.Decision decision) throws IOException {
-    long newView = policy.nextView(self(), highestSeen, viewFile.isRejoining());
+    long newView = viewFile.nextFor(self(), highestSeen);
     enter(new InSyncReplicas(newView, 1, decision.inSync()));
     highestSeen = newView;
     primary = self();

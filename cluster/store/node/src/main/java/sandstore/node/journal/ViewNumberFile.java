@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import sandstore.node.disk.Disk;
 import sandstore.wire.NodeId;
 import sandstore.wire.failover.FailoverPolicy;
@@ -55,13 +56,19 @@ final class ViewNumberFile {
     return current;
   }
 
-  boolean isRejoining() {
-    return disk.exists(marker);
+  /**
+   * The view in which this node takes over. Logs are compared by index and view, so no view may be
+   * used twice. A node that may have forgotten its views skips a random number of them: a fixed
+   * number would lead to the same view after the next wipe.
+   */
+  long nextFor(NodeId node, long seen) {
+    long skipped = disk.exists(marker) ? ThreadLocalRandom.current().nextLong(100, 9_000) : 0;
+    return policy.nextView(node, seen + skipped);
   }
 
   /** Durable on return. */
   void enter(InSyncReplicas inSyncReplicas) throws IOException {
-    boolean marked = isRejoining();
+    boolean marked = disk.exists(marker);
     boolean rejoining = policy.isRejoining(marked || current.view() == 0, inSyncReplicas);
     if (rejoining && !marked) {
       disk.writeAtomically(marker, new byte[0]);

@@ -27,9 +27,6 @@ import sandstore.wire.NodeId;
  * @param nodes all nodes of the cluster, sorted
  */
 public record FailoverPolicy(List<NodeId> nodes) {
-  /** More views than the other side of a partition is expected to begin. */
-  private static final long FORGOTTEN_VIEWS = 100;
-
   /**
    * The outcome of the rules.
    *
@@ -70,7 +67,7 @@ public record FailoverPolicy(List<NodeId> nodes) {
           "it is in sync, and " + ownerOf(next.view()) + ", which led, does not answer";
       return choose(next, kept, next.primary() ? "it was primary when it last answered" : failover);
     }
-    boolean lostDisk = present.stream().anyMatch(n -> n.view() == 0 && newest.has(n.id()));
+    boolean lostDisk = present.stream().anyMatch(node -> hasLostDisk(node, newest));
     List<NodeId> needed = lostDisk ? nodes : newest.inSync();
     List<NodeId> missing = needed.stream().filter(node -> !heard.contains(node)).toList();
     if (!missing.isEmpty()) {
@@ -85,6 +82,14 @@ public record FailoverPolicy(List<NodeId> nodes) {
             .max(HeartbeatState.BY_LOG.thenComparing(HeartbeatState::inSync))
             .orElseThrow();
     return choose(next, kept, "every in-sync node is running, and its log is longest");
+  }
+
+  /**
+   * An outdated primary may have filled the disk since. Then only a view's own primary shows it.
+   */
+  private boolean hasLostDisk(HeartbeatState node, InSyncReplicas set) {
+    boolean forgotOwnView = node.id().equals(ownerOf(set.view())) && node.view() < set.view();
+    return forgotOwnView || (node.view() == 0 && set.has(node.id()));
   }
 
   private static Decision choose(HeartbeatState next, List<NodeId> kept, String reason) {
@@ -104,16 +109,9 @@ public record FailoverPolicy(List<NodeId> nodes) {
     return nodes.get(Math.floorMod(view - 1, nodes.size()));
   }
 
-  /**
-   * The view in which a node takes over. Logs are compared by index and view, so no view may be
-   * used twice.
-   *
-   * @param seen the highest view that the node knows
-   * @param rejoining see {@link #isRejoining}; such a node skips the views that it may have used
-   */
-  public long nextView(NodeId node, long seen, boolean rejoining) {
-    long lowest = seen + 1 + (rejoining ? FORGOTTEN_VIEWS : 0);
-    return lowest + Math.floorMod(nodes.indexOf(node) + 1 - lowest, nodes.size());
+  /** The lowest view above {@code seen} that belongs to the node. */
+  public long nextView(NodeId node, long seen) {
+    return seen + 1 + Math.floorMod(nodes.indexOf(node) - seen, nodes.size());
   }
 
   /**

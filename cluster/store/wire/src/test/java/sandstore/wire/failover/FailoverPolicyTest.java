@@ -99,9 +99,9 @@ final class FailoverPolicyTest {
 
   @Test
   void eachViewBelongsToOneNode() {
-    assertThat(POLICY.nextView(ONE, 0, false)).isEqualTo(1);
-    assertThat(POLICY.nextView(TWO, 2, false)).isEqualTo(5);
-    assertThat(POLICY.nextView(TWO, 1, true)).isEqualTo(104);
+    assertThat(POLICY.nextView(ONE, 0)).isEqualTo(1);
+    assertThat(POLICY.nextView(TWO, 2)).isEqualTo(5);
+    assertThat(POLICY.nextView(TWO, 101)).isEqualTo(104);
     assertThat(POLICY.ownerOf(104)).isEqualTo(TWO);
   }
 
