@@ -24,7 +24,8 @@ final class StatementArguments {
     parser.parseArgs(of(statement).map(Word::text).toArray(String[]::new));
     for (CommandLine part : parser.getParseResult().asCommandLineList()) {
       if (!part.getUnmatchedArguments().isEmpty()) { // after a stop, picocli reports no error
-        throw new CommandLine.UnmatchedArgumentException(part, part.getUnmatchedArguments());
+        throw new CommandLine.UnmatchedArgumentException(
+            part, part.getUnmatchedArguments().subList(0, 1));
       }
     }
   }

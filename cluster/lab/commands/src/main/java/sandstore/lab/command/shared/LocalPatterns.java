@@ -23,8 +23,9 @@ import sandstore.lab.syntax.UsageException;
 public final class LocalPatterns {
   private static final CharMatcher WILDCARDS = CharMatcher.anyOf("*?[");
 
-  /** In one name, several stars mean the same as one, but each multiplies the matcher's work. */
-  private static final Pattern STARS = Pattern.compile("(?<!\\\\)\\*+");
+  /** A part of a pattern: its leading stars, and the text up to the next star. */
+  private static final Pattern PART =
+      Pattern.compile("(?s)(?=.)(\\**+)((?:\\\\.|\\[[^]]*+]|\\{[^}]*+}|[^*])*+)");
 
   /** No supported system has longer paths. */
   private static final int MAX_PATH = 4096;
@@ -84,16 +85,38 @@ public final class LocalPatterns {
         .toList();
   }
 
-  private static List<String> names(Path folder, String pattern) throws IOException {
+  /**
+   * Each part but the last takes its shortest match. With the whole pattern, each star would
+   * multiply the work of the JDK's matcher.
+   */
+  private static boolean matches(List<PathMatcher> parts, String name) {
+    int end = 0;
+    for (PathMatcher part : parts.subList(0, parts.size() - 1)) {
+      int start = end;
+      while (!part.matches(Path.of(name.substring(start, end)))) {
+        if (end == name.length()) {
+          return false;
+        }
+        end = name.offsetByCodePoints(end, 1);
+      }
+    }
+    return parts.get(parts.size() - 1).matches(Path.of(name.substring(end)));
+  }
+
+  static List<String> names(Path folder, String pattern) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> entries = Files.list(folder)) {
-      PathMatcher matcher =
-          folder.getFileSystem().getPathMatcher("glob:" + STARS.matcher(pattern).replaceAll("*"));
+      List<PathMatcher> parts =
+          PART.matcher(pattern)
+              .results()
+              .map(part -> (part.group(1).isEmpty() ? "glob:" : "glob:*") + part.group(2))
+              .map(folder.getFileSystem()::getPathMatcher)
+              .toList();
       return entries
           .map(Path::getFileName)
-          .filter(matcher::matches)
+          .filter(name -> matches(parts, name.toString()))
           .map(Path::toString)
           .filter(name -> !name.startsWith(".") || pattern.startsWith("."))
           .sorted()
