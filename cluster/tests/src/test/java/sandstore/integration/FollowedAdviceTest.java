@@ -4,6 +4,7 @@ package sandstore.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -188,6 +189,23 @@ final class FollowedAdviceTest {
       lab.ok(
           "wait node('node2').chunks == 1 && underReplicated == 0 within 60s; get /a copy --from node2");
       assertThat(lab.path("copy")).hasContent("kept");
+    }
+  }
+
+  @Test
+  void aFaultEndsWithItsNodeAndAFullDiskWithItsFiles() throws IOException {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.bigFile("big", 1 << 20);
+      lab.ok(
+          "up raft --nodes 4; slow node3 <-> node4 5ms; disk node4 slow 1ms; member remove node4");
+      await().until(() -> text(lab, "status").contains("faults: none"));
+      lab.ok("put big /big");
+      lab.awaitQuiet();
+      lab.ok("disk all full");
+      assertThat(text(lab, "why")).startsWith("writes fail");
+      lab.ok("rm /big");
+      await().until(() -> lab.run("put --text a /a").status() == 0);
+      await().until(() -> !text(lab, "why").contains("writes fail"));
     }
   }
 }

@@ -72,9 +72,11 @@ record AdviceAnswer(List<String> lines, Set<String> kinds, String remedy) {
     return says("nothing wrong") || kinds.equals(Set.of("lost_writes"));
   }
 
-  /** Whether it says that some requests may fail. */
+  /**
+   * Whether it says that some requests may fail. The delays of the plans are too short for that.
+   */
   boolean isUncertain() {
-    return has("cut_links", "bad_links", "injected_fault", "held_messages", "split_brain");
+    return has("cut_links", "held_messages", "split_brain") || says("its disk is full|one fsync");
   }
 
   boolean deniesEverything() {

@@ -208,7 +208,8 @@ final class AdviceTrial {
     }
     String copy = "copy" + serial++;
     boolean read =
-        probe("get -r / " + copy, before.deniesRead() || before.isUncertain() ? "1s" : "5s") == 0;
+        probe("get -r / " + copy, before.deniesEverything() || before.isUncertain() ? "1s" : "5s")
+            == 0;
     // An asynchronous put causes a short lag.
     await()
         .pollInSameThread()
@@ -235,7 +236,8 @@ final class AdviceTrial {
 
   private void judgePut(String folder, String name, boolean large) throws IOException {
     boolean denied = answer.deniesWrite(folder, large);
-    boolean written = put(folder + name, large, denied || answer.isUncertain() ? "1s" : "10s");
+    boolean written =
+        put(folder + name, large, answer.deniesEverything() || answer.isUncertain() ? "1s" : "10s");
     boolean folderIsLost =
         !written && !denied && !answer.isUncertain() && probe("ls " + folder + "/", "5s") == 2;
     if (denied || !(answer.isUncertain() || folderIsLost)) {

@@ -138,7 +138,7 @@ final class CommandOutcomes {
                 () -> result.message().replaceFirst("; the last answer: no answer in time$", ""));
     String advice =
         majority
-            .or(() -> Problems.blocking(e.code(), view))
+            .or(() -> Problems.blocking(e.failure(), view))
             .map(Problem::recommendation)
             .orElse("");
     return new CommandResult(

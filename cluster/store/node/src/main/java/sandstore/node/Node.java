@@ -167,7 +167,7 @@ public final class Node implements AutoCloseable {
               runtime.fatal().run();
             },
             parts);
-    slowWriters = parts.add(new SlowNodeTracker(reporter, network.channels()::sites, clock));
+    slowWriters = new SlowNodeTracker(reporter, network.channels()::sites, clock);
     placement = PlacementPolicy.named(settings.placement());
     copies = new ClusterCopies(settings.replicas(), settings.minReplicas(), faults::copies);
     scheduler =
@@ -199,7 +199,14 @@ public final class Node implements AutoCloseable {
     parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
     EventReporter logged = new EventTextLog(publisher);
     health.checkDisk(logged);
-    parts.add(scheduler).start(() -> health.checkDisk(logged));
+    parts
+        .add(scheduler)
+        .start(
+            () -> {
+              health.checkDisk(logged);
+              faults.checkSpace(ChunkStore.RESERVED_BYTES, chunks.trashBytes());
+              slowWriters.review();
+            });
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
       parts.add(new ReplicaRegistration(settings.node(), metadata, clock)).start();

@@ -63,8 +63,8 @@ public final class FailedQuestion implements Question {
         new ArrayList<>(
             isAboutTheRequest(failure.getCode()) ? List.of() : CitedProblems.earlier(then));
     majority.ifPresent(details::remove);
-    Problems.stoppingWrites(story.view())
-        .or(() -> Problems.blocking(failure.getCode(), story.view()))
+    Problems.blocking(failure, story.view())
+        .or(() -> Problems.stoppingWrites(story.view()))
         .map(Problem::recommendation)
         .filter(advice -> !advice.isEmpty())
         .ifPresent(details::add);

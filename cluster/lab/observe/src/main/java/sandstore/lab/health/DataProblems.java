@@ -169,9 +169,13 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
     return Stream.of(isBlocked ? problem : problem.otherwise("repair will add the missing copies"));
   }
 
-  private static Stream<Problem> siteLag(ReplicationCounted count) {
-    long chunks = count.getLag().getChunks();
-    return chunks == 0
+  /**
+   * The leader does not know of a wipe until the node returns, so its lag can include lost chunks.
+   */
+  private Stream<Problem> siteLag(ReplicationCounted count) {
+    boolean wiped = view.nodes().keySet().stream().anyMatch(view::hasLostChunks);
+    long chunks = count.getLag().getChunks() - (wiped ? count.getBlocked().getNoSource() : 0);
+    return chunks <= 0
         ? Stream.empty()
         : Stream.of(
             Problem.fault(

@@ -97,26 +97,29 @@ public final class Problems {
         .filter(problem -> !WriteProblems.isPartial(problem));
   }
 
-  /** The missing majority behind a failure whose own message names only the last node asked. */
+  /**
+   * The missing majority, or the isolation of the client, behind a failure whose own message names
+   * only the last node asked.
+   */
   public static Optional<Problem> explaining(Failure.Code code, ClusterView view) {
     return switch (code) {
       case TIMEOUT, NO_LEADER, NOT_LEADER, LEADER_STEPPED_DOWN, UNREACHABLE, QUARANTINED ->
-          withoutMajority(view);
+          withoutMajority(view).or(() -> stoppingWrites(view).filter(WriteProblems::stopsReads));
       default -> Optional.empty();
     };
   }
 
   /** The problem whose remedy ends a failure to store or to read chunks, if there is one. */
-  public static Optional<Problem> blocking(Failure.Code code, ClusterView view) {
-    Set<ProblemKind> kinds =
-        switch (code) {
-          case INSUFFICIENT_REPLICAS, NO_SPACE -> Set.of(ProblemKind.NO_WRITES);
-          case DATA_LOSS -> Set.of(ProblemKind.LOST_CHUNKS, ProblemKind.UNREADABLE_CHUNKS);
-          case DISK_FAILED, UNREACHABLE, TIMEOUT ->
-              Set.of(ProblemKind.NO_WRITES, ProblemKind.UNREADABLE_CHUNKS);
-          default -> Set.of();
-        };
-    return first(view, kinds).filter(problem -> !problem.remedy().isEmpty());
+  public static Optional<Problem> blocking(Failure failure, ClusterView view) {
+    // Reads and writes of chunks fail with the same codes.
+    boolean ofRead = failure.getMessage().contains(" cannot be read");
+    return switch (failure.getCode()) {
+      case INSUFFICIENT_REPLICAS, DISK_FAILED, NO_SPACE, UNREACHABLE, TIMEOUT, DATA_LOSS ->
+          first(view, ofRead ? Set.of(ProblemKind.LOST_CHUNKS) : Set.of(ProblemKind.NO_WRITES))
+              .or(() -> first(view, Set.of(ProblemKind.UNREADABLE_CHUNKS)))
+              .filter(problem -> !problem.remedy().isEmpty());
+      default -> Optional.empty();
+    };
   }
 
   /** Whether a leader works, but has not counted the chunks since the last fault. */

@@ -18,10 +18,15 @@ import sandstore.wire.settings.TopologyKind;
 /** Finds out which folders accept no writes, although a leader works. */
 record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, FaultList faults) {
   private static final String WRITES_FAIL = "writes fail";
+  private static final String ALL_FAIL = "reads and " + WRITES_FAIL;
 
   /** Whether only some folders with a policy, or only large files, have this problem. */
   static boolean isPartial(Problem problem) {
     return problem.kind() == ProblemKind.NO_WRITES && !problem.headline().contains(WRITES_FAIL);
+  }
+
+  static boolean stopsReads(Problem problem) {
+    return problem.headline().equals(ALL_FAIL);
   }
 
   Stream<Problem> find(NodeView leader) {
@@ -62,7 +67,7 @@ record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Fau
                     node ->
                         view.connected(NodeId.CLIENT, node.id())
                             && view.connected(node.id(), leader));
-    String headline = (reads ? "" : "reads and ") + WRITES_FAIL;
+    String headline = reads ? WRITES_FAIL : ALL_FAIL;
     return new Problem(
             ProblemKind.NO_WRITES,
             headline,

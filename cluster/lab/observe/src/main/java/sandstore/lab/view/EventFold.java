@@ -77,7 +77,7 @@ public final class EventFold {
       case NODE_JUDGED -> MemberEventCases.slowNode(node, e.getNodeJudged());
       case ORDERS_OBEYED -> MemberEventCases.faultsApplied(view, node, e);
       case QUARANTINED -> MemberEventCases.quarantined(view, node, e);
-      case DISK_SPACE_CHANGED -> node.diskFull = e.getDiskSpaceChanged().getFull();
+      case DISK_SPACE_CHANGED -> StoreEventCases.diskSpace(view, node, e.getDiskSpaceChanged());
       case DISK_FAILED -> node.fsyncFailed |= e.getDiskFailed().getRefusesChunks();
       case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
       case EVENTS_LOST -> node.clearVolatileState();

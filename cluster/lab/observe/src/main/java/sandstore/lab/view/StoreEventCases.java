@@ -3,8 +3,10 @@ package sandstore.lab.view;
 import java.util.Optional;
 import java.util.OptionalLong;
 import sandstore.proto.ChunkCounts;
+import sandstore.proto.DiskSpaceChanged;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
 import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
 
@@ -30,6 +32,20 @@ final class StoreEventCases {
   static void replicaCorrupt(ViewDraft view, NodeDraft node, Event event) {
     counts(node, event.getReplicaCorrupt().getCounts());
     view.forgetCounts();
+  }
+
+  /** The view's rule for an injected limit follows the space that is really left. */
+  static void diskSpace(ViewDraft view, NodeDraft node, DiskSpaceChanged space) {
+    if (space.getInjected()) {
+      view.before()
+          .nodeFault(node.id)
+          .filter(NodeRule::getDiskFull)
+          .ifPresent(
+              rule ->
+                  view.nodeRule(rule.toBuilder().setDiskLeft(space.getFreeBytes()).build(), true));
+    } else {
+      node.diskFull = space.getFull();
+    }
   }
 
   static void counts(NodeDraft node, ChunkCounts disk) {

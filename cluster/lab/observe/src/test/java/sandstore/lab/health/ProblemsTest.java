@@ -22,6 +22,7 @@ import sandstore.proto.Applied;
 import sandstore.proto.DiskFailed;
 import sandstore.proto.DrainingSet;
 import sandstore.proto.Event;
+import sandstore.proto.Failure;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.NodeLeft;
 import sandstore.proto.NodeState;
@@ -281,5 +282,14 @@ final class ProblemsTest {
   void theManualListsEachKind() throws IOException {
     String page = Files.readString(Path.of("../../docs/health.md"));
     assertThat(ProblemKind.values()).allMatch(kind -> page.contains("`" + kind.word() + "`"));
+  }
+
+  @Test
+  void aFailedReadGetsNoRemedyForWrites() {
+    ClusterView view = withCodedFolders().exited(3).view();
+    Failure.Builder failure = Failure.newBuilder().setCode(Failure.Code.UNREACHABLE);
+    assertThat(Problems.blocking(failure.build(), view)).isPresent();
+    assertThat(Problems.blocking(failure.setMessage("/a: bytes 0..1 cannot be read").build(), view))
+        .isEmpty();
   }
 }

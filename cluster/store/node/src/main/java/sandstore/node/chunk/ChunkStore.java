@@ -452,4 +452,9 @@ public final class ChunkStore {
   public void limitWrites(int perSecond) {
     writeQueue.setLimit(perSecond);
   }
+
+  /** The bytes in the trash, which a new chunk takes if the disk has no other room. */
+  public long trashBytes() {
+    return trashFolder.bytes();
+  }
 }

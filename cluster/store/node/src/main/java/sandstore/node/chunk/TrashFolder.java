@@ -158,4 +158,8 @@ final class TrashFolder {
       reporter.report(event);
     }
   }
+
+  synchronized long bytes() {
+    return bytes;
+  }
 }

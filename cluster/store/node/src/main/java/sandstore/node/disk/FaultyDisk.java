@@ -238,4 +238,9 @@ public final class FaultyDisk extends ForwardingDisk {
       return Math.min(real, left);
     }
   }
+
+  /** The bytes that the injected limit still allows; {@link #NO_LIMIT} without one. */
+  public synchronized long leftBytes() {
+    return left;
+  }
 }

@@ -31,6 +31,7 @@ public final class ActiveFaultConfig {
   private final EventReporter reporter;
   private final List<Consumer<NodeRule>> listeners = new ArrayList<>();
   private long version = -1;
+  private long reportedLeft;
   private volatile int format;
   private volatile CopyCounts copies = CopyCounts.getDefaultInstance();
   private volatile long chosenTerm;
@@ -82,7 +83,9 @@ public final class ActiveFaultConfig {
     chosenTerm = config.getChosenTerm();
     starting = config.getStarting();
     channels.follow(AddressBook.of(config.getAddressesList()));
-    ownRule = ruleFor(config, self);
+    NodeRule rule = ruleFor(config, self);
+    reportedLeft = rule.equals(ownRule) ? reportedLeft : rule.getDiskLeft();
+    ownRule = rule;
     faultyDisk.setFault(diskFault(ownRule));
     noFsyncDisk.skipForce(ownRule.getUnsafeFsync());
     faultyDisk.repeatFailedForces(ownRule.getUnsafeFailstop() ? this::reportRepeat : null);
@@ -91,6 +94,27 @@ public final class ActiveFaultConfig {
     Event.Builder event = Event.newBuilder();
     event.getOrdersObeyedBuilder().setVersion(version);
     reporter.report(event);
+  }
+
+  /**
+   * Reports when deletions have made room for chunks on a disk with an injected limit, and when
+   * writes have used it up.
+   *
+   * @param reservedBytes the free space in which the node stores no chunk
+   * @param trashBytes count as free, unless the limit is 0
+   */
+  public synchronized void checkSpace(long reservedBytes, long trashBytes) {
+    if (!ownRule.getDiskFull() || ownRule.getDiskLeft() == 0) {
+      return;
+    }
+    long left = faultyDisk.leftBytes() + trashBytes;
+    boolean full = left <= reservedBytes;
+    if (full != (reportedLeft <= reservedBytes)) {
+      reportedLeft = left;
+      Event.Builder event = Event.newBuilder();
+      event.getDiskSpaceChangedBuilder().setInjected(true).setFull(full).setFreeBytes(left);
+      reporter.report(event);
+    }
   }
 
   /** Calls the listener with this node's rule, now and after each change. It must not block. */

@@ -1,10 +1,7 @@
 package sandstore.node.membership;
 
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyReport;
@@ -14,13 +11,12 @@ import sandstore.proto.Waited;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.clock.ClusterClock;
-import sandstore.wire.transport.PeriodicTask;
 
 /**
  * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
  * ask for plans, and each node decides from the reports that it gets. Thread-safe.
  */
-public final class SlowNodeTracker implements AutoCloseable {
+public final class SlowNodeTracker {
   /** Older samples are ignored. */
   private static final long OLDEST_MILLIS = 10_000;
 
@@ -32,7 +28,6 @@ public final class SlowNodeTracker implements AutoCloseable {
   private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
   private long judgedMillis;
-  private @Nullable ScheduledExecutorService timer;
 
   public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites, ClusterClock clock) {
     this.clock = clock;
@@ -64,18 +59,13 @@ public final class SlowNodeTracker implements AutoCloseable {
     List<SlowNodeDetector.Change> changes = detector.judge(clock.millis());
     known = detector.slow();
     changes.forEach(this::reportChange);
-    if (timer == null && !known.isEmpty()) {
-      // The verdict must also end if the clients turn to another node, and no report arrives.
-      timer = clock.newScheduler("slow-nodes");
-      var unused = PeriodicTask.withFixedDelay(timer, this::slow, 1, 1, TimeUnit.SECONDS);
-    }
     return known;
   }
 
-  @Override
-  public synchronized void close() {
-    if (timer != null) {
-      timer.shutdownNow();
+  /** Call it regularly, so that a verdict also ends if the clients now report to another node. */
+  public void review() {
+    if (!known.isEmpty()) {
+      var unused = slow();
     }
   }
 

@@ -192,6 +192,18 @@ public final class FaultPublisher {
     }
   }
 
+  /** Removes the faults of a node that has left the cluster. It does not wait for the nodes. */
+  public void forget(NodeId former) {
+    Predicate<LinkRule> own = rule -> List.of(rule.getFrom(), rule.getTo()).contains(former.name());
+    if (linkRules().stream().anyMatch(own) || feed.view().nodeFault(former).isPresent()) {
+      publish(
+          () -> {
+            setLinks(linkRules().stream().filter(own.negate()).toList());
+            nodeRules.remove(former);
+          });
+    }
+  }
+
   private void setLinks(Collection<LinkRule> wanted) {
     rules.clear();
     futureRules.clear();

@@ -128,7 +128,9 @@ public final class MembershipChanges {
       }
     }
     try {
-      return nodeRemoval.remove(node, force, report, progress);
+      Optional<String> warning = nodeRemoval.remove(node, force, report, progress);
+      faults.forget(node);
+      return warning;
     } finally {
       faults.publishLayout();
     }
