@@ -208,4 +208,22 @@ final class FollowedAdviceTest {
       await().until(() -> !text(lab, "why").contains("writes fail"));
     }
   }
+
+  @Test
+  void aWipedBackupReportsItsMissingCopiesToAPrimaryWithAShorterLog() {
+    try (TestLab lab = new TestLab(home)) {
+      lab.ok(
+          "up replicated; put --text a /a; wait nodes.all(n, n.chunks == 1 && n.files == 1) within 60s");
+      lab.ok(
+          "kill node3; wipe node3; disk node3 full; isolate node2; wait node('node2').role == 'primary' within 60s");
+      lab.ok("repeat 9 mkdir /lost$i --at node1; start node3");
+      await()
+          .until(
+              () ->
+                  lab.view().repairState().works().values().stream()
+                      .anyMatch(work -> work.problem().contains("no room")));
+      lab.ok("heal node2; wait nodes.all(n, n.lastIndex < 9) within 60s");
+      lab.ok("heal; wait node('node3').chunks == 1 within 30s");
+    }
+  }
 }

@@ -16,9 +16,10 @@ import sandstore.wire.NodeId;
  * Compares the replicas on this node's disk with the namespace, and reports differences to the
  * leader.
  *
- * <p>After a start, the node first asks the leader for its applied index, and waits until it has
- * applied as much. An older namespace would show false differences. Then it compares all chunks
- * once, and later only those that changed. Not thread-safe, except {@link #orphans}.
+ * <p>After a start, a truncation or a snapshot, the node first asks the leader for its applied
+ * index, and waits until it has applied as much. An older namespace would show false differences.
+ * Then it compares all chunks once, and later only those that changed. Not thread-safe, except
+ * {@link #orphans}.
  */
 final class ReplicaReporter {
   /** Differences are reported again after this time, in case the message was lost. */
@@ -39,7 +40,8 @@ final class ReplicaReporter {
   private ReportRequest sent = ReportRequest.getDefaultInstance();
   private volatile @Nullable NodeId sentTo;
   private long sentNanos;
-  private volatile long leaderIndex = -1; // the leader's applied index after this node's start
+  private boolean comparesAll;
+  private volatile long leaderIndex = -1; // the leader's applied index when this node last asked
   private volatile long orphans = -1;
   private volatile boolean sending;
 
@@ -64,12 +66,17 @@ final class ReplicaReporter {
   }
 
   void tick(long nowNanos) {
+    if (differences.takeAllUnknown()) {
+      comparesAll = true;
+      leaderIndex = -1; // the new primary's log can end before the old index
+    }
     NodeId leader = journal.leader();
     if (!canCompare(leader)) {
       return;
     }
     // Each step reads the namespace again: it must be as new as the differences that it judges.
-    if (differences.takeAllUnknown()) {
+    if (comparesAll) {
+      comparesAll = false;
       compareAll(journal.readLocal().namespace(), nowNanos);
     }
     if (!differences.isEmpty() || orphans != 0) {
@@ -91,7 +98,7 @@ final class ReplicaReporter {
     }
   }
 
-  /** Whether this namespace is at least as new as the leader's was after this node's start. */
+  /** Whether this namespace is at least as new as the leader's was when this node last asked. */
   private boolean canCompare(@Nullable NodeId leader) {
     if (leaderIndex < 0 && leader != null && !sending) {
       send(leader, ReportRequest.newBuilder().setNode(self.name()).setOnlyAsks(true).build());
