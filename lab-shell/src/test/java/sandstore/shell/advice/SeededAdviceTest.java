@@ -26,7 +26,10 @@ import sandstore.lab.LocalLab;
  */
 @Tag("slow")
 final class SeededAdviceTest {
-  private static final int SEEDS = 200;
+  /** The long tests have 100 seeds without signals, and 11 with them. */
+  private static final int FIRST_SEED = 201;
+
+  private static final int LAST_SEED = 311;
 
   @TempDir private Path folder;
 
@@ -77,7 +80,7 @@ final class SeededAdviceTest {
   private static IntStream seeds() {
     String chosen = System.getProperty("advice.seeds", "");
     return chosen.isEmpty()
-        ? IntStream.rangeClosed(1, SEEDS)
+        ? IntStream.rangeClosed(FIRST_SEED, LAST_SEED)
         : Splitter.on(',').splitToStream(chosen).mapToInt(Integer::parseInt);
   }
 

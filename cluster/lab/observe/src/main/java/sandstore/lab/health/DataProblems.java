@@ -73,7 +73,7 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
     if (chunks == 0) {
       return count.getTolerance().getNodes() < 0
           ? Stream.of(lost.problem("some chunks are"))
-          : onFailingDisks(count);
+          : Stream.concat(onFailingDisks(count), inQuarantine(count));
     }
     List<NodeId> holders = view.nodeIds(node -> mayReturnChunks(node, count));
     if (holders.isEmpty()) {
@@ -98,6 +98,24 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
             .causedBy(
                 faults.disabling(holders, ProblemKind.DISK_FAULT, ProblemKind.NODE_BEHIND),
                 Problem.TO_FIX));
+  }
+
+  /** A quarantined node reports no damage. Only the failures of repair point to it. */
+  private Stream<Problem> inQuarantine(ReplicationCounted count) {
+    List<NodeId> holders =
+        count.getRisks().getUnsavedList().stream()
+            .filter(node -> node.getChunks() > 0)
+            .map(node -> new NodeId(node.getNode()))
+            .toList();
+    String headline = "some chunks may be unreadable";
+    return holders.isEmpty() || count.getBlocked().getFailing() == 0
+        ? Stream.empty()
+        : Stream.of(
+            new Problem(
+                    ProblemKind.UNREADABLE_CHUNKS,
+                    headline,
+                    headline + ": they depend on a quarantined node, and repair fails to copy them")
+                .causedBy(faults.disabling(holders), Problem.TO_FIX));
   }
 
   /** The leader counts a copy on a failing disk until a scrub has tried to read it. */

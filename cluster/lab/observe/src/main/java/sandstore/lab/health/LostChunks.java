@@ -40,6 +40,8 @@ record LostChunks(UnreadableFiles files, FaultList faults) {
                   "\"get --version\" saves the intact versions; then, to give up the lost ones: "
                       + removal(group, "--older"))
               .discarding("all older versions of these files, also the intact ones");
+      case LAGGING_VERSION ->
+          problem.otherwise("this ends when the current version reaches a second site");
       default ->
           problem
               .otherwise(
@@ -51,7 +53,7 @@ record LostChunks(UnreadableFiles files, FaultList faults) {
 
   boolean sparesCurrentVersions() {
     return files.getGroupsCount() > 0
-        && files.getGroups(0).getLeft() == UnreadableFiles.Left.CURRENT_VERSION;
+        && files.getGroups(0).getLeftValue() >= UnreadableFiles.Left.CURRENT_VERSION_VALUE;
   }
 
   private static String describe(Group group) {
@@ -59,7 +61,7 @@ record LostChunks(UnreadableFiles files, FaultList faults) {
     return switch (group.getLeft()) {
       case SAFE_VERSION -> "the safe version of " + paths + " is intact";
       case OLDER_VERSION -> "an older version of " + paths + " is intact";
-      case CURRENT_VERSION -> "only older versions of " + paths + " are affected";
+      case CURRENT_VERSION, LAGGING_VERSION -> "only older versions of " + paths + " are affected";
       default -> "no version of " + paths + " is intact";
     };
   }

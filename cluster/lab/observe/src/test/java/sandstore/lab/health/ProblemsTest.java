@@ -135,6 +135,11 @@ final class ProblemsTest {
       apart.cut("node" + node, next).cut(next, "node" + node);
       isolated.cut("client", next);
     }
+    var unsaved = ReplicationCounted.newBuilder();
+    unsaved.getBlockedBuilder().setFailing(1);
+    unsaved.getRisksBuilder().addUnsavedBuilder().setNode("node3").setChunks(1);
+    stories.put(
+        "repair cannot read a quarantined node", counted(healthy().node(3, quarantine()), unsaved));
     stories.put("all links cut", apart);
     stories.put("an isolated client", isolated);
     stories.put("a code without enough nodes", withCodedFolders().exited(3));

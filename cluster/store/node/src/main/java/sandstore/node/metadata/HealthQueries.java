@@ -59,10 +59,13 @@ public record HealthQueries(Namespace namespace) {
         CheckedPath.ROOT,
         namespace.visibleRoot(),
         (path, file) -> {
+          FileVersion safe = namespace.lagging.safe(file.id());
           if (intact.test(file)) {
+            if (safe != null && !intact.test(safe)) {
+              add(groups, Left.LAGGING_VERSION, path.toString(), 0);
+            }
             return;
           }
-          FileVersion safe = namespace.lagging.safe(file.id());
           long safeVersion = safe != null && intact.test(safe) ? safe.version() : 0;
           long newest =
               older(VersionTable.key(path))
