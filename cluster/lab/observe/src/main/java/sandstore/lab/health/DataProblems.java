@@ -100,7 +100,7 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
                 Problem.TO_FIX));
   }
 
-  /** A quarantined node reports no damage. Only the failures of repair point to it. */
+  /** A quarantined node reports no damage to the leader, so only a copy proves a chunk intact. */
   private Stream<Problem> inQuarantine(ReplicationCounted count) {
     List<NodeId> holders =
         count.getRisks().getUnsavedList().stream()
@@ -108,13 +108,14 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
             .map(node -> new NodeId(node.getNode()))
             .toList();
     String headline = "some chunks may be unreadable";
-    return holders.isEmpty() || count.getBlocked().getFailing() == 0
+    return holders.isEmpty()
+            || count.getBlocked().getFailing() + count.getBlocked().getNoTarget() == 0
         ? Stream.empty()
         : Stream.of(
             new Problem(
                     ProblemKind.UNREADABLE_CHUNKS,
                     headline,
-                    headline + ": they depend on a quarantined node, and repair fails to copy them")
+                    headline + ": they depend on a quarantined node, and repair cannot copy them")
                 .causedBy(faults.disabling(holders), Problem.TO_FIX));
   }
 

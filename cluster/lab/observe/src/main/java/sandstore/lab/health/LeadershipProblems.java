@@ -97,7 +97,8 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
                         + " stops: its log is damaged, and no backup is in sync")
                 .advise(
                     "to copy the files to a local folder, and then give up this log",
-                    List.of("get -r / saved", restart));
+                    List.of("get -r / saved", restart))
+                .discarding("each write that only the log of " + primary.id() + " has");
     return problem.on(List.of(primary.id()));
   }
 
