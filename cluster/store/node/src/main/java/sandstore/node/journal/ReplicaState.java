@@ -251,7 +251,7 @@ final class ReplicaState implements Closeable {
   /** Starts a new view with this node as its primary. */
   void lead(FailoverPolicy.Decision decision) throws IOException {
     long newView = viewFile.nextFor(self(), highestSeen);
-    enter(new InSyncReplicas(newView, 1, decision.inSync()));
+    enter(new InSyncReplicas(newView, 1, decision.inSync().stream().filter(this::alive).toList()));
     highestSeen = newView;
     primary = self();
     inSync(true);

@@ -38,6 +38,7 @@ final class FailureDetector {
   private final long deadMillis;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
   private long countsFromMillis = Long.MIN_VALUE;
+  private long lastTickMillis = Long.MAX_VALUE;
 
   FailureDetector(Collection<NodeId> others, long suspectMillis, long deadMillis) {
     this.suspectMillis = suspectMillis;
@@ -54,7 +55,9 @@ final class FailureDetector {
     }
   }
 
-  /** Silence before this time does not count, because the cluster was starting. */
+  /**
+   * Silence before this time does not count, because the cluster was starting or this node paused.
+   */
   void ignoreSilenceBefore(long millis) {
     countsFromMillis = millis;
   }
@@ -74,6 +77,18 @@ final class FailureDetector {
     }
     peer.heardMillis = nowMillis;
     return become(from, peer, Health.ALIVE, 0);
+  }
+
+  /**
+   * Like {@link #tick}, but a longer gap since the last call means that this node did not run, and
+   * could hear nothing. Otherwise a resumed backup would take over from a healthy primary.
+   */
+  List<Change> tickUnlessPaused(long nowMillis, long maxGapMillis) {
+    if (nowMillis - maxGapMillis > lastTickMillis) {
+      ignoreSilenceBefore(nowMillis);
+    }
+    lastTickMillis = nowMillis;
+    return tick(nowMillis);
   }
 
   List<Change> tick(long nowMillis) {

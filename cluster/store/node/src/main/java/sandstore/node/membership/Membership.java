@@ -212,7 +212,10 @@ public final class Membership implements AutoCloseable {
     adopt(report, now);
     // Before heartbeats begin, silence means nothing. So the first ones get time for their replies.
     if (!starting && (mutual || ++rounds >= BEATS_PER_TIMEOUT)) {
-      reportChanges(detector -> detector.tick(now()), "");
+      reportChanges(
+          detector ->
+              mutual ? detector.tickUnlessPaused(now(), 2 * intervalMillis) : detector.tick(now()),
+          "");
     }
   }
 

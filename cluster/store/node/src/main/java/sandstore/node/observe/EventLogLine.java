@@ -13,6 +13,8 @@ final class EventLogLine {
   /** Empty for other kinds of events. */
   static String of(Event.Builder e) {
     return switch (e.getKindCase()) {
+      case IN_SYNC_CHANGED ->
+          "the in-sync replicas are " + e.getInSyncChanged().getReplicas().getInSyncList();
       case TERM_ADVANCED -> "term " + e.getTermAdvanced().getTerm() + " begins";
       case VOTE_CAST ->
           "votes for " + e.getVoteCast().getCandidate() + " in term " + e.getVoteCast().getTerm();

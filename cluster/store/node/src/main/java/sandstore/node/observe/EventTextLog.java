@@ -48,7 +48,11 @@ public final class EventTextLog implements EventReporter {
     static Subject of(Event.KindCase kind) {
       return switch (kind) {
         case ELECTION_TIMER_RESET -> CALLS;
-        case SNAPSHOT_SAVED, SNAPSHOT_INSTALLED, CONFIGURATION_CHANGED, ENTRIES_TRUNCATED ->
+        case SNAPSHOT_SAVED,
+            SNAPSHOT_INSTALLED,
+            CONFIGURATION_CHANGED,
+            IN_SYNC_CHANGED,
+            ENTRIES_TRUNCATED ->
             ELECTIONS;
         case REPLICA_CORRUPT, SNAPSHOT_DAMAGED, REPLICA_REPAIRED -> REPAIR;
         case SESSION_OPENED, SESSION_EXPIRED, REPLICATION_COUNTED -> SESSIONS;

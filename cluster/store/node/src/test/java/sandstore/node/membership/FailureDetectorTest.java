@@ -16,6 +16,17 @@ class FailureDetectorTest {
   private final StringBuilder trace = new StringBuilder();
 
   @Test
+  void aPauseOfThisNodeIsNoSilenceOfItsPeers() {
+    heard(ONE, 100);
+    assertThat(detector.tickUnlessPaused(300, 600)).isEmpty();
+    assertThat(detector.tickUnlessPaused(12_000, 600)).isEmpty();
+    assertThat(detector.tickUnlessPaused(12_500, 600)).isEmpty();
+    assertThat(detector.tickUnlessPaused(13_000, 600))
+        .extracting(FailureDetector.Change::peer)
+        .containsExactly(ONE);
+  }
+
+  @Test
   void silenceBeforeTheFirstHeartbeatsDoesNotCount() {
     detector.begin(0);
     heard(ONE, 100);
