@@ -75,7 +75,7 @@ final class FailoverSearchTest {
   @Test
   void theSearchFindsTheLossOfRelease11() {
     assertThatThrownBy(() -> search(new FailoverModel(2, FailoverSearchTest::releasedRule), 8))
-        .hasMessageContaining("the primary has each write that any disk has");
+        .hasMessageContaining("a write that every node had is never discarded");
   }
 
   static FailoverModel model(int nodes) {
