@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
@@ -25,9 +24,6 @@ import sandstore.wire.transport.DaemonThreads;
 final class EmbeddedNode extends Process {
   private static final int SIGKILL_STATUS = 128 + 9;
   private static final int SIGTERM_STATUS = 128 + 15;
-
-  /** SIGKILL also ends a process whose shutdown hangs, as that of JRaft can. */
-  private static final long MAX_CLOSE_SECONDS = 60;
 
   /** Above the largest id of any system, so that no signal can reach a real process. */
   private static final AtomicLong LAST_PID = new AtomicLong(100_000_000);
@@ -92,7 +88,6 @@ final class EmbeddedNode extends Process {
   @Override
   public Process destroyForcibly() {
     halt(SIGKILL_STATUS);
-    var unused = exit.completeOnTimeout(SIGKILL_STATUS, MAX_CLOSE_SECONDS, TimeUnit.SECONDS);
     return this;
   }
 

@@ -1,8 +1,10 @@
 package sandstore.node.raft;
 
+import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.JournalEvents;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
+import sandstore.wire.NodeId;
 import sandstore.wire.clock.RealTime;
 
 /**
@@ -55,6 +57,16 @@ final class LogProgressReporter {
       applied = newApplied;
       namespace = newNamespace;
     }
+  }
+
+  /**
+   * Describes a waiting read by the last known indexes. JRaft's getters throw during its shutdown,
+   * and an exception in the callback of a read blocks that shutdown for ever.
+   *
+   * @param confirmed the highest index that another leader has confirmed for a read
+   */
+  synchronized ReadProgress ofRead(NodeId self, @Nullable NodeId leader, long confirmed) {
+    return new ReadProgress(self, leader, self.equals(leader) ? committed : confirmed, applied);
   }
 
   /** Reports the indexes now, if they have changed. */

@@ -286,13 +286,8 @@ public final class RaftJournal implements Journal {
             context.clock(),
             answer -> node.readIndex(NO_CONTEXT, answer),
             () ->
-                new ReadProgress(
-                    settings.node(),
-                    leader(),
-                    node.isLeader()
-                        ? node.getLastCommittedIndex()
-                        : connections.listener().confirmedReadIndex(),
-                    node.getLastAppliedLogIndex()),
+                progress.ofRead(
+                    settings.node(), leader(), connections.listener().confirmedReadIndex()),
             EventLoops.SHARED, // it gets the reads and the replies, so no other thread must wake
             EventLoops.SHARED,
             2L * connections.timeoutMillis(),

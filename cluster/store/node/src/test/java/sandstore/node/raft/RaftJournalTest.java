@@ -113,6 +113,27 @@ class RaftJournalTest {
   }
 
   @Test
+  void aReadThatMeetsTheShutdownFailsAndLetsTheNodeStop() throws IOException {
+    start(1);
+    group.member(1).journal.elect();
+    Group.Member leader = group.awaitLeader();
+    Node node =
+        NodeManager.getInstance().getAllNodes().stream()
+            .filter(Node::isLeader)
+            .collect(MoreCollectors.onlyElement());
+    CompletableFuture<Reading> read;
+    NodeLocks.writeLock(node).lock();
+    try {
+      read = leader.journal.readLinearizable();
+      node.shutdown();
+    } finally {
+      NodeLocks.writeLock(node).unlock();
+    }
+    await().until(read::isCompletedExceptionally);
+    group.stop(leader.id);
+  }
+
+  @Test
   void whoDoesNotLeadRefusesDefinitely() throws IOException {
     start(3);
     assertThatThrownBy(() -> Group.openSession(group.member(1)))
