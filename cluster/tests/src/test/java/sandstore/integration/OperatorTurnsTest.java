@@ -57,10 +57,18 @@ final class OperatorTurnsTest {
   void hopelessTransfersAndCancelledChangesStopNoWrites() {
     try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1");
-      for (String fault : List.of("isolate node3", "cut node1 -> node3", "kill node3")) {
+      for (String fault :
+          List.of(
+              "isolate node3",
+              "cut node1 -> node3",
+              "slow node1 -> node3 10s",
+              "disk node3 slow 10s",
+              "kill node3")) {
         lab.ok(fault);
-        assertThat(lab.run("transfer node3").message()).as(fault).containsPattern("is (cut|dead)");
-        lab.ok("put --text a /a; undo");
+        assertThat(lab.run("transfer node3").message())
+            .as(fault)
+            .containsPattern("is (cut|dead|slower)");
+        lab.ok(fault.contains("slow") ? "undo; put --text a /a" : "put --text a /a; undo");
       }
 
       long last = lab.awaitQuiet().leader().orElseThrow().lastIndex();

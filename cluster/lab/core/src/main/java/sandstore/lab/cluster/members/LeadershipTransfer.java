@@ -7,6 +7,7 @@ import java.util.Optional;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Failure;
+import sandstore.proto.LinkRule;
 import sandstore.proto.TransferRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -53,7 +54,11 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
     }
     if (!leads(view())) {
       requirePossible();
-      throw failure(Failure.Code.TIMEOUT, "it may be unreachable, or lack entries");
+      throw failure(
+          Failure.Code.TIMEOUT,
+          view().heldMessages().held().isEmpty()
+              ? "it may be unreachable, or lack entries"
+              : "messages are held, and their delivery may still start its election");
     }
   }
 
@@ -62,9 +67,9 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
     boolean ready =
         steps.await(
             view ->
-                obstacle(view, to).isPresent()
+                obstacle(view).isPresent()
                     || (view.hasNode(to, node -> node.alive() && node.lastIndex() >= committed)
-                        && !isCutFromLeader(view, to)),
+                        && !isCutFromLeader(view)),
             CATCH_UP_TIMEOUT);
     requirePossible();
     if (!ready) {
@@ -73,20 +78,27 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
   }
 
   private void requirePossible() {
-    Optional<String> obstacle = obstacle(view(), to);
+    Optional<String> obstacle = obstacle(view());
     if (obstacle.isPresent()) {
       throw failure(Failure.Code.NO_LEADER, obstacle.get());
     }
   }
 
-  /** The known fault or role that keeps a node from winning the election. Pure. */
-  static Optional<String> obstacle(ClusterView view, NodeId to) {
+  /** The known fault or role that keeps a node from winning the election. */
+  Optional<String> obstacle(ClusterView view) {
     List<NodeCondition> conditions = whyNoVote(view, to);
     if (!conditions.isEmpty()) {
       return Optional.of(conditions.get(0).describe(List.of(to)));
     }
-    if (isCutFromLeader(view, to) && view.abilities(to).has(NodeCondition.CUT_OFF)) {
+    if (isCutFromLeader(view) && view.abilities(to).has(NodeCondition.CUT_OFF)) {
       return Optional.of("the link from the leader to it is cut");
+    }
+    long limit = steps.stateFile().spec().electionTimeout().toMillis();
+    if (linkFromLeader(view).getDelayMillis() >= limit) {
+      return Optional.of("the link from the leader to it is slower than the election timeout");
+    }
+    if (view.nodeFault(to).filter(fault -> fault.getDiskSlowMillis() >= limit).isPresent()) {
+      return Optional.of("its disk is slower than the election timeout");
     }
     long votes =
         view.voters().stream()
@@ -106,11 +118,15 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
         : abilities.whyNot(NodeAbility.VOTE);
   }
 
-  private static boolean isCutFromLeader(ClusterView view, NodeId to) {
+  private boolean isCutFromLeader(ClusterView view) {
+    LinkRule link = linkFromLeader(view);
+    return link.getCut() || link.getLoss() >= 1;
+  }
+
+  private LinkRule linkFromLeader(ClusterView view) {
     return view.leader()
         .flatMap(leader -> view.rule(leader.id(), to))
-        .filter(rule -> rule.getCut() || rule.getLoss() >= 1)
-        .isPresent();
+        .orElse(LinkRule.getDefaultInstance());
   }
 
   private DefiniteFailure failure(Failure.Code code, String why) {

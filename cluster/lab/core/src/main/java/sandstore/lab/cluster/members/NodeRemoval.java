@@ -182,7 +182,7 @@ record NodeRemoval(
     ClusterView view = feed.view();
     return view.running().stream()
         .filter(n -> !n.id().equals(leaving) && view.abilities(n.id()).votes())
-        .filter(n -> LeadershipTransfer.obstacle(view, n.id()).isEmpty())
+        .filter(n -> new LeadershipTransfer(steps, n.id()).obstacle(view).isEmpty())
         .max(Comparator.comparingLong(NodeView::lastIndex))
         .map(NodeView::id)
         .orElseThrow(() -> new UsageException("no other voter can lead after " + leaving));
