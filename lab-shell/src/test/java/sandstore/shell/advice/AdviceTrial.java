@@ -246,6 +246,9 @@ final class AdviceTrial {
   }
 
   private void requireCleanScreens() {
+    if (lab.view().running().stream().anyMatch(node -> node.corruptChunks() > 0)) {
+      terminal.require("gc now"); // a damaged orphan is no problem, but the screens count it
+    }
     for (String command : SCREENS) {
       String screen =
           Style.strip(String.join("\n", terminal.look(command).text()))

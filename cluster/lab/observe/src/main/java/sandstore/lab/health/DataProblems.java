@@ -204,9 +204,14 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
                 .otherwise("\"sites\" shows the lag"));
   }
 
+  /** If no file lacks a copy, the damage of a node with orphans belongs to no file. */
   private Stream<Problem> damagedCopies() {
+    boolean complete =
+        view.repairState().health().recent().filter(c -> c.getUnderReplicated() == 0).isPresent();
     List<NodeView> damaged =
-        view.running().stream().filter(node -> node.corruptChunks() > 0).toList();
+        view.running().stream()
+            .filter(node -> node.corruptChunks() > (complete ? orphansOn(node) : 0))
+            .toList();
     if (damaged.isEmpty()) {
       return Stream.empty();
     }
@@ -221,6 +226,10 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
         Problem.fault(ProblemKind.DAMAGED_COPIES, headline, "reads need another copy")
             .on(nodes)
             .otherwise("repair replaces a damaged copy if an intact one is left"));
+  }
+
+  private long orphansOn(NodeView node) {
+    return view.repairState().orphans().getOrDefault(node.id(), 0L);
   }
 
   private static String chunksAre(long chunks) {

@@ -284,6 +284,20 @@ final class ProblemsTest {
   }
 
   @Test
+  void aDamagedOrphanIsNoProblem() {
+    Event.Builder damage = Event.newBuilder();
+    damage.getReplicaCorruptBuilder().getCountsBuilder().setCorrupt(1);
+    Trace trace = counted(healthy().node(2, damage), ReplicationCounted.newBuilder());
+    assertThat(Problems.of(trace.view()))
+        .extracting(Problem::kind)
+        .containsExactly(ProblemKind.DAMAGED_COPIES);
+
+    Event.Builder orphans = Event.newBuilder();
+    orphans.getOrphansCountedBuilder().setChunks(1);
+    assertThat(Problems.of(trace.node(2, orphans).view())).isEmpty();
+  }
+
+  @Test
   void theManualListsEachKind() throws IOException {
     String page = Files.readString(Path.of("../../docs/health.md"));
     assertThat(ProblemKind.values()).allMatch(kind -> page.contains("`" + kind.word() + "`"));
