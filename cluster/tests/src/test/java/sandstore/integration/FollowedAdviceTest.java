@@ -189,6 +189,7 @@ final class FollowedAdviceTest {
       lab.ok(
           "wait node('node2').chunks == 1 && underReplicated == 0 within 60s; get /a copy --from node2");
       assertThat(lab.path("copy")).hasContent("kept");
+      assertThat(text(lab, "status")).as("the restart has ended the fault").doesNotContain("fsync");
     }
   }
 

@@ -143,7 +143,7 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
   private boolean hasBadDisk(List<NodeId> nodes) {
     return nodes.stream()
         .flatMap(node -> view.nodeFault(node).stream())
-        .anyMatch(rule -> rule.getDiskFails() || rule.getDiskFull() || rule.getFsyncError() != 0);
+        .anyMatch(rule -> rule.getDiskFails() || rule.getDiskFull());
   }
 
   private static List<String> afterHeal(boolean heal, String... commands) {

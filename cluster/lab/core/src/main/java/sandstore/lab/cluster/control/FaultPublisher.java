@@ -147,12 +147,25 @@ public final class FaultPublisher {
    */
   public synchronized long register(Address address, FaultServiceStub node, long startVersion) {
     NodeId id = new NodeId(address.getNode());
-    if (!address.equals(addresses.put(id, address))) {
+    boolean moved = !address.equals(addresses.put(id, address));
+    if (endFsyncFault(id) || moved) {
       nextVersion();
     }
     senders.put(id, new Sender(node, startVersion));
     deliver();
     return config.getVersion();
+  }
+
+  /** A new process does not repeat the failure of an fsync. Returns whether one was set. */
+  private boolean endFsyncFault(NodeId node) {
+    NodeRule rule = nodeRules.get(node);
+    if (rule == null || rule.getFsyncError() == 0) {
+      return false;
+    }
+    Map<NodeId, NodeRule> rest = new TreeMap<>(nodeRules);
+    rest.put(node, rule.toBuilder().clearFsyncError().build());
+    reportChange(() -> setNodes(rest.values()));
+    return true;
   }
 
   /** Removes the address of an exited node, because another process may get its port. */
