@@ -27,9 +27,9 @@ import sandstore.lab.LocalLab;
 @Tag("slow")
 final class SeededAdviceTest {
   /** The long tests have 100 seeds without signals, and 11 with them. */
-  private static final int FIRST_SEED = 201;
+  private static final int FIRST_SEED = 601;
 
-  private static final int LAST_SEED = 311;
+  private static final int LAST_SEED = 711;
 
   @TempDir private Path folder;
 
