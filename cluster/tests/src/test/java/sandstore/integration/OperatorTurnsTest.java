@@ -35,7 +35,12 @@ final class OperatorTurnsTest {
                     first.equals("drain")
                         ? Stream.empty()
                         : Stream.of(
-                            "copies 3", "transfer node2", "drain node2", "member remove node2"))
+                            "copies 3",
+                            "policy / --copies 3",
+                            "policy / --code 2+1",
+                            "transfer node2",
+                            "drain node2",
+                            "member remove node2"))
                 .map(line -> start(lab, line))
                 .toList();
         lab.ok("clock run; wait job " + allowed.number());

@@ -109,9 +109,14 @@ public final class CommandContext {
     }
   }
 
-  /** The turn, if this command has taken it. */
-  Optional<OperatorTurn> turn() {
-    return turn;
+  /** Gives up the turn, if this command has it; see {@link OperatorTurn#release}. */
+  public void endTurn(boolean unknownOutcome) {
+    turn.ifPresent(held -> held.release(unknownOutcome));
+    turn = Optional.empty();
+  }
+
+  boolean hasTurn() {
+    return turn.isPresent();
   }
 
   /** The clock of the cluster; real time if none is up. */

@@ -280,12 +280,11 @@ final class LineRunner {
     } catch (ParameterException e) {
       failure = outcomes.misuse(parser, clarify(statement, e));
     } catch (InterruptedException e) {
-      failure = outcomes.interrupted(context.turn().isPresent());
+      failure = outcomes.interrupted(context.hasTurn());
     } catch (IOException | RuntimeException | Error e) {
       failure = outcomes.of(e);
     } finally {
-      boolean unknown = failure.status() >= 3;
-      context.turn().ifPresent(turn -> turn.release(unknown));
+      context.endTurn(failure.status() >= 3);
     }
     return changes.addTo(withOtherMeanings(statement, failure));
   }

@@ -126,6 +126,9 @@ public final class PolicyCommand implements LabCommand {
     Cluster cluster = context.cluster();
     StoreClient client = cluster.client();
     String path = RemoteFiles.path(context.remote(remote));
+    if (storage.namesRedundancy()) {
+      context.takeTurn();
+    }
     Policy changes = changes(cluster);
     StatResponse folder = client.stat(path, options.call(context));
     if (!folder.getInfo().getFolder()) {
@@ -157,6 +160,7 @@ public final class PolicyCommand implements LabCommand {
       client.policies().set(path, changes, options.call(context));
       context.changed("set the policy of", path);
     }
+    context.endTurn(false); // a conversion can take hours
     if (convert) {
       new Conversion(context, options).run(path);
     }

@@ -48,6 +48,11 @@ public final class StorageOptions {
       description = "64KiB to 64MiB")
   private @Nullable Long chunkSize;
 
+  /** Whether the options name a number of copies or a code, which need enough nodes. */
+  public boolean namesRedundancy() {
+    return copies != null || code != null;
+  }
+
   /**
    * The fields that the options name.
    *
