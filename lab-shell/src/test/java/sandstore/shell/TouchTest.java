@@ -124,7 +124,7 @@ final class TouchTest {
     hand.act("t time out", "elect node2");
     hand.screen.sees("★ node2");
     hand.screen.sees("node3 is cut off");
-    hand.screen.sees("≠ configuration");
+    hand.screen.sees("≠ mkdir /dir1"); // its rival can be any entry of the new leader
     hand.act("a heal all", "heal");
     await()
         .untilAsserted(

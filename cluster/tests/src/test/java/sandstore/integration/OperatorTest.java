@@ -28,7 +28,8 @@ final class OperatorTest {
       assertThat(refused.status()).isEqualTo(2);
       assertThat(refused.message())
           .contains("make 1 chunk unreadable", "2 other copies are damaged");
-      lab.ok("wait underReplicated == 1 within 60s; drain node3");
+      // The damaged copies free a few bytes, so either disk may count as full or not.
+      lab.ok("wait underReplicated == 1 within 60s; drain node3 --force");
       assertThat(
               lab.cluster()
                   .await(

@@ -64,7 +64,7 @@ final class PageTouchTest {
     browser.awaitText(".ring", "2 of 3, quorum", "1 of 3, no quorum");
     act(browser, "#node3", "mkdir /dir1", "in 1 of 3 logs");
     act(browser, "#node2", "elect node2", "node3 is cut off");
-    browser.awaitText("#logs", "≠ configuration", "mkdir /dir1");
+    browser.awaitText("#logs", "≠ mkdir /dir1");
     browser.click("Heal all");
     browser.awaitText("#logs", "≠ mkdir /dir1✖t2");
     browser.find("#logs tr + tr button").sendKeys(Keys.ENTER);
