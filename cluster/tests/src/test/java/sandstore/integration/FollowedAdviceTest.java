@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -225,6 +228,35 @@ final class FollowedAdviceTest {
                       .anyMatch(work -> work.problem().contains("no room")));
       lab.ok("heal node2; wait nodes.all(n, n.lastIndex < 9) within 60s");
       lab.ok("heal; wait node('node3').chunks == 1 within 30s");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"down; up", "start node2,node3"})
+  void theCopiesOfAWipedNodeCountOnlyWhenItHasThemAgain(String restart) {
+    try (TestLab lab = new TestLab(home)) {
+      lab.ok("up replicated; put --text a /a; wait underReplicated == 0 within 60s");
+      lab.ok("kill node2,node3; wipe node2,node3; " + restart);
+      lab.ok("wait underReplicated == 0 within 60s");
+      assertThat(List.of(chunkFiles("node2"), chunkFiles("node3"))).allMatch(f -> f.size() == 1);
+    }
+  }
+
+  @Test
+  void aCopyThatWasDeletedWhileItsNodeWasDownDoesNotCount() throws IOException {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.ok("up raft; put --text a /a; wait nodes.all(n, n.chunks == 1) within 60s; kill node3");
+      Files.delete(chunkFiles("node3").get(0));
+      lab.ok("start node3; wait underReplicated == 0 within 60s");
+      assertThat(chunkFiles("node3")).hasSize(1);
+    }
+  }
+
+  private List<Path> chunkFiles(String node) {
+    try (Stream<Path> files = Files.list(home.resolve("home").resolve(node).resolve("chunks"))) {
+      return files.filter(Files::isRegularFile).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

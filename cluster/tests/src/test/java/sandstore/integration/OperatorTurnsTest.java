@@ -91,4 +91,14 @@ final class OperatorTurnsTest {
     assertThat(job.source()).isEqualTo(line);
     return job;
   }
+
+  @Test
+  void aTransferWithHeldMessagesSaysThatItsElectionMayStillStart() {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; hold TimeoutNow");
+      CommandResult result = lab.run("transfer node2");
+      assertThat(result.status()).isEqualTo(1);
+      assertThat(result.message()).contains("their delivery may still start its election");
+    }
+  }
 }

@@ -54,6 +54,7 @@ final class LabEventCases {
     // The incarnation can also fall: a wiped node counts from 1, and an old folder can be restored.
     if (another || older || spawned.getIncarnation() > node.incarnation) {
       node.restart(spawned.getIncarnation());
+      view.repair = view.repair.withoutOrphans(node.id);
     }
     if (!spawned.getWaits().isEmpty()) {
       view.topology = TopologyKind.RAFT.toString(); // an empty node reports no state

@@ -189,6 +189,12 @@ public record RepairState(
         works, orphans.plus(on, chunks), draining, drained, drainingIndex, awaited, health);
   }
 
+  /** Makes the number unknown, until the node counts again. */
+  RepairState withoutOrphans(NodeId on) {
+    return new RepairState(
+        works, orphans.minus(on), draining, drained, drainingIndex, awaited, health);
+  }
+
   /** Forgets a node that left the cluster. */
   RepairState without(NodeId node) {
     return new RepairState(

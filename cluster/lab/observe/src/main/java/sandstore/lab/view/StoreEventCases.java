@@ -83,30 +83,47 @@ final class StoreEventCases {
       view.sites = view.sites.with(count.getLag());
     }
     if (!isLeader(view, node) || !allReachable(view, node.id, count)) {
-
       return;
     }
+    boolean awaitsReports = awaitsReports(view.before(), count);
     if (count.getAppliedIndex() >= view.namespaceIndex) {
-      setCounts(view, node, count);
+      setCounts(view, node, count, awaitsReports);
     }
-    view.repair = view.repair.withHealth(view.repair.health().withRecent(Optional.of(count)));
+    Optional<ReplicationCounted> recent =
+        Optional.of(count).filter(c -> !awaitsReports || c.getUnderReplicated() > 0);
+    view.repair = view.repair.withHealth(view.repair.health().withRecent(recent));
   }
 
-  private static void setCounts(ViewDraft view, NodeDraft node, ReplicationCounted count) {
+  private static void setCounts(
+      ViewDraft view, NodeDraft node, ReplicationCounted count, boolean awaitsReports) {
     view.namespaceIndex = count.getAppliedIndex();
     view.files = OptionalLong.of(count.getFiles());
     view.chunks = OptionalLong.of(count.getChunks());
     view.underReplicated =
-        missesReturnedZone(view.before(), node.id, count)
+        count.getUnderReplicated() == 0
+                && (awaitsReports || missesReturnedZone(view.before(), node.id, count))
             ? OptionalLong.empty()
             : OptionalLong.of(count.getUnderReplicated());
     view.repair =
         view.repair.withHealth(
             RepairState.ChunkHealth.of(
-                count.hasTolerance() ? count.getTolerance() : null,
+                count.hasTolerance() && !awaitsReports ? count.getTolerance() : null,
                 count.getBlocked(),
                 count.getRisks(),
                 count.getCopies()));
+  }
+
+  /**
+   * Whether the count may include copies that a node lost while it was down. The leader does not
+   * notice a quick restart at once, but the view does: a new process counts its orphans only when
+   * it has compared its disk with the namespace.
+   */
+  private static boolean awaitsReports(ClusterView view, ReplicationCounted count) {
+    return count.getChunks() > 0
+        && (count.getAwaitsReports()
+            || view.nodeIds(NodeView::alive).stream()
+                .filter(node -> count.getBelievedAliveList().contains(node.name()))
+                .anyMatch(node -> !view.repairState().orphans().containsKey(node)));
   }
 
   /**
@@ -116,7 +133,6 @@ final class StoreEventCases {
   private static boolean missesReturnedZone(
       ClusterView view, NodeId leader, ReplicationCounted count) {
     return count.hasTolerance()
-        && count.getUnderReplicated() == 0
         && view.hasSharedZones()
         && view.nodeIds(n -> n.alive() || n.process() == NodeView.Process.STARTING).stream()
             .anyMatch(

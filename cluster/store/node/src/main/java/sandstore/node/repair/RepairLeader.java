@@ -2,8 +2,10 @@
 package sandstore.node.repair;
 
 import com.google.common.collect.SetMultimap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,7 +54,7 @@ final class RepairLeader {
 
   private static final long DEFAULT_GRACE_MILLIS = 10_000;
 
-  /** After this time, each live node has repeated its report, if it had any. */
+  /** Within this time, a live node repeats its report or its question, if it has any. */
   private static final long ALL_REPORTED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**
@@ -76,6 +78,7 @@ final class RepairLeader {
   private final DrainProgress drainProgress;
   private final NodeAbsences absences = new NodeAbsences();
   private final Set<NodeId> reporters = new HashSet<>();
+  private final Map<NodeId, Long> askedNanos = new HashMap<>();
   private OptionalLong leadsSinceNanos = OptionalLong.empty();
 
   /**
@@ -134,14 +137,16 @@ final class RepairLeader {
   }
 
   /**
-   * A new leader knows no damaged replica. It must promise nothing until the nodes have reported.
+   * A new leader knows no damaged replica, and a node that has just started may have lost any. The
+   * leader must promise nothing until the nodes have reported.
    */
   private boolean hasAllReports(NodeAvailability cluster, long nowNanos) {
-    leadsSinceNanos = OptionalLong.of(leadsSinceNanos.orElse(nowNanos));
-    return nowNanos - leadsSinceNanos.getAsLong() >= ALL_REPORTED_NANOS
-        || cluster.nodes().keySet().stream()
-            .filter(node -> cluster.abilities(node).countsAsCopy())
-            .allMatch(reporters::contains);
+    long leadsSince = leadsSinceNanos.orElse(nowNanos);
+    leadsSinceNanos = OptionalLong.of(leadsSince);
+    return cluster.nodes().keySet().stream()
+        .filter(node -> cluster.abilities(node).countsAsCopy() && !reporters.contains(node))
+        .allMatch(
+            node -> nowNanos - askedNanos.getOrDefault(node, leadsSince) >= ALL_REPORTED_NANOS);
   }
 
   /** Forgets everything, because another node leads. */
@@ -152,6 +157,7 @@ final class RepairLeader {
     gracePeriod.clear();
     drainProgress.clear();
     reporters.clear();
+    askedNanos.clear();
     leadsSinceNanos = OptionalLong.empty();
   }
 
@@ -211,6 +217,8 @@ final class RepairLeader {
     report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
     if (report.getOnlyAsks()) {
       reported.forgetReadErrors(node);
+      reporters.remove(node);
+      askedNanos.put(node, inputs.nanoTime().getAsLong());
     } else {
       reporters.add(node);
     }

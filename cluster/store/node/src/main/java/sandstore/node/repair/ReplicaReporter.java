@@ -18,8 +18,9 @@ import sandstore.wire.NodeId;
  *
  * <p>After a start, a truncation or a snapshot, the node first asks the leader for its applied
  * index, and waits until it has applied as much. An older namespace would show false differences.
- * Then it compares all chunks once, and later only those that changed. Not thread-safe, except
- * {@link #orphans}.
+ * Meanwhile it repeats the question, so that the leader knows that a report is missing. Then it
+ * compares all chunks once, and later only those that changed. Not thread-safe, except {@link
+ * #orphans}.
  */
 final class ReplicaReporter {
   /** Differences are reported again after this time, in case the message was lost. */
@@ -69,9 +70,11 @@ final class ReplicaReporter {
     if (differences.takeAllUnknown()) {
       comparesAll = true;
       leaderIndex = -1; // the new primary's log can end before the old index
+      sentTo = null;
     }
     NodeId leader = journal.leader();
-    if (!canCompare(leader)) {
+    if (leaderIndex < 0 || journal.readLocal().appliedIndex() < leaderIndex) {
+      send(leader, ReportRequest.newBuilder().setNode(self.name()).setOnlyAsks(true), nowNanos);
       return;
     }
     // Each step reads the namespace again: it must be as new as the differences that it judges.
@@ -83,27 +86,9 @@ final class ReplicaReporter {
       differences.sweep(journal.readLocal().namespace(), nowNanos);
       countOrphans();
     }
-    ReportRequest.Builder builder = ReportRequest.newBuilder().setNode(self.name());
-    differences.addTo(builder, MAX_IDS);
-    ReportRequest report = builder.build();
-    boolean changed = !report.equals(sent) || !Objects.equals(leader, sentTo);
-    boolean repeat =
-        report.getFaultyCount() + report.getUnlistedCount() > 0
-            && nowNanos - sentNanos >= REPEAT_NANOS;
-    if (leader != null && !sending && (changed || repeat)) {
-      sent = report;
-      sentTo = leader;
-      sentNanos = nowNanos;
-      send(leader, report);
-    }
-  }
-
-  /** Whether this namespace is at least as new as the leader's was when this node last asked. */
-  private boolean canCompare(@Nullable NodeId leader) {
-    if (leaderIndex < 0 && leader != null && !sending) {
-      send(leader, ReportRequest.newBuilder().setNode(self.name()).setOnlyAsks(true).build());
-    }
-    return leaderIndex >= 0 && journal.readLocal().appliedIndex() >= leaderIndex;
+    ReportRequest.Builder report = ReportRequest.newBuilder().setNode(self.name());
+    differences.addTo(report, MAX_IDS);
+    send(leader, report, nowNanos);
   }
 
   private void compareAll(Namespace namespace, long nowNanos) {
@@ -126,7 +111,19 @@ final class ReplicaReporter {
     }
   }
 
-  private void send(NodeId leader, ReportRequest report) {
+  /** Sends a report if it is news to the leader, or if its repetition is due. */
+  private void send(@Nullable NodeId leader, ReportRequest.Builder builder, long nowNanos) {
+    ReportRequest report = builder.build();
+    boolean changed = !report.equals(sent) || !Objects.equals(leader, sentTo);
+    boolean repeat =
+        (report.getOnlyAsks() || report.getFaultyCount() + report.getUnlistedCount() > 0)
+            && nowNanos - sentNanos >= REPEAT_NANOS;
+    if (leader == null || sending || !(changed || repeat)) {
+      return;
+    }
+    sent = report;
+    sentTo = leader;
+    sentNanos = nowNanos;
     sending = true;
     var unused =
         calls

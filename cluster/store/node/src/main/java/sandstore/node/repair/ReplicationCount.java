@@ -70,6 +70,7 @@ final class ReplicationCount {
             .setAppliedIndex(now.appliedIndex())
             .setFiles(now.namespace().files())
             .setChunks(now.namespace().chunks())
+            .setAwaitsReports(!allReported)
             .setUnderReplicated(health.underReplicated())
             .setBlocked(failed.describe(health.blocked()))
             .setRisks(health.risks())
