@@ -14,6 +14,7 @@ import sandstore.proto.NodeExited;
 import sandstore.proto.NodeState;
 import sandstore.proto.OrdersObeyed;
 import sandstore.proto.PeerAlive;
+import sandstore.proto.OrphansCounted;
 import sandstore.proto.PeerDead;
 import sandstore.proto.Quarantined;
 import sandstore.proto.RepairAwaits;
@@ -273,7 +274,7 @@ class EventFoldTest {
 
   @Test
   void theCountIsUnknownFromAFaultUntilTheLeaderCountsWithoutTheDead() {
-    Trace trace = new Trace().up("raft", 3).wins(1, 1, 2, 3).counted(1, 5, 2, 9, 0, 1, 2, 3);
+    Trace trace = compared().counted(1, 5, 2, 9, 0, 1, 2, 3);
 
     assertThat(under(trace)).isEqualTo("0");
     assertThat(under(trace.exited(3))).isEqualTo("?");
@@ -281,6 +282,26 @@ class EventFoldTest {
     assertThat(under(trace.counted(2, 5, 2, 9, 0, 1, 2))).as("no leader's").isEqualTo("?");
     assertThat(under(trace.counted(1, 5, 2, 9, 9, 1, 2))).isEqualTo("9");
     assertThat(under(trace.wins(2, 2, 1))).as("another leads").isEqualTo("?");
+  }
+
+  /** Three nodes that have compared their disks with the namespace; node1 leads. */
+  private static Trace compared() {
+    Trace trace = new Trace().up("raft", 3).wins(1, 1, 2, 3);
+    return trace.node(1, noOrphans()).node(2, noOrphans()).node(3, noOrphans());
+  }
+
+  private static Event.Builder noOrphans() {
+    return Event.newBuilder().setOrphansCounted(OrphansCounted.getDefaultInstance());
+  }
+
+  @Test
+  void aCountOfZeroIsUnknownUntilARestartedNodeHasComparedItsDisk() {
+    Trace trace = compared().exited(3).spawned(3);
+    trace.state(3, NodeState.newBuilder().setTopology("raft"), 3);
+
+    assertThat(under(trace.counted(1, 5, 2, 9, 0, 1, 2, 3))).isEqualTo("?");
+    assertThat(under(trace.counted(1, 5, 2, 9, 4, 1, 2, 3))).isEqualTo("4");
+    assertThat(under(trace.node(3, noOrphans()).counted(1, 5, 2, 9, 0, 1, 2, 3))).isEqualTo("0");
   }
 
   @Test
@@ -295,7 +316,7 @@ class EventFoldTest {
 
   @Test
   void theCountIsOfTheNewestStateOrOfNone() {
-    Trace trace = new Trace().up("raft", 3).wins(1, 1, 2, 3).counted(1, 5, 2, 9, 0, 1, 2, 3);
+    Trace trace = compared().counted(1, 5, 2, 9, 0, 1, 2, 3);
 
     assertThat(under(trace.node(2, file(5)))).as("it was counted").isEqualTo("0");
     assertThat(under(trace.node(1, file(6)))).isEqualTo("?");
