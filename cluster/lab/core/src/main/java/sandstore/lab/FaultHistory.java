@@ -3,11 +3,9 @@ package sandstore.lab;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.ClusterView;
-import sandstore.proto.LinkRule;
 
 /** The latest fault commands of one cluster, for {@code undo}. Thread-safe. */
 public final class FaultHistory implements AutoCloseable {
@@ -16,16 +14,12 @@ public final class FaultHistory implements AutoCloseable {
   /** A command that has succeeded: its name, its line, and the states around it. */
   public record Change(String command, String line, State before, State after) {}
 
-  /**
-   * The cluster at one moment.
-   *
-   * @param links the link rules, with those for future members, which the view lacks
-   */
-  public record State(ClusterView view, List<LinkRule> links) {
-    static final State NONE = new State(ClusterView.EMPTY, List.of());
+  /** The cluster at one moment. */
+  public record State(ClusterView view, FaultState faults) {
+    static final State NONE = new State(ClusterView.EMPTY, FaultState.of(ClusterView.EMPTY));
 
     static State of(Cluster cluster) {
-      return new State(cluster.view(), cluster.faults().linkRules());
+      return new State(cluster.view(), FaultState.of(cluster));
     }
   }
 

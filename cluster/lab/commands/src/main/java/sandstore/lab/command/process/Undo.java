@@ -76,12 +76,12 @@ public final class Undo implements LabCommand {
     String line = Style.sanitize(change.line());
     List<String> text = new ArrayList<>();
     List<String> obstacles = List.of();
+    Rollback rollback = new Rollback(context, change);
     if (RULE_COMMANDS.contains(change.command())) {
-      text.addAll(new RuleRollback(context.cluster(), change).run());
+      text.addAll(rollback.restoreRules());
     } else if (PROCESS_COMMANDS.contains(change.command())) {
-      ProcessRollback processes = new ProcessRollback(context, change);
-      obstacles = processes.obstacles();
-      text.addAll(processes.run());
+      obstacles = rollback.obstacles();
+      text.addAll(rollback.restoreProcesses());
     }
     if (text.isEmpty()) {
       throw new UsageException(
