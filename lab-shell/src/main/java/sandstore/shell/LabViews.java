@@ -17,7 +17,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.course.CourseMap;
-import sandstore.lessons.engine.FaultCommands;
+import sandstore.lessons.engine.input.FaultCommands;
 import sandstore.shell.line.FullScreen;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;

@@ -11,12 +11,19 @@
  *
  * <ul>
  *   <li>{@link sandstore.lessons.script} reads lesson files and finds errors in them.
- *   <li>{@link sandstore.lessons.page} lays out their Markdown for the terminal.
+ *   <li>{@link sandstore.lessons.page} lays out their Markdown, and {@link sandstore.lessons.card}
+ *       splits it into cards.
+ *   <li>{@link sandstore.lessons.catalog} lists the lessons and a learner's progress, and {@link
+ *       sandstore.lessons.course} draws them as a map.
  *   <li>{@link sandstore.lessons.engine} plays lessons and evaluates their checks.
  *   <li>{@link sandstore.lessons.work} saves what a learner did.
- *   <li>{@link sandstore.lessons.grade} grades that again for a teacher.
+ *   <li>{@link sandstore.lessons.review} asks missed questions again.
+ *   <li>{@link sandstore.lessons.grade} grades the saved work again for a teacher.
  *   <li>{@link sandstore.lessons.command} has the commands.
  * </ul>
+ *
+ * <p>{@link sandstore.lessons.drill}, {@link sandstore.lessons.exercise} and {@link
+ * sandstore.lessons.ownraft} are practice without a lesson.
  *
  * <p>The lessons, and a page on how to write one, are in {@code
  * lessons/src/main/resources/lessons}.

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 
 /** A lesson, a progress file and a submission of commit 1930f01. These files are never edited. */
 @Tag("slow")

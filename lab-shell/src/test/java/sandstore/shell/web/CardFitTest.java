@@ -21,7 +21,7 @@ import sandstore.lab.card.Card;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.card.CardSplitter;
 import sandstore.lessons.card.VerdictCards;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;

@@ -73,6 +73,6 @@ public final class CardWarnings {
   }
 
   private static LintError warning(Lesson lesson, ScreenPart part, String message) {
-    return new LintError(lesson.file(), part.line(), 1, "warning: " + message);
+    return new LintError(lesson.file(), part.line(), 1, message).asWarning();
   }
 }

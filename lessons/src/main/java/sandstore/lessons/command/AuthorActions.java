@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -25,14 +27,15 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardWarnings;
-import sandstore.lessons.engine.LessonCatalog;
-import sandstore.lessons.engine.LessonTrial;
-import sandstore.lessons.engine.LessonTrials;
-import sandstore.lessons.engine.Preview;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.engine.output.Preview;
+import sandstore.lessons.engine.trial.LessonTrial;
+import sandstore.lessons.engine.trial.LessonTrials;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LintError;
 import sandstore.lessons.script.Linter;
+import sandstore.lessons.script.Misspellings;
 
 /** The actions of {@code lesson} for authors. */
 record AuthorActions(CommandContext context, LessonCatalog catalog) {
@@ -88,6 +91,14 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     return Linter.lint(lesson, context.lab()::findError, knownIds());
   }
 
+  /** A lesson of an older format plays in spite of its slips, as it always has. */
+  private static List<LintError> warnings(Lesson lesson) {
+    return Stream.concat(
+            Misspellings.of(lesson).stream().map(LintError::asWarning),
+            CardWarnings.of(lesson).stream())
+        .toList();
+  }
+
   private Set<String> knownIds() {
     Set<String> ids = new HashSet<>(LessonCatalog.ids());
     ids.addAll(catalog.lessonIds());
@@ -99,7 +110,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     Lesson lesson = find(word);
     List<String> text = new ArrayList<>();
     mistakes(lesson).forEach(m -> text.add(Style.WARN.of(m)));
-    CardWarnings.of(lesson).forEach(warning -> text.add(Style.WARN.of(warning)));
+    warnings(lesson).forEach(warning -> text.add(Style.WARN.of(warning)));
     text.addAll(Preview.lines(lesson, context.lab()::columns));
     context.result(
         new ScreenResult.LongText(),
@@ -115,7 +126,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       try {
         Lesson lesson = find(word);
         all.addAll(mistakes(lesson));
-        CardWarnings.of(lesson).forEach(warning -> warnings.add(warning.toString()));
+        warnings(lesson).forEach(warning -> warnings.add(warning.toString()));
       } catch (LessonException e) {
         all.addAll(e.mistakes());
       }
@@ -144,7 +155,8 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       boolean wrongPaths,
       @Nullable String report,
       @Nullable String transcript,
-      OptionalLong detourSeed) {}
+      OptionalLong detourSeed,
+      Duration thinking) {}
 
   void test(List<String> words, TestOptions options)
       throws InterruptedException, IOException, LessonException {
@@ -172,7 +184,11 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     try {
       Consumer<LessonTrial.Result> print = r -> context.result("trial", fields(r), line(r));
       new LessonTrials(
-              context.lab().settings(), options.wrongPaths(), transcripts, options.detourSeed())
+              context.lab().settings(),
+              options.wrongPaths(),
+              transcripts,
+              options.detourSeed(),
+              options.thinking())
           .play(lessons, times, options.atOnce(), print.andThen(results::add));
       summary(lessons.size(), results, (System.nanoTime() - startNanos) / 1_000_000_000);
       if (options.detourSeed().isPresent()) {

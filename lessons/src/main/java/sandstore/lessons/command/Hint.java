@@ -9,7 +9,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Reply;
-import sandstore.lessons.engine.LessonSession;
+import sandstore.lessons.engine.driver.LessonSession;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_PAGE)

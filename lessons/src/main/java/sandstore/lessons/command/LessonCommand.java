@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +20,15 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.Course;
-import sandstore.lessons.engine.CourseTranscript;
-import sandstore.lessons.engine.LearnerProgress;
-import sandstore.lessons.engine.LessonCatalog;
-import sandstore.lessons.engine.LessonSession;
+import sandstore.lessons.catalog.Course;
+import sandstore.lessons.catalog.CourseTranscript;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.grade.Grading;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
@@ -78,6 +80,7 @@ import sandstore.lessons.script.LessonException;
       "  lesson test elections --times 20; lesson test --all --solutions",
       "  lesson test elections --times 3 --transcript runs",
       "  lesson test elections --detours --times 5",
+      "  lesson test elections --solutions --think 20s",
       "  lesson handout class.md; lesson pack class.zip",
       "  lesson list --lessons class.zip",
       "",
@@ -149,6 +152,14 @@ public final class LessonCommand implements ImmediateCommand {
       names = "--detours",
       description = "test: make a wrong move in each task, and check that the hints still help")
   private boolean detours;
+
+  @Option(
+      names = "--think",
+      paramLabel = "TIME",
+      converter = Quantities.AsDuration.class,
+      description =
+          "test: pause at each question and before each line of a solution, as readers do")
+  private Duration thinking = Duration.ZERO;
 
   @Option(
       names = "--seed",
@@ -229,7 +240,8 @@ public final class LessonCommand implements ImmediateCommand {
                 !solutions,
                 report,
                 transcript,
-                detours ? OptionalLong.of(seed) : OptionalLong.empty());
+                detours ? OptionalLong.of(seed) : OptionalLong.empty(),
+                thinking);
         author(context).test(words(context), options);
       }
       default ->
@@ -254,7 +266,9 @@ public final class LessonCommand implements ImmediateCommand {
   }
 
   private LessonCatalog catalog(CommandContext context) throws IOException, LessonException {
-    return source == null ? LessonCatalog.own() : LessonCatalog.at(context.local(source), source);
+    return source == null
+        ? LessonCatalog.own()
+        : LessonCatalog.at(context.local(source), source, context::note);
   }
 
   private void list(CommandContext context) throws IOException, LessonException {

@@ -4,6 +4,7 @@ package sandstore.lessons.command;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,11 @@ import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.Course;
-import sandstore.lessons.engine.LearnerProgress;
-import sandstore.lessons.engine.LessonCatalog;
-import sandstore.lessons.engine.LessonSession;
-import sandstore.lessons.engine.PuzzleText;
+import sandstore.lessons.catalog.Course;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.catalog.PuzzleText;
+import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.grade.Grading;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
@@ -131,7 +132,7 @@ public final class PuzzleCommand implements ImmediateCommand {
           context,
           source == null
               ? LessonCatalog.puzzles()
-              : LessonCatalog.at(context.local(source), source));
+              : LessonCatalog.at(context.local(source), source, context::note));
     } catch (LessonException e) {
       throw AuthorActions.refusal(e, "puzzle");
     }
@@ -162,7 +163,7 @@ public final class PuzzleCommand implements ImmediateCommand {
           author.test(
               namedOrAll(context, catalog),
               new AuthorActions.TestOptions(
-                  times, 2, !solutions, report, null, OptionalLong.empty()));
+                  times, 2, !solutions, report, null, OptionalLong.empty(), Duration.ZERO));
       case "pack" -> TeacherActions.pack(context, catalog, one("class.zip"));
       case "submit" -> SubmissionActions.submit(context, names);
       case "grade" ->

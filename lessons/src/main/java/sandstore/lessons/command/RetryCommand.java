@@ -8,7 +8,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lessons.engine.LessonSession;
+import sandstore.lessons.engine.driver.LessonSession;
 
 /** Restores the start of the present task. */
 @AutoService(LabCommand.class)

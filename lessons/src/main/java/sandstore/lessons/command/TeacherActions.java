@@ -13,11 +13,11 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.ClassPack;
-import sandstore.lessons.engine.Handout;
-import sandstore.lessons.engine.LessonCatalog;
-import sandstore.lessons.engine.LessonTrial;
-import sandstore.lessons.engine.TrialReport;
+import sandstore.lessons.catalog.ClassPack;
+import sandstore.lessons.catalog.Handout;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.engine.trial.LessonTrial;
+import sandstore.lessons.engine.trial.TrialReport;
 
 /** The actions of {@code lesson} for teachers. */
 final class TeacherActions {

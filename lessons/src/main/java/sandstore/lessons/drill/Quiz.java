@@ -18,9 +18,9 @@ import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.Audience;
-import sandstore.lessons.engine.CardSequence;
-import sandstore.lessons.engine.TypedAnswer;
+import sandstore.lessons.engine.input.Audience;
+import sandstore.lessons.engine.input.CardSequence;
+import sandstore.lessons.engine.input.TypedAnswer;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.ScreenPart;
 

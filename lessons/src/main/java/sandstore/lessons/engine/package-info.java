@@ -1,23 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
 /**
- * Plays lessons and evaluates their checks.
+ * Plays lessons and puzzles.
  *
- * <p><b>Checks.</b> {@link sandstore.lessons.engine.CheckEvaluator} gets each event of the cluster
- * and the view after it. It returns which checks became true, and which predictions can be graded.
- * It looks at the state of the cluster, never at what the learner typed, so every way to the goal
- * counts. It keeps no past events: a check keeps only the counters of its {@code seen} calls.
+ * <ul>
+ *   <li>{@link sandstore.lessons.engine.machine} decides what happens next. It is pure.
+ *   <li>{@link sandstore.lessons.engine.input} reads what learners type, and does tasks in their
+ *       place.
+ *   <li>{@link sandstore.lessons.engine.checks} turns the cluster's events into ticks and verdicts.
+ *   <li>{@link sandstore.lessons.engine.output} makes the cards, and the text for the prompt.
+ *   <li>{@link sandstore.lessons.engine.driver} connects all these to the lab.
+ *   <li>{@link sandstore.lessons.engine.trial} tests a lesson with a simulated learner.
+ * </ul>
  *
- * <p><b>A lesson with a learner.</b> {@code LessonSession} has one method for each command of the
- * learner. {@code LessonPosition} is the learner's place. {@code LessonPlayer} shows the parts of a
- * screen and types the lesson's lines; those can reach no local file outside of the {@code
- * LessonFolder}. {@code ScreenChecks} connects the screen to the cluster's events. {@code
- * LessonText} makes the lines above the prompt, {@code LessonCards} keeps the cards for the
- * picture, and {@code CardControls} adds what the reader can do with one. Each command line says
- * whether its interface draws cards; only then does the player pause after each.
- *
- * <p><b>A lesson without a learner.</b> {@code SolutionRun} types the solutions from the file. It
- * brings a new cluster to the place where a learner resumes. {@code lesson test} uses it, too: it
- * plays each solution and each wrong path on real clusters. Only there the time limit {@code
- * within} counts.
+ * <p>{@code cluster/docs/inside-the-lab.md} has a diagram of the states.
  */
 @NullMarked
 package sandstore.lessons.engine;

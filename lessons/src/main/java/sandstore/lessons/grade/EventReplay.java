@@ -15,8 +15,8 @@ import sandstore.lab.condition.JobState;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
 import sandstore.lab.view.ClusterView;
-import sandstore.lessons.engine.CheckEvaluator;
-import sandstore.lessons.engine.CheckEvent;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.LearnerAction;
@@ -103,15 +103,8 @@ final class EventReplay {
       answers.putIfAbsent(answered.question(), answered);
       collect(evaluator.answer(answered.question(), answered.choice()));
     } else if (mark instanceof LearnerAction.Reached reached) {
-      collect(evaluator.reach(part(reached.part()), view(reached)));
+      collect(evaluator.reach(part(reached.part()), pass.viewAt(reached)));
     }
-  }
-
-  /** The view may be later than the last processed event. It may even be of the next cluster. */
-  private ClusterView view(LearnerAction.Reached reached) {
-    boolean next =
-        reached.view() < reached.after() && reached.recording() < pass.recordings().size();
-    return pass.recordings().get(reached.recording() - (next ? 0 : 1)).viewAt(reached.view());
   }
 
   private ScreenPart part(String id) {

@@ -3,14 +3,9 @@ package sandstore.lessons.review;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import sandstore.lab.card.Card;
-import sandstore.lab.eventtext.EventSentence;
-import sandstore.lab.reply.Markup;
-import sandstore.lessons.engine.LearnerProgress;
-import sandstore.lessons.engine.LessonCatalog;
-import sandstore.lessons.page.MarkdownText;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
@@ -50,39 +45,6 @@ public record MissedPrediction(
                     .filter(question -> question.choices().containsKey(graded.was()))
                     .map(question -> new MissedPrediction(lesson, question, graded))
                     .stream());
-  }
-
-  /** Markdown: where the question was asked, and as much of the text before it as fits a card. */
-  String situation() {
-    Lesson.Screen screen =
-        lesson.screens().stream()
-            .filter(one -> one.parts().contains(question))
-            .findFirst()
-            .orElseThrow();
-    String place =
-        "From the lesson `"
-            + lesson.id()
-            + "`, part *"
-            + Markup.markdown(screen.title())
-            + "*"
-            + (lesson.setup().nodes() == 0
-                ? "."
-                : ". The lesson began with "
-                    + EventSentence.count(lesson.setup().nodes(), "node")
-                    + ".");
-    List<String> paragraphs =
-        screen
-            .parts(ScreenPart.Prose.class)
-            .filter(prose -> prose.line() < question.line())
-            .map(prose -> prose.markdown().strip())
-            .toList();
-    return IntStream.range(0, paragraphs.size())
-        .mapToObj(
-            first ->
-                place + "\n\n" + String.join("\n\n", paragraphs.subList(first, paragraphs.size())))
-        .filter(text -> MarkdownText.lines(text, Card.COLUMNS).size() <= Card.ROWS)
-        .findFirst()
-        .orElse(place);
   }
 
   /** Its name in {@link PracticeProgress}. */

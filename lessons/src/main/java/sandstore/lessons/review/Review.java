@@ -2,6 +2,8 @@
 package sandstore.lessons.review;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,24 +17,27 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardLines;
-import sandstore.lessons.engine.Audience;
-import sandstore.lessons.engine.CardSequence;
-import sandstore.lessons.engine.LearnerProgress;
-import sandstore.lessons.engine.TypedAnswer;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.engine.input.Audience;
+import sandstore.lessons.engine.input.CardSequence;
+import sandstore.lessons.engine.input.TypedAnswer;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PracticeProgress;
 
 /**
- * Asks the missed predictions again. Each has three cards: its situation, its question, and the
- * verdict. It needs no cluster, because the learner's own run has decided the answer. It changes no
- * grade.
+ * Asks the missed predictions again. Each has cards for its situation, its question, the verdict
+ * and the explanation. It needs no cluster, because the learner's own run has decided the answer.
+ * It changes no grade.
  */
 public final class Review implements CardSequence {
   private final Lab lab;
   private final List<MissedPrediction> missed;
   private volatile int index;
   private volatile Card card = Card.NONE;
+
+  /** The cards of the present prediction that the learner has not reached. */
+  private final Deque<Card> coming = new ArrayDeque<>();
 
   /** {@code missed} must not be empty. */
   Review(Lab lab, List<MissedPrediction> missed) {
@@ -48,10 +53,30 @@ public final class Review implements CardSequence {
   /** Puts the review in front, and shows the situation of the present prediction. */
   synchronized void showSituation(CommandContext context) {
     lab.extension().setQuiz(this);
-    show(context, builder(Card.Kind.TEXT).text(missed.get(index).situation()).onward("next"));
-    if (!context.showsCards()) {
-      ask(context);
-    }
+    List<Card.Option> options =
+        question().choices().entrySet().stream()
+            .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
+            .toList();
+    coming.clear();
+    addTexts(cards().situation());
+    coming.add(
+        builder(Card.Kind.QUESTION).text(question().text()).choices(options).back("back").build());
+    advance(context);
+  }
+
+  private ReviewCards cards() {
+    return new ReviewCards(missed.get(index), lab.home());
+  }
+
+  private void addTexts(List<String> pages) {
+    pages.forEach(page -> coming.add(builder(Card.Kind.TEXT).text(page).onward("next").build()));
+  }
+
+  /** Shows the next card; at a prompt, all that are left. */
+  private void advance(CommandContext context) {
+    do {
+      show(context, coming.remove());
+    } while (!context.showsCards() && !coming.isEmpty());
   }
 
   @Override
@@ -64,20 +89,11 @@ public final class Review implements CardSequence {
     showSituation(context);
   }
 
-  private void ask(CommandContext context) {
-    List<Card.Option> options =
-        question().choices().entrySet().stream()
-            .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))
-            .toList();
-    show(
-        context, builder(Card.Kind.QUESTION).text(question().text()).choices(options).back("back"));
-  }
-
   /** Shows the next card. An open question stays for a later review. */
   @Override
   public synchronized void next(CommandContext context) throws InterruptedException {
-    if (card.kind() == Card.Kind.TEXT) {
-      ask(context);
+    if (!coming.isEmpty()) {
+      advance(context);
     } else if (index + 1 < missed.size()) {
       index++;
       showSituation(context);
@@ -111,8 +127,7 @@ public final class Review implements CardSequence {
             (right ? "**Right.** You said " : "**Not quite.** You said " + letter + ". It was ")
                 + question.choice(graded.was()),
             "");
-    show(
-        context,
+    coming.add(
         builder(Card.Kind.VERDICT)
             .verdict(verdict)
             .text(question.because())
@@ -121,7 +136,9 @@ public final class Review implements CardSequence {
                     + Markup.markdown(graded.said())
                     + ". That answer stays the graded one.")
             .onward("next")
-            .suggestion(context.showsCards() ? "" : "next"));
+            .build());
+    addTexts(cards().explanation());
+    advance(context);
   }
 
   private ScreenPart.Question question() {
@@ -141,8 +158,8 @@ public final class Review implements CardSequence {
         .actions(List.of("review quit"));
   }
 
-  private void show(CommandContext context, Card.Builder next) {
-    card = next.build();
+  private void show(CommandContext context, Card next) {
+    card = next.toBuilder().suggestion(context.showsCards() ? "" : next.onward()).build();
     List<String> text =
         Stream.concat(
                 CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled),

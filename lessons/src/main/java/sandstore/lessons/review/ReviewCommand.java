@@ -15,7 +15,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.LearnerProgress;
+import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.work.PracticeProgress;
 
 /** Starts and ends the review of missed predictions. */

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.commonmark.node.FencedCodeBlock;
+import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lessons.script.NamedCondition.Kind;
 
 /** Reads the code blocks that the lab plays. */
@@ -65,6 +66,10 @@ final class BlockReader {
     this.mistakes = mistakes;
   }
 
+  static Set<String> kinds() {
+    return KINDS.keySet();
+  }
+
   static boolean plays(FencedCodeBlock fence) {
     return KINDS.containsKey(kind(fence.getInfo()));
   }
@@ -101,7 +106,7 @@ final class BlockReader {
         if (!id.isEmpty() && !ids.add(id)) {
           wrong(line, "the id " + id + " is used twice");
         }
-        FenceBody body = FenceBody.read(lines, line + 1, this::wrong);
+        FenceBody body = FenceBody.read(lines, line + 1, format, this::wrong);
         return Optional.of(
             kind.equals("try") || kind.equals("expect")
                 ? task(kind, id, keys, body, line)
@@ -119,7 +124,13 @@ final class BlockReader {
       int equals = words[i].indexOf('=');
       String key = equals < 0 ? words[i] : words[i].substring(0, equals);
       if (equals < 0 || !known.contains(key)) {
-        wrong(line, kind + " takes " + written(known) + ", not " + words[i]);
+        String near =
+            SpellingSuggestion.to(key, known).stream()
+                .filter(right -> !right.equals(key))
+                .findFirst()
+                .map(right -> "; did you mean " + right + "?")
+                .orElse("");
+        wrong(line, kind + " takes " + written(known) + ", not " + words[i] + near);
       } else {
         keys.put(key, words[i].substring(equals + 1));
       }
@@ -232,7 +243,7 @@ final class BlockReader {
             || (!isPuzzle && body.of(Kind.STEP).isEmpty()))) {
       wrong(line, "an unaided task has aid=none, and step in place of type");
     }
-    return format < 3 ? Guidance.NONE : Guidance.of(unaided, body);
+    return format < 3 ? Guidance.NONE : Guidance.of(unaided, body, format);
   }
 
   private Duration timeout(String text, int line) {
@@ -275,7 +286,9 @@ final class BlockReader {
     if (body.choices.size() < 2 || !body.choices.keySet().equals(right.keySet())) {
       wrong(
           line,
-          kind + " needs choices a) b) .., and for each choice a line like `right a: CONDITION`");
+          kind
+              + " needs choices a) b) .., and for each choice a line like `right a: CONDITION`"
+              + (format < 5 ? "" : ", or one line like `answer: a`"));
     }
     if (body.because.isEmpty()) {
       wrong(line, kind + " needs `because: TEXT`");

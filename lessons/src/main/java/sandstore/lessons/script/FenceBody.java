@@ -19,6 +19,7 @@ final class FenceBody {
       Pattern.compile(
           "(check|hold|never|stuck|right|type|step|needs) +([a-z0-9][a-z0-9-]*) *: *(.*)");
   private static final Pattern BARE = Pattern.compile("(when|because) *: *(.*)");
+  private static final Pattern ANSWER = Pattern.compile("answer *: *(.*?)\\)? *");
   private static final Pattern KEYWORD_LIKE =
       Pattern.compile("(check|hold|never|right|when|because)\\b[^:]{0,40}:.*");
   private static final Pattern CHOICE = Pattern.compile("([a-e])\\) +(.*)");
@@ -34,7 +35,8 @@ final class FenceBody {
    * @param firstLine of the text in the file, from 1
    * @param wrong gets the line and the message of each error
    */
-  static FenceBody read(List<String> lines, int firstLine, BiConsumer<Integer, String> wrong) {
+  static FenceBody read(
+      List<String> lines, int firstLine, int format, BiConsumer<Integer, String> wrong) {
     FenceBody body = new FenceBody();
     String choice = "";
     for (int i = 0; i < lines.size(); i++) {
@@ -43,6 +45,7 @@ final class FenceBody {
       Matcher bare = BARE.matcher(line);
       Matcher named = NAMED.matcher(line);
       Matcher chosen = CHOICE.matcher(line);
+      Matcher answer = ANSWER.matcher(line);
       // Before the first clause, a line that begins with a later keyword is prose, as it is in
       // format 1.
       boolean prose = body.clauses.isEmpty() && line.matches("(stuck|step|needs) .*");
@@ -55,6 +58,8 @@ final class FenceBody {
         String rest = String.join("\n", lines.subList(i, end)).substring(column - 1);
         body.add(keyword, rest, firstLine + i, column);
         i = end - 1;
+      } else if (format >= 5 && answer.matches()) {
+        body.fixAnswer(answer.group(1), firstLine + i, wrong);
       } else if (KEYWORD_LIKE.matcher(line).matches()) {
         wrong.accept(
             firstLine + i,
@@ -76,6 +81,22 @@ final class FenceBody {
       }
     }
     return body;
+  }
+
+  /**
+   * {@code answer: b} stands for {@code right b: true}, and {@code false} for the other choices.
+   */
+  private void fixAnswer(String letter, int line, BiConsumer<Integer, String> wrong) {
+    if (!choices.containsKey(letter)) {
+      wrong.accept(line, "answer takes the letter of a choice above it");
+    }
+    choices
+        .keySet()
+        .forEach(
+            choice ->
+                clauses.add(
+                    new NamedCondition(
+                        Kind.RIGHT, choice, String.valueOf(choice.equals(letter)), line, 1)));
   }
 
   private static boolean continues(String line) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.lab.syntax.SpellingSuggestion;
 
 /**
  * The lines between {@code ---} at the beginning of a lesson: {@code key: value}, or a list in
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class FrontMatter {
   /** The newest format that this lab can read. */
-  static final int FORMAT = 4;
+  static final int FORMAT = 5;
 
   private static final int MOST_LINES = 40;
   private static final Set<String> KEYS =
@@ -76,7 +77,11 @@ final class FrontMatter {
     String key = matcher.group(1);
     if (!KEYS.contains(key)) {
       wrong(
-          line, "there is no key " + key + "; keys are " + String.join(", ", new TreeSet<>(KEYS)));
+          line,
+          "there is no key "
+              + key
+              + "; "
+              + SpellingSuggestion.hint(key, "keys", new TreeSet<>(KEYS)));
     } else if (values.put(key, new Value(matcher.group(2), line, matcher.start(2) + 1)) != null) {
       wrong(line, key + " is there twice");
     }

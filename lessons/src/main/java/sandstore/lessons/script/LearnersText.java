@@ -19,7 +19,14 @@ public final class LearnersText {
   /** Says what the verdict on the next question shows. It is a comment, too. */
   static final Pattern EVIDENCE = Pattern.compile("(?i) *<!-- *evidence *:(.*)-->\\s*");
 
+  /** Marks a copy in a pack. It stands with the hidden exhibits, so the edition stays the same. */
+  private static final String PACKED = "<!-- packed without solutions -->";
+
   private LearnersText() {}
+
+  static boolean isPacked(String text) {
+    return text.contains(PACKED);
+  }
 
   /** The text of a lesson without solutions and wrong paths. */
   public static String of(String text) {
@@ -44,6 +51,7 @@ public final class LearnersText {
         hidden.append("\n```exhibit file=%s\n%s```\n".formatted(exhibit.name(), exhibit.text()));
       }
     }
+    hidden.append(lesson.format() < 5 ? "" : PACKED + "\n");
     return hidden.isEmpty() ? text : text + "\n" + BEGIN + ">\n" + hidden + END + "\n";
   }
 

@@ -1,10 +1,12 @@
 package sandstore.lessons.script;
 
+import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardPicture;
@@ -15,7 +17,8 @@ import sandstore.lab.syntax.UsageException;
  *
  * @param file where it was read from, for messages
  * @param format 1; 2, in which braces in the prose hold values of the run; 3, with {@link
- *     Guidance}; or 4, in which the author sets each {@link CardSpan}
+ *     Guidance}; 4, in which the author sets each {@link CardSpan}; or 5, in which commands take
+ *     values, and steps stand for hints and solutions
  * @param id never changes; progress is saved under it
  * @param minutes for a newcomer
  * @param prerequisites ids of lessons that come first
@@ -205,13 +208,64 @@ public record Lesson(
     return hints.stream().filter(h -> h.of().equals(task)).findFirst();
   }
 
-  /** The hints for a task, in order; empty if it has none. */
+  /**
+   * The hints for a task, in order; empty if it has none. From format 5 on, the commands of a
+   * guided task follow the written hints, unless one of those names a command.
+   */
   public List<String> hintSteps(String task) {
-    return hintsFor(task).map(Hints::steps).orElse(List.of());
+    List<String> written = hintsFor(task).map(Hints::steps).orElse(List.of());
+    List<String> commands =
+        fixedSteps(task, guided -> !guided.guidance().unaided()).stream()
+            .filter(line -> line.expressions().findAny().isEmpty())
+            .map(TypedLine::text)
+            .toList();
+    return commands.stream().anyMatch(command -> written.toString().contains(command))
+        ? written
+        : Stream.concat(written.stream(), commands.stream()).toList();
   }
 
+  /** The written solution of a task; from format 5 on, otherwise its steps. */
   public Optional<Way> solutionOf(String task) {
-    return ways.stream().filter(w -> w.right() && w.of().equals(task)).findFirst();
+    return ways.stream()
+        .filter(way -> way.right() && way.of().equals(task))
+        .findFirst()
+        .or(
+            () ->
+                Optional.of(fixedSteps(task, any -> hasSolutions()))
+                    .filter(lines -> !lines.isEmpty())
+                    .map(lines -> new Way(task, List.of(), lines, lines.get(0).line())));
+  }
+
+  /**
+   * False for a copy from {@code lesson pack}, whose steps may need waits that only a solution has.
+   */
+  public boolean hasSolutions() {
+    return format >= 5 ? !LearnersText.isPacked(source) : !ways.isEmpty();
+  }
+
+  /** The steps of a task in the order of its checks; none if one of them has a condition. */
+  private List<TypedLine> fixedSteps(String id, Predicate<ScreenPart.Task> applies) {
+    return tasks()
+        .filter(task -> format >= 5 && task.id().equals(id) && applies.test(task))
+        .filter(task -> task.guidance().steps().stream().allMatch(step -> step.when().isEmpty()))
+        .flatMap(
+            task ->
+                task.checks().stream()
+                    .flatMap(
+                        check ->
+                            task.guidance().steps().stream()
+                                .filter(step -> step.check().equals(check.name()))))
+        .map(Guidance.Step::line)
+        .toList();
+  }
+
+  /** All commands that it types or suggests, and those of its solutions and wrong paths. */
+  public Stream<TypedLine> lines() {
+    return Streams.concat(
+        puzzle.stream().flatMap(p -> p.setup().stream()),
+        parts(ScreenPart.Typing.class).flatMap(block -> block.lines().stream()),
+        tasks().flatMap(task -> task.guidance().steps().stream()).map(Guidance.Step::line),
+        ways.stream().flatMap(way -> way.lines().stream()));
   }
 
   /** All tasks, in order. */

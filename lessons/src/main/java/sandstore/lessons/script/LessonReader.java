@@ -1,6 +1,7 @@
 package sandstore.lessons.script;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -82,6 +83,10 @@ public final class LessonReader {
     reader.checkCharacters();
     LessonException.requireNone(reader.mistakes);
     Lesson lesson = reader.read();
+    if (lesson.format() == FrontMatter.FORMAT
+        || (lesson.format() < FrontMatter.FORMAT && !reader.mistakes.isEmpty())) {
+      reader.mistakes.addAll(Misspellings.in(file, lesson.format(), reader.lines));
+    }
     reader.mistakes.sort(Comparator.comparingInt(LintError::line));
     LessonException.requireNone(reader.mistakes);
     return lesson;
@@ -208,7 +213,7 @@ public final class LessonReader {
         matter.list("prerequisites"),
         matter.list("concepts"),
         matter.list("sources"),
-        screens.stream().map(s -> format <= 1 ? s : withValues(s, blocks.hints)).toList(),
+        screens.stream().map(s -> format <= 1 ? s : withValues(s, blocks)).toList(),
         List.copyOf(blocks.hints),
         List.copyOf(blocks.ways),
         List.copyOf(blocks.exhibits),
@@ -218,12 +223,14 @@ public final class LessonReader {
         isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty());
   }
 
-  private static Lesson.Screen withValues(Lesson.Screen screen, List<Lesson.Hints> hints) {
+  private Lesson.Screen withValues(Lesson.Screen screen, BlockReader blocks) {
     Set<String> tasks =
         screen.parts(ScreenPart.Task.class).map(ScreenPart.Task::id).collect(Collectors.toSet());
     Stream<String> hinted =
         Stream.concat(
-            hints.stream().filter(h -> tasks.contains(h.of())).flatMap(h -> h.steps().stream()),
+            blocks.hints.stream()
+                .filter(h -> tasks.contains(h.of()))
+                .flatMap(h -> h.steps().stream()),
             screen
                 .parts(ScreenPart.Task.class)
                 .flatMap(t -> t.guidance().needs().values().stream()));
@@ -234,6 +241,18 @@ public final class LessonReader {
             .map(Placeholder::expression)
             .collect(Collectors.toCollection(HashSet::new));
     screen.cards().stream().flatMap(CardSpan::expressions).forEach(values::add);
+    Streams.concat(
+            screen.parts(ScreenPart.Typing.class).flatMap(block -> block.lines().stream()),
+            screen
+                .parts(ScreenPart.Task.class)
+                .flatMap(task -> task.guidance().steps().stream())
+                .map(Guidance.Step::line),
+            blocks.ways.stream()
+                .filter(way -> tasks.contains(way.of()))
+                .flatMap(way -> way.lines().stream()))
+        .filter(line -> format >= 5)
+        .flatMap(TypedLine::expressions)
+        .forEach(values::add);
     return new Lesson.Screen(
         screen.title(),
         screen.line(),

@@ -22,6 +22,11 @@ public record LintError(String file, int line, int column, String message) {
     return new LintError(file, line + lines, (lines == 0 ? column : 1) + inLine, message);
   }
 
+  /** The same finding, as one that does not stop the lesson. */
+  public LintError asWarning() {
+    return new LintError(file, line, column, "warning: " + message);
+  }
+
   @Override
   public String toString() {
     return file + ":" + line + ":" + column + ": " + message;

@@ -1,5 +1,6 @@
 package sandstore.lessons.script;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ValueExpression;
@@ -62,7 +64,7 @@ public final class Linter {
   public static void requirePlayable(
       Lesson lesson, Function<String, Optional<CommandResult>> mistakeIn, Set<String> others)
       throws LessonException {
-    boolean solved = !lesson.ways().isEmpty();
+    boolean solved = lesson.hasSolutions();
     LessonException.requireNone(new Linter(lesson, mistakeIn).run(others, solved));
   }
 
@@ -110,7 +112,8 @@ public final class Linter {
     for (Placeholder brace : Placeholders.in(String.join(" ", task.guidance().needs().values()))) {
       value("needs", brace.expression(), task.line());
     }
-    if (lesson.hintsFor(task.id()).isEmpty()) {
+    if (lesson.hintSteps(task.id()).isEmpty()
+        && (lesson.format() < 5 || task.guidance().steps().isEmpty())) {
       wrong(task.line(), task.id() + " has no hint");
     }
     if (solved && lesson.solutionOf(task.id()).isEmpty()) {
@@ -163,7 +166,7 @@ public final class Linter {
   }
 
   private void commands() {
-    lesson.puzzle().ifPresent(puzzle -> puzzle.setup().forEach(this::command));
+    lesson.puzzle().ifPresent(puzzle -> puzzle.setup().forEach(this::literalCommand));
     lesson.parts(ScreenPart.Typing.class).forEach(typing -> typing.lines().forEach(this::command));
     lesson.ways().forEach(way -> way.lines().forEach(this::command));
     for (NamedCondition offer : lesson.tasks().flatMap(t -> t.offers().stream()).toList()) {
@@ -171,7 +174,24 @@ public final class Linter {
     }
   }
 
+  /** A line with values is right if it is right with a node, a number or a path in their place. */
   private void command(TypedLine line) {
+    if (lesson.format() < 5) {
+      literalCommand(line);
+      return;
+    }
+    line.expressions().forEach(expression -> value("command", expression, line.line()));
+    List<TypedLine> examples =
+        Stream.of("node1", "1", "/a")
+            .map(word -> line.filled(any -> Optional.of(word)))
+            .distinct()
+            .toList();
+    literalCommand(
+        Iterables.find(
+            examples, example -> mistakeIn.apply(example.text()).isEmpty(), examples.get(0)));
+  }
+
+  private void literalCommand(TypedLine line) {
     String[] words = line.text().split("\\s+");
     String quoted = "`" + line.text() + "`: ";
     boolean list = words.length > 1 && words[0].equals("lesson") && words[1].equals("list");

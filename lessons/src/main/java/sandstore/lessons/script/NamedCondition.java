@@ -38,6 +38,11 @@ public record NamedCondition(Kind kind, String name, String condition, int line,
     }
   }
 
+  /** The name of a check, as learners read it. */
+  public static String words(String name) {
+    return name.replace('-', ' ');
+  }
+
   /** An error at this position of the condition. */
   LintError at(String file, int position, String message) {
     return LintError.in(condition, position, file, line, column, message);

@@ -53,6 +53,11 @@ public sealed interface ScreenPart {
       return Markup.markdown(letter) + ") " + choices.getOrDefault(letter, "");
     }
 
+    /** The letters of its choices: {@code a, b, c}. */
+    public String letters() {
+      return String.join(", ", choices.keySet());
+    }
+
     Question with(String newText, SortedMap<String, String> newChoices, String newBecause) {
       return new Question(id, newText, newChoices, when, right, newBecause, about, evidence, line);
     }

@@ -6,8 +6,9 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 
 /**
- * Gets the same calls as a {@link sandstore.lessons.engine.CheckEvaluator}, in the same order, one
- * at a time. {@code after} is the order of the last event that the evaluator had processed.
+ * Gets the same calls as a {@link sandstore.lessons.engine.checks.CheckEvaluator}, in the same
+ * order, one at a time. {@code after} is the order of the last event that the evaluator had
+ * processed.
  */
 public interface PassWriter {
   /** Writes nothing. */

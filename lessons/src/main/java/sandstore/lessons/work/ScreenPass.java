@@ -3,6 +3,7 @@ package sandstore.lessons.work;
 import java.util.List;
 import java.util.regex.Pattern;
 import sandstore.lab.record.Recording;
+import sandstore.lab.view.ClusterView;
 
 /**
  * A learner's pass through one screen.
@@ -31,6 +32,12 @@ public record ScreenPass(
 
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
   private static final Pattern EDITION = Pattern.compile("[0-9a-f]{64}");
+
+  /** The view of a mark. It may be later than the mark's event, and even of the next cluster. */
+  public ClusterView viewAt(LearnerAction.Reached reached) {
+    boolean next = reached.view() < reached.after() && reached.recording() < recordings.size();
+    return recordings.get(reached.recording() - (next ? 0 : 1)).viewAt(reached.view());
+  }
 
   /** File name of a recording. */
   public static String recording(int number) {

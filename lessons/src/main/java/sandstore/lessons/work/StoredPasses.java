@@ -1,5 +1,7 @@
 package sandstore.lessons.work;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
@@ -93,6 +95,17 @@ public record StoredPasses(Path folder) {
 
   private static String number(int screen) {
     return String.format(Locale.ROOT, "%02d", screen + 1);
+  }
+
+  /** The cluster when the learner reached a question or task; empty if no saved pass has it. */
+  public Optional<ClusterView> viewAt(Lesson lesson, int screen, String part) {
+    return read(passFile(lesson, screen))
+        .flatMap(
+            pass ->
+                Streams.stream(Iterables.filter(pass.marks(), LearnerAction.Reached.class))
+                    .filter(reached -> reached.part().equals(part))
+                    .findFirst()
+                    .map(pass::viewAt));
   }
 
   /** Ids of the lessons with a saved pass, sorted. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.card.CardMark;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 

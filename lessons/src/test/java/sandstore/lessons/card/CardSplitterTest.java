@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LessonReader;

@@ -16,7 +16,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.Learner;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.ownraft.puzzle.MissingRule;
 
 /** The course map and the review, from the files of a home. */
@@ -84,7 +84,8 @@ class CourseMapTest {
     try (Lab lab = lab()) {
       Learner learner = new Learner(lab);
       assertThat(learner.types("review; b"))
-          .contains("You said b. It was c)", "In the lesson you said a")
+          .contains(
+              "From the lesson first-hour", "You said b. It was c)", "In the lesson you said a")
           .doesNotContain("{");
       assertThat(item("review").progress()).isEqualTo("1 to review");
       assertThat(learner.types("review; c; next")).contains("Right.", "none to review");

@@ -16,7 +16,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lessons.Learner;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 
 /** Exercises up to the start of a cluster. */
 class ExerciseCommandTest {

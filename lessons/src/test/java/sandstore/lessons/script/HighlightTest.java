@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.card.CardPicture;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 
 final class HighlightTest {
   private static final String TEXT =

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 
 /** The skeleton, with one mistake each; and every lesson that comes with the lab, with none. */
 class LinterTest {
@@ -70,9 +70,9 @@ class LinterTest {
         "transfer node1 | elct node1 | 22:1: `elct node1`: there is no command elct; did you mean elect?",
         "mark: node {leader} | mark: node {leadr} | 48:1: mark: there is no name leadr",
         "mark: node {leader} | moment: term | 48:1: moment: ",
-        "kill all | kill | 59:1: `kill`: ",
-        "kill all | lesson start elections | 59:1: `lesson start elections`: a lesson must not run lesson commands",
-        "kill all | next | 59:1: `next`: a lesson must not run lesson commands",
+        "kill all | kill | 55:1: `kill`: ",
+        "kill all | lesson start elections | 55:1: `lesson start elections`: a lesson must not run lesson commands",
+        "kill all | next | 55:1: `next`: a lesson must not run lesson commands",
         "predict id=what-happens | predict id=what-happens about=vote | 27:1: what-happens is about vote",
         "leader != '' && leader != 'node1' | nodes.all(a, nodes.all(b, nodes.all(c, nodes.all(d, a != b)))) | 40:",
         "leader != '' && leader != 'node1' | leadr != '' | 40:22: check: there is no name leadr; did you mean leader?",
@@ -94,12 +94,10 @@ class LinterTest {
   @Test
   void aTaskWantsAHintAndASolution() throws IOException, LessonException {
     String text = skeleton();
-    int hint = text.indexOf("```hint");
-    int solution = text.indexOf("```solution");
     String without =
-        text.substring(0, hint)
-            + text.substring(text.indexOf("Say what was"), solution)
-            + text.substring(text.indexOf("```wrong"));
+        text.substring(0, text.indexOf("step node1-dead"))
+            + "```\n"
+            + text.substring(text.indexOf("Say what was"));
 
     assertThat(lint(without))
         .containsExactly("s.md:37:1: do-it has no hint", "s.md:37:1: do-it has no solution");

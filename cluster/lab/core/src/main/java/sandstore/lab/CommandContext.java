@@ -226,7 +226,7 @@ public final class CommandContext {
     return source.input();
   }
 
-  /** A bare name means a file of the active lesson, unless the working folder has such a file. */
+  /** A bare name can mean a file of the active lesson. */
   private Path resolve(Path path, String typed) {
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
       throw new UsageException("this key is read-only, and cannot use a local file");
@@ -252,10 +252,28 @@ public final class CommandContext {
   }
 
   private Path orOfLesson(Path path, String typed) {
-    boolean bare = path.getFileName() != null && path.getFileName().toString().equals(typed);
-    return bare && !Files.exists(path)
-        ? lab.extension().active().flatMap(e -> e.file(typed)).orElse(path)
-        : path;
+    return lessonOf(path, typed)
+        .flatMap(lesson -> lesson.file(typed, Files.exists(path)))
+        .orElse(path);
+  }
+
+  /**
+   * Like {@link #local}, for a new sample. During a lesson, a bare name is a file of the lesson.
+   */
+  public Path sampleFile(String typedPath) {
+    Path path = local(typedPath);
+    boolean sharesLesson =
+        !source.access().isRemote() || source.access() == CommandSource.Access.PAGE;
+    return lessonOf(path, typedPath)
+        .filter(lesson -> sharesLesson)
+        .flatMap(lesson -> lesson.sampleFile(typedPath))
+        .orElse(path);
+  }
+
+  private Optional<SessionExtension> lessonOf(Path path, String typed) {
+    return lab.extension()
+        .active()
+        .filter(lesson -> String.valueOf(path.getFileName()).equals(typed));
   }
 
   /**

@@ -29,8 +29,18 @@ public interface SessionExtension extends AutoCloseable {
     return List.of();
   }
 
-  /** A local file that the extension provides, by its name without folders. */
-  default Optional<Path> file(String name) {
+  /**
+   * The extension's own file for a name without folders; empty if the name means a file of the
+   * user.
+   *
+   * @param userHasIt whether the working folder has a file of that name
+   */
+  default Optional<Path> file(String name, boolean userHasIt) {
+    return Optional.empty();
+  }
+
+  /** Where {@code sample} writes a file of this name, if the extension removes it when it ends. */
+  default Optional<Path> sampleFile(String name) {
     return Optional.empty();
   }
 

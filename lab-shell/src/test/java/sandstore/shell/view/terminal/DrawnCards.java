@@ -21,7 +21,9 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.card.CardLines;
-import sandstore.lessons.engine.CardRun;
+import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.engine.trial.LearnerScreen;
+import sandstore.lessons.script.TypedLine;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -33,7 +35,7 @@ import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.CardScreen;
 
 /** Draws the cards of one lesson as the terminal does, and notes what a learner could not see. */
-final class DrawnCards implements CardRun.CardObserver {
+final class DrawnCards implements LearnerScreen {
   private static final FrameSize SMALL = new FrameSize(80, 24);
   private static final FrameSize LARGE = new FrameSize(140, 45);
 
@@ -70,6 +72,11 @@ final class DrawnCards implements CardRun.CardObserver {
     receive();
     output.end(outcome);
     return outcome;
+  }
+
+  @Override
+  public CommandResult typeForLesson(LessonSession session, TypedLine line) {
+    return type(line.text());
   }
 
   private void receive() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.OnProcesses;
-import sandstore.lessons.engine.LessonTrial;
+import sandstore.lessons.engine.trial.LessonTrial;
 
 /** Plays and draws the lessons that {@link EveryCardTest} cannot play inside this JVM. */
 @Tag("slow")

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 
@@ -42,7 +44,7 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
     List<String> names = kinds.stream().map(f -> f.getMessageType().getName()).toList();
     if (!names.contains(kindName)) {
       throw new ConditionException(
-          "no event is called " + kindName, at, "events are " + String.join(", ", names));
+          "no event is called " + kindName, at, SpellingSuggestion.hint(kindName, "events", names));
     }
     FieldDescriptor kind = kinds.get(names.indexOf(kindName));
     try {
@@ -55,10 +57,20 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
     } catch (CelValidationException e) {
       ConditionErrorText.checkNesting(e.getErrors());
       String why = e.getErrors().get(0).getMessage().lines().findFirst().orElse("not a condition");
-      throw new ConditionException(why, at, fields(kind));
+      throw new ConditionException(why, at, nearField(why, kind) + fields(kind));
     } catch (CelEvaluationException e) {
       throw new ConditionException("not a condition: " + e.getMessage(), at, fields(kind));
     }
+  }
+
+  /** Names the field that is nearest to the word that an error quotes; empty if none is near. */
+  private static String nearField(String error, FieldDescriptor kind) {
+    var fields = kind.getMessageType().getFields().stream().map(FieldDescriptor::getJsonName);
+    String quoted = error.replaceFirst("^[^']*'([^']*)'.*", "$1");
+    return SpellingSuggestion.to(quoted, Stream.concat(fields, Stream.of("node")).toList()).stream()
+        .findFirst()
+        .map(near -> "did you mean " + near + "? ")
+        .orElse("");
   }
 
   private static String fields(FieldDescriptor kind) {

@@ -26,7 +26,7 @@ public final class SpellingSuggestion {
    * How many insertions, deletions, replacements and swaps of neighbours turn one word into the
    * other (Damerau 1964, each letter touched at most once).
    */
-  static int distance(String a, String b) {
+  public static int distance(String a, String b) {
     int[][] d = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {
       for (int j = 0; j <= b.length(); j++) {
@@ -45,5 +45,20 @@ public final class SpellingSuggestion {
       }
     }
     return d[a.length()][b.length()];
+  }
+
+  /**
+   * Names the nearest known word, if there is one, and then all of them.
+   *
+   * @param plural what the known words are, such as {@code keys}
+   */
+  public static String hint(String typed, String plural, Collection<String> known) {
+    return to(typed, known).stream()
+            .findFirst()
+            .map(near -> "did you mean " + near + "? ")
+            .orElse("")
+        + plural
+        + " are "
+        + String.join(", ", known);
   }
 }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.glossary.Glossary;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 
 class GlossaryTest {

@@ -22,8 +22,8 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
 import sandstore.lab.reply.Reply;
-import sandstore.lessons.engine.CoursePath;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.CoursePath;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 import sandstore.shell.view.screen.ViewHelp;
 

@@ -24,7 +24,7 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
-import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.catalog.LessonCatalog;
 
 /**
  * Parses the lines that the lab recommends: in help, the glossary, the hints for habits, and the

@@ -64,7 +64,7 @@ public final class Sample implements ImmediateCommand {
       throw new UsageException(
           "a sample zip must be between 64 KiB and 256 MiB", "sample 2MiB logs.zip --kind zip");
     }
-    Path file = context.local(name);
+    Path file = context.sampleFile(name);
     if (!Files.exists(file)) {
       make(context, file);
     } else if (!isThisSample(context, file)) {

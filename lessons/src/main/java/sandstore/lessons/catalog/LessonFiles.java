@@ -1,0 +1,165 @@
+package sandstore.lessons.catalog;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.text.TextFile;
+
+/**
+ * Reads lesson files, in the order of their names. There is no list: a file is a lesson if it has a
+ * name such as {@code 10-name.md}, or is a Markdown file with front matter. Files of others are
+ * untrusted: their number and size are limited, and a zip file is never unpacked to disk.
+ */
+final class LessonFiles {
+  /** A file in the same folder as the lessons. */
+  private static final String MARK = "/lessons/README.md";
+
+  private static final String NAME = "[0-9]{2}-[a-z0-9-]+\\.md";
+  private static final int FRONT_LINES = 40;
+  private static final int MOST_FILES = 99;
+  private static final int MOST_BYTES = 1 << 20;
+
+  /** A zip file with more entries is refused. */
+  private static final int MOST_ENTRIES = 10_000;
+
+  private LessonFiles() {}
+
+  /** The lessons of the lab. */
+  static Map<String, String> own() throws IOException {
+    return inFolderOf(mark());
+  }
+
+  static Map<String, String> ownPuzzles() throws IOException {
+    return beside(mark(), "puzzles");
+  }
+
+  private static URL mark() throws IOException {
+    URL mark = LessonFiles.class.getResource(MARK);
+    if (mark == null) {
+      throw new IOException("no lessons on the class path");
+    }
+    return mark;
+  }
+
+  /** The lessons in the folder of this file, which may be in a jar. */
+  static Map<String, String> inFolderOf(URL mark) throws IOException {
+    return beside(mark, ".");
+  }
+
+  private static Map<String, String> beside(URL mark, String folder) throws IOException {
+    try {
+      if (!(mark.openConnection() instanceof JarURLConnection inJar)) {
+        return folder(Path.of(mark.toURI()).resolveSibling(folder));
+      }
+      // Opened by its path, a jar can be read by several threads at once. By its URI it cannot.
+      try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
+        return folder(jar.getPath(MARK).resolveSibling(folder));
+      }
+    } catch (URISyntaxException e) {
+      throw new IOException(e);
+    }
+  }
+
+  /**
+   * The lessons in a folder or a zip file, where they may be in any folder.
+   *
+   * @param named as the user typed it, for messages
+   * @throws UsageException if there are none, or the file is no zip file
+   */
+  static Map<String, String> at(Path source, String named) throws IOException {
+    String shown = Style.sanitize(named);
+    if (!Files.exists(source)) {
+      throw new UsageException(
+          "there is no " + shown, "--lessons takes a folder or a zip of lessons");
+    }
+    Map<String, String> files = Files.isDirectory(source) ? folder(source) : zip(source, shown);
+    if (files.isEmpty()) {
+      throw new UsageException(
+          "there are no lessons in " + shown,
+          "a lesson is a Markdown file; lesson new NAME writes one");
+    }
+    return files;
+  }
+
+  private static Map<String, String> folder(Path folder) throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (Stream<Path> list = Files.list(folder.normalize())) {
+      for (Path path : list.toList()) {
+        String name = String.valueOf(path.getFileName());
+        if (isMarkdown(name) && Files.isRegularFile(path)) {
+          try (InputStream in = Files.newInputStream(path)) {
+            add(files, name, in);
+          }
+        }
+      }
+    }
+    return files;
+  }
+
+  private static Map<String, String> zip(Path file, String shown) throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      if (zip.size() > MOST_ENTRIES) {
+        throw new UsageException(shown + " has " + zip.size() + " files: too many for lessons", "");
+      }
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        String name = entry.getName().replaceFirst("^.*/", "");
+        if (!entry.isDirectory() && isMarkdown(name)) {
+          try (InputStream in = zip.getInputStream(entry)) {
+            add(files, name, in);
+          }
+        }
+      }
+    } catch (ZipException e) {
+      throw new UsageException(shown + " is neither a folder nor a zip file", "");
+    }
+    return files;
+  }
+
+  private static boolean isMarkdown(String name) {
+    return LessonCatalog.isFile(name) && !name.startsWith(".");
+  }
+
+  /** Whether the name alone says that the file is a lesson. */
+  static boolean isNumbered(String name) {
+    return name.matches(NAME);
+  }
+
+  private static void add(Map<String, String> files, String name, InputStream in)
+      throws IOException {
+    String text;
+    try {
+      text = TextFile.read(name, in, MOST_BYTES).text(); // whatever size the archive claims
+    } catch (UsageException e) {
+      if (isNumbered(name)) {
+        throw e;
+      }
+      return;
+    }
+    if (!isNumbered(name)
+        && text.lines().limit(FRONT_LINES).noneMatch(line -> line.startsWith("format:"))) {
+      return;
+    }
+    if (files.put(name, text) != null && isNumbered(name)) {
+      throw new UsageException("there are two lessons named " + name, "");
+    }
+    if (files.size() > MOST_FILES) {
+      throw new UsageException("there can be at most " + MOST_FILES + " lessons", "");
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package sandstore.lessons.engine.checks;
+
+import java.util.Optional;
+import sandstore.lessons.script.ScreenPart;
+
+/** A result of the {@link CheckEvaluator}. */
+public sealed interface CheckEvent {
+  /** A check became true. It stays ticked. */
+  record Ticked(ScreenPart.Task task, String check) implements CheckEvent {}
+
+  /**
+   * A condition that must never be true became true.
+   *
+   * @param order the lab's order of the event after which it was true
+   */
+  record Broken(ScreenPart.Task task, String check, long order) implements CheckEvent {}
+
+  /** The learner has made the mistake of this name, and should start the screen again. */
+  record Stuck(ScreenPart.Task task, String mistake) implements CheckEvent {}
+
+  /** The cluster has left the plan of the task. */
+  record Hindered(ScreenPart.Task task, Obstacle obstacle) implements CheckEvent {}
+
+  /** All checks of the task are met. */
+  record Done(ScreenPart.Task task) implements CheckEvent {}
+
+  /**
+   * The right answer to a question is known.
+   *
+   * @param answer of the learner; empty if it was skipped
+   * @param offPlan a slip may have changed the outcome
+   */
+  record Graded(
+      ScreenPart.Question question,
+      Optional<String> answer,
+      String right,
+      PredictionEvidence evidence,
+      boolean offPlan)
+      implements CheckEvent {
+    Graded afterSlip() {
+      return new Graded(question, answer, right, evidence, true);
+    }
+  }
+}

@@ -1,0 +1,392 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.CheckEvent;
+import sandstore.lessons.engine.checks.ScreenChecks;
+import sandstore.lessons.engine.input.Audience;
+import sandstore.lessons.engine.machine.Input;
+import sandstore.lessons.engine.machine.Input.Signal;
+import sandstore.lessons.engine.machine.LessonMachine;
+import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonSteps;
+import sandstore.lessons.engine.machine.Output;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.machine.Step;
+import sandstore.lessons.engine.machine.Verdict;
+import sandstore.lessons.engine.output.GivenHints;
+import sandstore.lessons.engine.output.LessonCards;
+import sandstore.lessons.engine.output.LessonText;
+import sandstore.lessons.engine.output.RunValues;
+import sandstore.lessons.engine.output.TaskHelp;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * Connects the {@link LessonMachine} to the lab: it keeps the state, performs the outputs, and
+ * passes their results back. One thread at a time may call {@link #run}. The results of the checks
+ * come on the event thread.
+ */
+final class LessonDriver {
+  private static final String NO_NODE_RUNS =
+      "no node is running. undo takes back your last fault, and retry restores the task";
+
+  final Lab lab;
+  final Lesson lesson;
+  final LessonSteps steps;
+  final LessonText texts;
+  final LessonFolder folder;
+  final RunValues values;
+  final ScreenChecks checks;
+  final LessonCards cards;
+  final GivenHints hints = new GivenHints();
+  final ClusterRestore restore;
+  private final LearnerProgress progress;
+  private volatile LessonState state;
+
+  /** The view when the lesson last began to wait for the learner. */
+  private ClusterView restingView = ClusterView.EMPTY;
+
+  /** The first line of the lesson whose result was not the one that the lesson announces. */
+  private volatile Optional<String> surprise = Optional.empty();
+
+  private volatile boolean noNodeRan;
+
+  /**
+   * @param screen where the learner begins, from 0
+   * @param resumes whether the learner begins at the task of that screen, after reaching it before
+   */
+  LessonDriver(LessonCluster cluster, Audience audience, int screen, boolean resumes) {
+    lab = cluster.lab();
+    lesson = cluster.lesson();
+    progress = cluster.progress();
+    steps = new LessonSteps(lesson);
+    texts = new LessonText(lab::columns, audience, lesson.kind());
+    folder = new LessonFolder(lab, lesson);
+    values = new RunValues(lesson, progress);
+    checks = new ScreenChecks(lab, lesson, this::firstAnswer, this::onEvent);
+    cards = new LessonCards(lab, lesson, values, checks);
+    restore = new ClusterRestore(cluster, steps, folder, checks, values, !audience.isPresent());
+    state =
+        LessonState.initial(
+            steps.placeOf(screen, resumes ? values.reachedTask(screen) : -1),
+            values.answers(screen));
+  }
+
+  LessonState state() {
+    return state;
+  }
+
+  Optional<String> surprise() {
+    return surprise;
+  }
+
+  synchronized List<Output> apply(Input input) {
+    LessonMachine.Transition transition = LessonMachine.apply(steps, state, input);
+    state = transition.state();
+    return transition.outputs();
+  }
+
+  /** Passes a command to the machine, and serves the machine until it waits for the learner. */
+  void run(CommandContext context, Input.Command command) throws InterruptedException, IOException {
+    List<Output> outputs = apply(command);
+    boolean moves = state.phase().isBusy();
+    try {
+      while (state.phase().isBusy()) {
+        outputs = serve(context, outputs);
+      }
+      performAll(context, outputs);
+    } finally {
+      if (state.phase().isBusy()) {
+        apply(Signal.INTERRUPTED);
+      }
+      if (state.phase() == Phase.NOT_READY) {
+        checks.stop();
+      }
+      if (state.stride() == Input.Stride.INPUT) {
+        cards.toLastCard();
+      }
+      restingView = moves ? lab.view() : restingView;
+    }
+  }
+
+  /** An error ends the command, unless the machine knows another way. */
+  private List<Output> serve(CommandContext context, List<Output> outputs)
+      throws InterruptedException, IOException {
+    try {
+      return apply(performAll(context, outputs) ? Signal.SUCCEEDED : Signal.FAILED);
+    } catch (UsageException e) {
+      List<Output> next = apply(Signal.FAILED);
+      if (next.isEmpty()) {
+        throw e;
+      }
+      if (state.offPlan()) {
+        context.note(String.valueOf(e.getMessage()));
+      }
+      return next;
+    }
+  }
+
+  private boolean performAll(CommandContext context, List<Output> outputs)
+      throws InterruptedException, IOException {
+    boolean succeeded = true;
+    for (Output output : outputs) {
+      succeeded = perform(context, output);
+    }
+    if (outputs.stream().anyMatch(output -> !output.step().is(Step.Kind.LINE))) {
+      checks.awaitResults(); // the machine must know the verdicts before it opens a card
+    }
+    return succeeded;
+  }
+
+  private boolean perform(CommandContext context, Output output)
+      throws InterruptedException, IOException {
+    Step step = output.step();
+    boolean succeeded = true;
+    switch (output.action()) {
+      case BEGIN_SCREEN -> beginScreen(context, step.screen());
+      case OPEN_CARD -> cards.open(step.part());
+      case REQUIRE_TEXT_READ -> succeeded = !cards.hasUnreadTextBefore(step.part());
+      case RUN_LINE -> runLine(context, checks.filled(step.line().orElseThrow()));
+      case SHOW_PART -> show(context, step);
+      case ASK -> {
+        show(context, step);
+        report(context, checks.evaluator().reach(steps.part(step), lab.view()));
+      }
+      case RECORD_ANSWER -> recordAnswer(context, step);
+      case BEGIN_TASK -> beginTask(context, step, true);
+      case RESUME_TASK -> beginTask(context, step, false);
+      case AWAIT_CHECKS -> succeeded = awaitChecks(context, step);
+      case REFUSE_OPEN_TASK -> throw help(step).notDone(folder.clock().isSubject());
+      case AWAIT_VERDICTS -> checks.evaluator().awaitPredictions(steps.task(step));
+      case RECORD_VERDICT -> record(output.verdict().orElseThrow());
+      case SHOW_VERDICT -> showVerdict(context, output.verdict().orElseThrow());
+      case SHOW_SUMMARY -> cards.showSummary(progress);
+      case END_SCREEN -> {
+        progress.at(lesson.id(), step.screen() + 1);
+        texts.printCard(context, texts.more(lesson, step.screen()));
+      }
+      case FINISH -> finish(context);
+      case TIDY_AFTER_TASK -> succeeded = removal(context).afterTask(steps.task(step));
+      case TIDY_AFTER_TEXT -> succeeded = removal(context).afterText(restingView, step.screen());
+      case WARN_OFF_PLAN -> texts.print(context, texts.offPlan());
+      case UNDO_FAULTS -> succeeded = restore.undoFaults(context);
+      case NEW_CLUSTER -> newCluster(context, step);
+      case REPLAY -> restore.replay(context, step, state);
+      case END_REPLAY -> restore.endReplay(context, state);
+      case ABANDON_REPLAY -> checks.begin(step.screen(), restore.savesWork(), false);
+      case REPORT_RETRY -> texts.reportRetry(context, state.restore().newCluster());
+      case REOPEN_CARD -> cards.reopen(step.screen(), step.part());
+      case SOLVE -> succeeded = restore.solveSkipped(context, step);
+      case REPORT_SKIP -> texts.print(context, texts.skipped(steps.task(step), state.offPlan()));
+    }
+    return succeeded;
+  }
+
+  private ObstacleRemoval removal(CommandContext context) {
+    return new ObstacleRemoval(lab, lesson, checks, state.stride(), line -> type(context, line));
+  }
+
+  private void newCluster(CommandContext context, Step from)
+      throws InterruptedException, IOException {
+    Step target = steps.get(state.place());
+    if (state.restore().purpose() == LessonState.Purpose.ARRIVE) {
+      cards.begin(target.screen(), 0);
+    }
+    restore.newCluster(context, from);
+  }
+
+  private void beginScreen(CommandContext context, int screen) throws InterruptedException {
+    cards.begin(screen, 0);
+    folder.clock().resumeUnlessSubject();
+    values.begin(screen);
+    if (!lesson.isPuzzle()) {
+      progress.at(lesson.id(), screen);
+    }
+    checks.begin(screen, restore.savesWork(), false);
+    texts.printCard(context, texts.heading(lesson, screen));
+  }
+
+  private void show(CommandContext context, Step step) {
+    texts.printCard(context, texts.part(cards.reach(step.part()), lab.spec("watch").isPresent()));
+  }
+
+  private void runLine(CommandContext context, TypedLine line) throws InterruptedException {
+    CommandResult result = type(context, line);
+    surprise = surprise.or(() -> line.surprise(lesson.file(), result));
+    if (result.status() != 0 && !line.excuses(result)) {
+      throw new UsageException(
+          "the lesson cannot go on from here",
+          "next tries that line again; retry first restores the state that the lesson expects");
+    }
+  }
+
+  /** Types a line in front of the learner, and reports it if it fails. */
+  CommandResult type(CommandContext context, TypedLine line) throws InterruptedException {
+    if (line.isShown()) {
+      texts.print(context, texts.typed(line));
+    }
+    CommandResult result =
+        folder.run(
+            line,
+            reply -> {
+              if (line.isShown() || (line.quiet() && reply instanceof Reply.Progress)) {
+                context.reply(reply);
+              }
+            });
+    if (line.startsCluster()) {
+      restore.cluster().claim();
+    }
+    if (result.status() != 0 && !(line.quiet() && line.excuses(result))) {
+      texts.reportFailure(context, line, result);
+    }
+    return result;
+  }
+
+  private void recordAnswer(CommandContext context, Step step) {
+    ScreenPart.Question question = (ScreenPart.Question) values.shown(step.screen(), step.part());
+    Optional<String> letter = Optional.ofNullable(state.answers().get(question.id()));
+    letter.ifPresent(given -> values.keepAnswer(step.screen(), question.id(), given));
+    List<CheckEvent> results = checks.evaluator().answer(question.id(), letter);
+    if (letter.isPresent() && question.when().isPresent()) {
+      texts.printNoted(context, question, letter.get());
+    }
+    report(context, results);
+    if (letter.isPresent() && !results.isEmpty()) {
+      texts.printCard(context, List.of("")); // between the verdict and the next part
+    }
+  }
+
+  private void beginTask(CommandContext context, Step step, boolean printed) {
+    ScreenPart.Task task = steps.task(step);
+    folder.clock().beginTask(task);
+    values.keepTask(step.screen(), task.id());
+    values.keepSkipped(step.screen(), task.id(), false);
+    restore.beginTask();
+    if (printed) {
+      show(context, step);
+    } else {
+      cards.reach(step.part());
+      cards.toLastCard();
+    }
+    report(context, checks.evaluator().reach(task, lab.view()));
+    if (printed && lesson.isPuzzle()) {
+      texts.printCard(context, texts.statuses(help(step)));
+    }
+  }
+
+  private boolean awaitChecks(CommandContext context, Step step) throws InterruptedException {
+    ScreenPart.Task task = steps.task(step);
+    CheckEvaluator evaluator = checks.evaluator();
+    show(context, step);
+    report(context, evaluator.reach(task, lab.view()));
+    if (!evaluator.done(task.id())) {
+      folder.clock().resumeUnlessSubject();
+    }
+    boolean done;
+    LessonClock.Guard guard = folder.clock().keepRunning();
+    try (guard) {
+      done = evaluator.awaitDone(task, lesson.setup().atPace(task.within()).multipliedBy(2));
+    }
+    checks.awaitResults();
+    cards.reach(step.part());
+    if (!done) {
+      texts.printCard(context, texts.notYet(evaluator.statuses(task.id())));
+    }
+    return done;
+  }
+
+  private void showVerdict(CommandContext context, Verdict verdict) {
+    cards.showVerdict(verdict.card());
+    if (state.stride() == Input.Stride.CARD) {
+      texts.print(context, verdict.reply());
+    }
+  }
+
+  private void finish(CommandContext context) {
+    checks.save();
+    saveFinished();
+    texts.printCard(
+        context,
+        state.phase() == Phase.FINISHED
+            ? texts.end(lesson, progress)
+            : texts.beforeUnaided(lesson, progress));
+  }
+
+  private void saveFinished() {
+    progress.finished(lesson.id(), hints.hints(), LocalDate.now(ZoneId.systemDefault()));
+  }
+
+  TaskHelp help(Step task) {
+    return new TaskHelp(lab, lesson, task.screen(), steps.task(task), checks.evaluator());
+  }
+
+  private Optional<String> firstAnswer(String question) {
+    return progress.predictions(lesson.id()).stream()
+        .filter(prediction -> prediction.question().equals(question))
+        .map(LearnerProgress.Prediction::said)
+        .findFirst();
+  }
+
+  /** Prints results of the checks as the reply to a command. */
+  private void report(CommandContext context, List<CheckEvent> results) {
+    int screen = steps.get(state.place()).screen();
+    results.forEach(result -> texts.printCard(context, accept(screen, result)));
+  }
+
+  private void onEvent(int screen, List<CheckEvent> results, ClusterView view) {
+    results.forEach(result -> lab.broadcast(LessonText.onCard(accept(screen, result))));
+    boolean noNodeRuns =
+        view.nodes().size() > 1 // a lesson with one node kills it on purpose
+            && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.EXITED);
+    if (noNodeRuns
+        && !noNodeRan
+        && steps.restOfScreen(steps.placeOf(screen, -1)).stream().noneMatch(s -> s.runs("wipe"))
+        && lab.cluster().filter(c -> !c.recovery().isUnconfirmed()).isPresent()) {
+      lab.broadcast(new Reply.Note(NO_NODE_RUNS));
+    }
+    noNodeRan = noNodeRuns;
+  }
+
+  /** Passes a result of the checks to the machine, and returns its text. */
+  private List<String> accept(int screen, CheckEvent result) {
+    if (result instanceof CheckEvent.Graded graded) {
+      ScreenPart.Question question = values.grade(screen, graded.question(), checks::value);
+      Verdict verdict = new LessonVerdicts(folder, texts).write(screen, question, graded);
+      if (apply(new Input.Graded(verdict)).isEmpty()) {
+        return List.of();
+      }
+      record(verdict);
+      return verdict.text();
+    }
+    if (result instanceof CheckEvent.Done done) {
+      apply(new Input.TaskDone(done.task().id()));
+      if (done.task().guidance().unaided()) {
+        saveFinished();
+      }
+    }
+    return texts.result(result);
+  }
+
+  private void record(Verdict verdict) {
+    verdict
+        .answer()
+        .filter(letter -> !verdict.offPlan())
+        .ifPresent(
+            said -> progress.predicted(lesson.id(), verdict.question(), said, verdict.right()));
+  }
+}

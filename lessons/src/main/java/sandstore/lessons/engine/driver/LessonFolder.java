@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import sandstore.lab.CommandSource;
+import sandstore.lab.Lab;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.Word;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * A lesson's own folder in the lab's home. It holds the files that the lesson brings or makes. The
+ * lines that a lesson types can reach no other local file, because others may have written the
+ * lesson.
+ */
+final class LessonFolder {
+  private final Lab lab;
+  private final Lesson lesson;
+  private final Path path;
+  private final LessonClock clock;
+  private final Set<String> samples = ConcurrentHashMap.newKeySet();
+
+  /** The arguments of the commands {@code get} that the lesson types or suggests. */
+  private final Set<String> downloads;
+
+  LessonFolder(Lab lab, Lesson lesson) {
+    this.lab = lab;
+    this.lesson = lesson;
+    this.path = lab.home().resolve("lesson");
+    this.clock = new LessonClock(lab, lesson);
+    this.downloads =
+        lesson
+            .lines()
+            .flatMap(line -> CommandLineParser.parse(line.text()).stream())
+            .filter(statement -> statement.name().equals("get"))
+            .flatMap(statement -> statement.arguments().stream())
+            .map(Word::text)
+            .collect(Collectors.toSet());
+  }
+
+  Lab lab() {
+    return lab;
+  }
+
+  LessonClock clock() {
+    return clock;
+  }
+
+  /** Runs a line of the lesson; see {@link LessonClock}. */
+  CommandResult run(String line, Consumer<Reply> replies) {
+    return clock.run(line, new CommandSource(path, CommandSource.Access.CONFINED, replies));
+  }
+
+  /** The same, but Ctrl-C ends more than this line. */
+  CommandResult run(TypedLine line, Consumer<Reply> replies) throws InterruptedException {
+    CommandResult result = run(line.text(), replies);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    return result;
+  }
+
+  /** See {@link SessionExtension#file}. Only a sample hides a file of the user. */
+  Optional<Path> file(String name, boolean userHasIt) {
+    boolean own =
+        downloads.contains(name)
+            || lesson.exhibits().stream().anyMatch(exhibit -> exhibit.name().equals(name));
+    return samples.contains(name) || (own && !userHasIt)
+        ? Optional.of(path.resolve(name))
+        : Optional.empty();
+  }
+
+  /** See {@link SessionExtension#sampleFile}. */
+  Path sampleFile(String name) {
+    samples.add(name);
+    return path.resolve(name);
+  }
+
+  /** Leaves only the files that the lesson brings. */
+  void reset() throws IOException {
+    clear();
+    Files.createDirectories(path);
+    for (Lesson.Exhibit exhibit : lesson.exhibits()) {
+      Files.writeString(path.resolve(exhibit.name()), exhibit.text());
+    }
+  }
+
+  void clear() throws IOException {
+    samples.clear();
+    if (Files.isDirectory(path)) {
+      MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+}

@@ -1,0 +1,448 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.ClassPoll;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
+import sandstore.lab.Rights;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
+import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.catalog.Course;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.input.Audience;
+import sandstore.lessons.engine.input.CardSequence;
+import sandstore.lessons.engine.input.CommandVetoes;
+import sandstore.lessons.engine.input.ForgottenOption;
+import sandstore.lessons.engine.input.TypedAnswer;
+import sandstore.lessons.engine.machine.Input;
+import sandstore.lessons.engine.machine.Input.Change;
+import sandstore.lessons.engine.machine.Input.Stride;
+import sandstore.lessons.engine.machine.Input.Verb;
+import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonSteps;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.machine.Step;
+import sandstore.lessons.engine.output.CardControls;
+import sandstore.lessons.engine.output.LessonRecap;
+import sandstore.lessons.engine.output.LessonText;
+import sandstore.lessons.engine.output.TaskHelp;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * A lesson that a learner takes, from {@code lesson start} to {@code lesson quit} or the end of the
+ * lab. Its public methods are the learner's commands, which run one at a time. It turns them into
+ * inputs of the machine.
+ */
+public final class LessonSession implements CardSequence {
+  private final Lab lab;
+  private final Lesson lesson;
+  private final LessonCluster cluster;
+  private final Audience audience;
+  private final LessonDriver driver;
+  private final LessonSteps steps;
+  private final LessonRecap recap;
+  private final ForgottenOption forgottenOption = new ForgottenOption();
+
+  /** Counts the beginnings and the ends of moves, so it is odd during a move. */
+  private final AtomicInteger moves = new AtomicInteger();
+
+  private LessonSession(LessonCluster cluster, Audience audience, LessonDriver driver) {
+    this.lab = cluster.lab();
+    this.lesson = cluster.lesson();
+    this.cluster = cluster;
+    this.audience = audience;
+    this.driver = driver;
+    this.steps = driver.steps;
+    this.recap =
+        new LessonRecap(lab, steps, driver.texts, driver.cards, driver.values, cluster.progress());
+  }
+
+  /**
+   * The lesson that is being played.
+   *
+   * @throws UsageException if there is none
+   */
+  public static LessonSession in(Lab lab) {
+    return present(lab).orElseThrow(CardSequence::noLesson);
+  }
+
+  private static Optional<LessonSession> present(Lab lab) {
+    var active = lab.extension().active();
+    return active.filter(LessonSession.class::isInstance).map(LessonSession.class::cast);
+  }
+
+  /** Whether a lesson is being played whose guided screens or unaided task are still open. */
+  public static boolean isUnfinished(Lab lab) {
+    return present(lab)
+        .filter(
+            session ->
+                !session.step().is(Step.Kind.SCREEN_END)
+                    || !session.steps.hasSummary(session.step().screen()))
+        .isPresent();
+  }
+
+  /**
+   * Starts a lesson on a new cluster, at the screen where the learner left it.
+   *
+   * @param presented the lesson is shown to a class: it starts at the beginning and saves no
+   *     progress
+   * @param leader the node that leads at the beginning; empty for any
+   * @throws UsageException if the home holds a cluster that no lesson started
+   */
+  public static void start(
+      CommandContext context,
+      Lesson lesson,
+      boolean fromTheBeginning,
+      boolean presented,
+      Optional<String> leader)
+      throws InterruptedException, IOException {
+    Lab lab = context.lab();
+    Optional<LessonSession> before = present(lab);
+    boolean resumes = !fromTheBeginning && !presented && leader.isEmpty() && !lesson.isPuzzle();
+    if (resumes && before.filter(running -> running.isPlaying(lesson)).isPresent()) {
+      lab.extension().setQuiz(null);
+      before.get().task(context);
+      return;
+    }
+    if (before.isPresent()) {
+      before.get().quit(context);
+    }
+    LearnerProgress progress = new LearnerProgress(lab.home(), presented);
+    LessonCluster cluster = new LessonCluster(lab, lesson, progress, leader);
+    cluster.refuseOthersClusters();
+    int saved = progress.screen(lesson.id());
+    int screen = fromTheBeginning || saved >= lesson.screens().size() ? 0 : saved;
+    Audience audience = new Audience(presented);
+    LessonDriver driver =
+        new LessonDriver(cluster, audience, screen, resumes && lesson.hasSolutions());
+    new LessonSession(cluster, audience, driver).begin(context);
+  }
+
+  private void begin(CommandContext context) throws InterruptedException, IOException {
+    context.result(
+        new ScreenResult.LessonProse(!lesson.isPuzzle()),
+        "lesson",
+        Map.of("lesson", lesson.id(), Card.ON_CARD, !lesson.isPuzzle()),
+        LessonText.title(lesson));
+    List<String> missing = Course.missing(lesson, cluster.progress());
+    if (!missing.isEmpty()) {
+      context.note("this " + lesson.kind() + " builds on " + String.join(", ", missing));
+    }
+    boolean atTask = !step().is(Step.Kind.SCREEN);
+    moves.incrementAndGet();
+    lab.extension().install(this);
+    try {
+      driver.run(context, command(context, Verb.START, ""));
+    } catch (Throwable e) {
+      lab.extension().uninstall();
+      cluster.clear();
+      throw e;
+    } finally {
+      moves.incrementAndGet();
+    }
+    if (atTask) {
+      driver.texts.printCard(context, driver.texts.heading(lesson, step().screen()));
+      context.note("you are back at your task; lesson reset shows this screen from its start");
+      task(context);
+    }
+  }
+
+  private boolean isPlaying(Lesson wanted) {
+    return lesson.source().equals(wanted.source())
+        && !audience.isPresent()
+        && !isIn(Phase.FINISHED, Phase.NOT_READY, Phase.STOPPED);
+  }
+
+  /** The state of the machine. Any thread may call it. */
+  public LessonState state() {
+    return driver.state();
+  }
+
+  /** The steps to which the state refers. */
+  public LessonSteps steps() {
+    return steps;
+  }
+
+  private Step step() {
+    return steps.get(state().place());
+  }
+
+  private boolean isIn(Phase... phases) {
+    return List.of(phases).contains(state().phase());
+  }
+
+  private void move(CommandContext context, Verb verb, String letter)
+      throws InterruptedException, IOException {
+    driver.checks.awaitResults();
+    moves.incrementAndGet();
+    try {
+      driver.run(context, command(context, verb, letter));
+    } finally {
+      moves.incrementAndGet();
+    }
+  }
+
+  private Input.Command command(CommandContext context, Verb verb, String letter) {
+    Change change = Change.OTHER;
+    if (isIn(Phase.WORKING, Phase.TASK_DONE)) {
+      change = driver.restore.taskStart().change(checks().isUntouched(steps.task(step()).id()));
+    }
+    return new Input.Command(
+        verb, context.showsCards() ? Stride.CARD : Stride.INPUT, change, letter);
+  }
+
+  /** Goes on, unless a question or task is open. */
+  @Override
+  public synchronized void next(CommandContext context) throws InterruptedException, IOException {
+    boolean wasRead = driver.cards.isEarlier();
+    if (recap.forward(context, state(), driver::help)) {
+      if (context.showsCards() && !wasRead) {
+        move(context, Verb.TURN_PAGE, "");
+      }
+      return;
+    }
+    if (driver.cards.card().practice() == Card.Practice.CLOCK_RUN) {
+      driver.folder.clock().resumeUnlessSubject();
+    }
+    move(context, Verb.NEXT, "");
+  }
+
+  /** Goes on without an answer, or lets the lab do the task. */
+  @Override
+  public synchronized void skip(CommandContext context) throws InterruptedException, IOException {
+    if (context.showsCards() && !lesson.isPuzzle() && isIn(Phase.READING, Phase.SCREEN_END)) {
+      next(context);
+    } else {
+      recap.returnToPresent();
+      move(context, Verb.SKIP, "");
+    }
+  }
+
+  /**
+   * Answers the question. The answer cannot be changed.
+   *
+   * @param typed a letter; in front of a class, letters and the number of votes for each
+   */
+  @Override
+  public synchronized void answer(CommandContext context, List<String> typed)
+      throws InterruptedException, IOException {
+    Optional<ScreenPart.Question> question = openQuestion();
+    if (question.isPresent() && context.showsCards() && driver.cards.isEarlier()) {
+      throw new UsageException(
+          "this is an earlier card, so nothing was answered", "task returns to the open question");
+    }
+    String letter = question.map(open -> audience.readAnswer(open, typed)).orElse("");
+    question.ifPresent(open -> recap.returnToPresent());
+    move(context, Verb.ANSWER, letter);
+  }
+
+  /** Restores the start of the present task. It keeps the answers, and shows no text again. */
+  public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
+    audience.forgetShownLines();
+    recap.returnToPresent();
+    move(context, Verb.RETRY, "");
+  }
+
+  /** Starts this screen again, on a new cluster in the state in which the screen begins. */
+  public synchronized void reset(CommandContext context) throws InterruptedException, IOException {
+    audience.reset();
+    recap.returnToPresent();
+    move(context, Verb.RESET, "");
+  }
+
+  /** Shows the previous card again, or without cards the previous screen. Nothing runs. */
+  @Override
+  public synchronized void back(CommandContext context) {
+    recap.back(context, state());
+  }
+
+  /** Shows the present task or question again. */
+  @Override
+  public synchronized void task(CommandContext context) {
+    recap.task(context, state(), driver::help);
+  }
+
+  /** Shows each check, and what an open one sees. */
+  public synchronized void check(CommandContext context) {
+    new TaskAssistant(driver, context).check();
+  }
+
+  /** Shows the next hint. */
+  public synchronized void hint(CommandContext context) throws InterruptedException {
+    new TaskAssistant(driver, context).hint();
+  }
+
+  /** Shows one way from the present state to the goal. It runs nothing, and counts as a hint. */
+  public synchronized void solution(CommandContext context) throws InterruptedException {
+    new TaskAssistant(driver, context).solution();
+  }
+
+  /**
+   * Types the next line of the task's solution in front of a class.
+   *
+   * @throws UsageException if there is no class, or no such line
+   */
+  public synchronized void show(CommandContext context) throws InterruptedException {
+    new TaskAssistant(driver, context).show();
+  }
+
+  /** Ends the lesson and removes its cluster. The progress is kept. */
+  public synchronized void quit(CommandContext context) throws InterruptedException, IOException {
+    lab.extension().uninstall();
+    cluster.clear();
+    driver.folder.clear();
+    String id = lesson.id();
+    LearnerProgress progress = cluster.progress();
+    String resume =
+        lesson.isPuzzle() || isIn(Phase.FINISHED) || (progress.done(id) && !progress.hasBegun(id))
+            ? ""
+            : ", your place is kept: lesson start " + id + " continues there";
+    String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
+    driver.texts.print(context, List.of("left " + id + removed + resume));
+  }
+
+  // ---- for a simulated learner
+
+  /** The checks of the present screen. */
+  public CheckEvaluator checks() {
+    return driver.checks.evaluator();
+  }
+
+  /** Waits until the state includes the results of all events so far. */
+  public void awaitResults() throws InterruptedException {
+    driver.checks.awaitResults();
+  }
+
+  /** What the lab can say about the open task. */
+  public TaskHelp help() {
+    return driver.help(step());
+  }
+
+  /** Runs a line with the rights of the lesson, which reach no file of the learner. */
+  public CommandResult runConfined(TypedLine line, Consumer<Reply> replies)
+      throws InterruptedException {
+    return driver.folder.run(line, replies);
+  }
+
+  /** The first line of the lesson that has not ended as the lesson says, and how it has ended. */
+  public Optional<String> surprise() {
+    return driver.surprise();
+  }
+
+  // ---- for the prompt and the interfaces, on any thread
+
+  /** The question that is open, with the values that it was shown with. */
+  private Optional<ScreenPart.Question> openQuestion() {
+    LessonState now = state();
+    Step step = steps.get(now.place());
+    return now.phase() == Phase.ASKING
+        ? Optional.of((ScreenPart.Question) driver.values.shown(step.screen(), step.part()))
+        : Optional.empty();
+  }
+
+  @Override
+  public String position() {
+    return CardControls.position(steps, state());
+  }
+
+  @Override
+  public Card card() {
+    while (true) {
+      int before = moves.get();
+      LessonState now = state();
+      CardControls controls = new CardControls(lab, steps, now, driver.hints, audience);
+      Optional<CheckEvaluator> evaluator = driver.checks.of(steps.get(now.place()).screen());
+      Card card = controls.addTo(driver.cards.card(), before % 2 == 1, evaluator);
+      if (before % 2 == 1 || before == moves.get()) {
+        return card;
+      } // otherwise a command has changed the card meanwhile
+    }
+  }
+
+  @Override
+  public List<ClassPoll> polls() {
+    return audience.polls(
+        Iterables.filter(driver.values.shown(step().screen()), ScreenPart.Question.class),
+        openQuestion().map(ScreenPart.Question::id));
+  }
+
+  @Override
+  public Optional<Path> file(String name, boolean userHasIt) {
+    return driver.folder.file(name, userHasIt);
+  }
+
+  @Override
+  public Optional<Path> sampleFile(String name) {
+    return Optional.of(driver.folder.sampleFile(name));
+  }
+
+  @Override
+  public Optional<String> rewrite(String typed) {
+    return TypedAnswer.inLesson(typed, openQuestion(), audience.isPresent());
+  }
+
+  @Override
+  public Optional<String> answerIn(String line) {
+    return openQuestion().flatMap(question -> TypedAnswer.wholeChoice(line, question.choices()));
+  }
+
+  @Override
+  public Optional<UsageException> vetoLine(CommandSpec command, Statement statement) {
+    Step step = step();
+    return step.is(Step.Kind.TASK)
+            && isIn(Phase.WORKING)
+            && !steps.task(step).guidance().unaided()
+            && CommandCatalog.rights(command).effect() == Rights.Effect.WRITES_FILES
+        ? driver
+            .checks
+            .of(step.screen())
+            .map(evaluator -> evaluator.advice(steps.task(step).id(), false).line())
+            .flatMap(planned -> forgottenOption.check(statement, planned))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<UsageException> veto(CommandSpec command) {
+    if (isIn(Phase.FINISHED) && command.name().equals("down")) {
+      lab.extension().uninstall(); // the next cluster is the learner's own
+    }
+    Optional<UsageException> veto =
+        CommandVetoes.of(command, steps, state(), lab.cluster().isPresent());
+    if (veto.isEmpty()) {
+      driver.restore.taskStart().observe(command);
+    }
+    return veto;
+  }
+
+  @Override
+  public synchronized Optional<String> beforeIdleShutdown() {
+    driver.apply(Input.Signal.IDLE_SHUTDOWN);
+    if (isIn(Phase.FINISHED)) {
+      return Optional.empty();
+    }
+    driver.checks.stop();
+    return Optional.of(CommandVetoes.RESET);
+  }
+
+  @Override
+  public void close() {
+    driver.checks.stop();
+  }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.Reply;
+import sandstore.lessons.card.VerdictCards;
+import sandstore.lessons.engine.checks.CheckEvent;
+import sandstore.lessons.engine.checks.PredictionEvidence;
+import sandstore.lessons.engine.input.RaisedHands;
+import sandstore.lessons.engine.machine.Verdict;
+import sandstore.lessons.engine.output.LessonText;
+import sandstore.lessons.script.ScreenPart;
+
+/** Writes the verdicts of a lesson. */
+record LessonVerdicts(LessonFolder folder, LessonText texts) {
+  private static final String OFF_PLAN =
+      "This run differed from the question, so it does not test your prediction; `retry` tests it again. In the planned run:";
+
+  /**
+   * It may wait for the latest events of the nodes.
+   *
+   * @param question with the values of this run
+   */
+  Verdict write(int screen, ScreenPart.Question question, CheckEvent.Graded graded) {
+    Card card = VerdictCards.ungraded(question, OFF_PLAN);
+    List<String> text = texts.aside("your prediction", OFF_PLAN + " " + question.because());
+    List<String> checked = List.of();
+    if (!graded.offPlan()) {
+      String seen = graded.evidence().sentence(question, folder.lab());
+      Map<String, Integer> votes =
+          texts.audience().votes(question).map(RaisedHands::byChoice).orElse(Map.of());
+      card =
+          texts.audience().isPresent()
+              ? VerdictCards.ofClass(question, graded.answer(), votes, graded.right(), seen)
+              : VerdictCards.ofLearner(question, graded.answer(), graded.right(), seen);
+      checked = aside(checkerPicture(question));
+      text =
+          Stream.of(
+                  texts.graded(question, graded.answer(), graded.right(), seen),
+                  aside(graded.evidence().tables(question)),
+                  checked)
+              .flatMap(List::stream)
+              .toList();
+    }
+    return new Verdict(
+        screen,
+        question.id(),
+        graded.answer(),
+        graded.right(),
+        graded.offPlan(),
+        card,
+        text,
+        checked);
+  }
+
+  private List<String> aside(String markdown) {
+    return markdown.isEmpty() ? List.of() : texts.aside("what the lab saw", markdown);
+  }
+
+  /**
+   * The picture of the linearizability checker, if the question asks for it; Markdown, or empty.
+   */
+  private String checkerPicture(ScreenPart.Question question) {
+    return question.evidence().stream()
+        .filter(kind -> kind.startsWith("check"))
+        .map(this::checked)
+        .collect(Collectors.joining("\n\n"));
+  }
+
+  /** The command fails if it finds a violation, which is the expected result here. */
+  private String checked(String line) {
+    List<String> lines = new ArrayList<>();
+    var unused =
+        folder.run(
+            line,
+            reply -> {
+              if (reply instanceof Reply.Result result) {
+                lines.addAll(LessonText.plain(result.text()));
+              }
+            });
+    return PredictionEvidence.block(lines);
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import sandstore.lab.FaultHistory;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.checks.ObstacleWatch;
+import sandstore.lessons.engine.checks.ScreenChecks;
+import sandstore.lessons.engine.input.Typist;
+import sandstore.lessons.engine.machine.Input;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * Takes back what the learner did outside the plan before the lesson continues, because the next
+ * cards do not expect it. Each method returns false in a dead end.
+ */
+record ObstacleRemoval(
+    Lab lab, Lesson lesson, ScreenChecks checks, Input.Stride stride, Typist typist) {
+  boolean afterTask(ScreenPart.Task task) throws InterruptedException {
+    return remedy(() -> checks.evaluator().advice(task.id(), false).obstacle());
+  }
+
+  /**
+   * @param before the view when the learner began to read
+   */
+  boolean afterText(ClusterView before, int screen) throws InterruptedException {
+    Cluster cluster = lab.cluster().orElse(null);
+    if (cluster == null) {
+      return true;
+    }
+    ClusterView now = lab.view();
+    boolean lasting =
+        !Set.copyOf(before.nodeFaults()).equals(Set.copyOf(now.nodeFaults()))
+            || (lesson.choosesLeader(screen)
+                && !before.leader().map(NodeView::id).equals(now.leader().map(NodeView::id)));
+    if (lasting
+        && stride == Input.Stride.CARD
+        && FaultHistory.of(cluster).hasCommandAfter(before.order())) {
+      return false;
+    }
+    ObstacleWatch watch = new ObstacleWatch(before);
+    return remedy(() -> watch.observe(lab.view()));
+  }
+
+  private boolean remedy(Supplier<Optional<Obstacle>> obstacles) throws InterruptedException {
+    Set<String> typed = new HashSet<>();
+    while (true) {
+      checks.awaitResults();
+      Optional<Obstacle> left = obstacles.get();
+      if (left.filter(Obstacle::isDeadEnd).isPresent()) {
+        return false;
+      }
+      if (left.isEmpty() || !typed.add(left.get().remedy())) {
+        return true;
+      }
+      var unused = typist.type(new TypedLine(left.get().remedy(), false, 0));
+    }
+  }
+}

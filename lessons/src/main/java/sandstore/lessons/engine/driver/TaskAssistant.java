@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.driver;
+
+import java.util.List;
+import java.util.Map;
+import sandstore.lab.CommandContext;
+import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.catalog.PuzzleText;
+import sandstore.lessons.engine.checks.CheckEvent;
+import sandstore.lessons.engine.checks.TaskWatch;
+import sandstore.lessons.engine.input.Audience;
+import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.machine.Step;
+import sandstore.lessons.engine.output.LessonText;
+import sandstore.lessons.engine.output.TaskHelp;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * The commands that help with the open task, and do not move the lesson. The caller holds the lock
+ * of the lesson.
+ */
+record TaskAssistant(LessonDriver driver, CommandContext context) {
+  void check() {
+    Step step = openTask("nothing is checked here", Step.Kind.TASK, Step.Kind.EXPECT);
+    TaskHelp help = driver.help(step);
+    List<String> text = driver.texts.checked(help.statuses());
+    context.result("standing", Map.of("text", LessonText.plain(text)), text);
+    if (help.statuses().stream().anyMatch(TaskWatch.CheckStatus::broken)) {
+      throw new ExpectationFailedException(
+          "a rule of this task was broken: retry starts the task again");
+    }
+    if (!help.isDone()) {
+      throw new ExpectationFailedException("not yet: " + help.openChecks());
+    }
+  }
+
+  /**
+   * Shows the next hint; in a dead end, the way out.
+   *
+   * @throws UsageException if no hint is left that helps
+   */
+  void hint() throws InterruptedException {
+    Step step = learnersTask("a question has no hints: choose an answer");
+    ScreenPart.Task task = driver.steps.task(step);
+    LessonText texts = driver.texts;
+    TaskHelp help = driver.help(step);
+    if (help.isDone()) {
+      texts.print(context, texts.result(new CheckEvent.Done(task)));
+    } else if (help.obstacle().isPresent()) {
+      texts.print(context, texts.obstacle(help.obstacle().get()));
+    } else {
+      TaskHelp.NumberedHint hint = driver.hints.next(task.id(), help.hints());
+      String read = driver.values.hint(hint.markdown(), driver.checks::value);
+      int count = driver.lesson.hintSteps(task.id()).size();
+      texts.print(context, texts.hint(read, hint.number(), count, task.guidance().unaided()));
+    }
+  }
+
+  void solution() throws InterruptedException {
+    Step step = learnersTask("a question has no solution: choose an answer");
+    ScreenPart.Task task = driver.steps.task(step);
+    TaskHelp help = driver.help(step);
+    if (!task.guidance().unaided() || help.isDone()) {
+      hint();
+      return;
+    }
+    Lesson lesson = driver.lesson;
+    List<String> text =
+        driver.texts.aside(
+            "one solution",
+            lesson.isPuzzle()
+                ? PuzzleText.solution(
+                    lesson, task, line -> driver.checks.evaluator().filled(task.id(), line))
+                : help.solution());
+    driver.hints.solutionShown(task.id());
+    context.result("solution", Map.of("text", LessonText.plain(text)), text);
+  }
+
+  void show() throws InterruptedException {
+    ScreenPart.Task task = driver.steps.task(openTask("there is no task here", Step.Kind.TASK));
+    Audience audience = driver.texts.audience();
+    TypedLine line;
+    do { // a line that only waits is no step for the class
+      line = audience.nextSolutionLine(driver.lesson, task);
+      driver.type(context, driver.checks.evaluator().filled(task.id(), line));
+    } while (context.showsCards() && !line.isShown() && audience.canShowLine(driver.lesson, task));
+  }
+
+  private Step learnersTask(String atQuestion) throws InterruptedException {
+    driver.checks.awaitResults();
+    LessonState state = driver.state();
+    if (state.phase() == Phase.ASKING) {
+      String letters = driver.steps.question(driver.steps.get(state.place())).letters();
+      throw new UsageException(atQuestion, "answer " + letters);
+    }
+    return openTask("there is no task here", Step.Kind.TASK);
+  }
+
+  private Step openTask(String otherwise, Step.Kind... kinds) {
+    LessonState state = driver.state();
+    Step step = driver.steps.get(state.place());
+    if (state.phase() == Phase.READING || !step.is(kinds)) {
+      throw new UsageException(otherwise, "task shows what to do");
+    }
+    return step;
+  }
+}

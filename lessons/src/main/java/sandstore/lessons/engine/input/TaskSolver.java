@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.input;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import sandstore.lab.Lab;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.checks.TaskWatch;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.NamedCondition;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/** Does tasks by the lesson's own solutions, in place of a learner. */
+public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
+  /** Tests run on busy machines, so checks may take this many times longer than the lesson says. */
+  public static final int SLACK = 3;
+
+  private static final int MAX_STEPS = 20;
+
+  /** Completes a task that was just reached. A lesson pack has no solutions, but it has steps. */
+  public void solve(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws OffScriptException, InterruptedException {
+    Optional<Lesson.Way> solution = lesson.solutionOf(task.id());
+    if (solution.isPresent() && task.byLearner()) {
+      requireUnsolved(task, evaluator);
+      for (TypedLine line : solution.get().lines()) {
+        type(evaluator.filled(task.id(), line));
+      }
+    } else if (!task.guidance().steps().isEmpty()) {
+      followSteps(task, evaluator);
+    } else if (task.byLearner()) {
+      throw new OffScriptException(task.id() + " has no solution");
+    }
+    awaitDone(task, evaluator);
+  }
+
+  /** Types a line, which must succeed, or fail if the lesson says so. */
+  public void type(TypedLine line) throws OffScriptException, InterruptedException {
+    Optional<String> surprise = line.surprise(lesson.file(), typist.type(line));
+    if (surprise.isPresent()) {
+      throw new OffScriptException(surprise.get());
+    }
+  }
+
+  private static void requireUnsolved(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws OffScriptException {
+    for (TaskWatch.CheckStatus status : evaluator.gradedStatuses(task.id())) {
+      if (status.check().kind() == NamedCondition.Kind.CHECK && status.met()) {
+        throw new OffScriptException(
+            task.id() + ": " + status.check().name() + " is true before anything was done");
+      }
+    }
+  }
+
+  /** Types the lines that the hints name, until they name none. */
+  private void followSteps(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws InterruptedException {
+    HintedLines hinted =
+        new HintedLines(
+            evaluator,
+            task,
+            () -> {
+              evaluator.catchUp(lab.view().order());
+              String line = evaluator.advice(task.id(), false).next();
+              return line.endsWith("&") && lab.jobs().running() ? "" : line;
+            });
+    String line = hinted.await("");
+    for (int step = 0;
+        step < MAX_STEPS && !line.isEmpty() && !line.equals(Obstacle.RETRY);
+        step++) {
+      // A step may be meant to fail, so only the checks judge it.
+      var unused = typist.type(new TypedLine(line, false, 0));
+      line = hinted.await(line);
+    }
+  }
+
+  private void awaitDone(ScreenPart.Task task, CheckEvaluator evaluator)
+      throws OffScriptException, InterruptedException {
+    Duration timeout = lesson.setup().atPace(task.within()).multipliedBy(SLACK);
+    if (!evaluator.awaitDone(task, timeout)) {
+      String open =
+          evaluator.gradedStatuses(task.id()).stream()
+              .filter(status -> !status.met())
+              .map(s -> s.check().name() + (s.broken() ? " came true" : " saw " + s.saw()))
+              .collect(Collectors.joining("; "));
+      throw new OffScriptException(
+          "%s was not met within %s ms: %s".formatted(task.id(), timeout.toMillis(), open));
+    }
+    Optional<String> mistake = evaluator.stuck(task.id());
+    if (mistake.isPresent()) {
+      throw new OffScriptException(task.id() + ": the solution is called stuck: " + mistake.get());
+    }
+  }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.machine;
+
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.card.Card;
+
+/**
+ * The grade of a question, ready to be shown.
+ *
+ * @param screen from 0
+ * @param question its id
+ * @param answer the learner's letter; empty if the question was skipped
+ * @param offPlan whether a slip may have changed the outcome; it then counts as no grade
+ * @param text the lines for the prompt
+ * @param reply the lines to print beside the card; mostly empty
+ */
+public record Verdict(
+    int screen,
+    String question,
+    Optional<String> answer,
+    String right,
+    boolean offPlan,
+    Card card,
+    List<String> text,
+    List<String> reply) {}

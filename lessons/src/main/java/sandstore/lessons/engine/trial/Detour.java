@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.trial;
+
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.engine.input.HintedLines;
+import sandstore.lessons.engine.input.OffScriptException;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.script.Guidance;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * Plays a lesson as a learner who makes one mistake in each task, and then types only what the
+ * hints name. The hints must reach the goal, or ask for {@code retry} before they name any step.
+ * After a retry they must reach the goal.
+ */
+final class Detour implements LearnerScreen {
+  /** The learner presses Ctrl-C if a wrong move takes longer. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_REPEATS = 3;
+
+  private final Lab lab;
+  private final Lesson lesson;
+  private final long seed;
+  private final SimulatedLearner learner;
+  private final Set<String> tried = new HashSet<>();
+  private final List<String> typed = new ArrayList<>();
+  private boolean afterMistake;
+  private int slips;
+  private int newClusters;
+
+  Detour(Lab lab, Lesson lesson, long seed) {
+    this.lab = lab;
+    this.lesson = lesson;
+    this.seed = seed;
+    this.learner = new SimulatedLearner(lab, lesson, this, Duration.ZERO);
+  }
+
+  /** The number of wrong moves so far. */
+  int slips() {
+    return slips;
+  }
+
+  /** How many of them needed a new cluster. */
+  int newClusters() {
+    return newClusters;
+  }
+
+  /**
+   * Plays all tasks, also after a problem. The exception lists each problem with the lines that led
+   * to it.
+   */
+  void play() throws OffScriptException, InterruptedException, IOException {
+    List<String> problems = new ArrayList<>();
+    learner.start("");
+    while (learner.session().state().phase() != Phase.FINISHED) {
+      try {
+        step();
+      } catch (OffScriptException e) {
+        problems.add(
+            lab.position() + ": " + e.getMessage() + ", after: " + String.join(" / ", typed));
+        if (!afterMistake) {
+          break;
+        }
+        retry();
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new OffScriptException(String.join("; ", problems));
+    }
+  }
+
+  /** A mistake can decide a question in another way, or never, so this waits for no verdict. */
+  private void step() throws OffScriptException, InterruptedException {
+    Optional<ScreenPart.Task> task = learner.openTask();
+    if (learner.session().state().phase() == Phase.NOT_YET) {
+      throw new OffScriptException("what the lesson expects did not happen by itself");
+    }
+    if (task.isPresent() && !solve(task.get())) {
+      retry();
+      return;
+    }
+    CommandResult result = type(lab.card().asks() ? "answer a" : "next");
+    if (result.status() != 0) {
+      if (!afterMistake || !result.hint().contains(Obstacle.RETRY)) {
+        throw new OffScriptException(result.message());
+      }
+      retry();
+    }
+  }
+
+  @Override
+  public CommandResult type(String line) {
+    return lab.run(
+        line,
+        reply -> {
+          if (reply instanceof Reply.Result result) {
+            Map<String, ?> fields = result.fields();
+            newClusters += Boolean.TRUE.equals(fields.get("newCluster")) ? 1 : 0;
+            if (result.kind().equals("typed")) {
+              typed.add("(the lesson) " + fields.get("line") + ": " + fields.get("message"));
+            }
+          }
+        });
+  }
+
+  private void retry() throws OffScriptException {
+    afterMistake = false;
+    typed.clear();
+    CommandResult result = type(Obstacle.RETRY);
+    if (result.status() != 0) {
+      throw new OffScriptException("retry: " + Style.strip(result.message()));
+    }
+  }
+
+  /** Returns false if the lesson has asked for a retry in time. */
+  private boolean solve(ScreenPart.Task task) throws OffScriptException, InterruptedException {
+    if (task.guidance().steps().isEmpty()) {
+      throw new OffScriptException(
+          task.id() + " has no steps; detours need format 3, with type or step");
+    }
+    LessonSession session = learner.session();
+    CheckEvaluator checks = session.checks();
+    SplittableRandom random =
+        new SplittableRandom(seed * 31 + (lesson.id() + task.id()).hashCode());
+    int steps = (int) task.guidance().steps().stream().map(Guidance.Step::check).distinct().count();
+    int mistakeAt = tried.add(task.id()) ? random.nextInt(steps) : -1;
+    List<String> hinted = new ArrayList<>();
+    HintedLines hints =
+        new HintedLines(
+            checks,
+            task,
+            () -> {
+              session.awaitResults();
+              return session.help().nextLine();
+            });
+    for (int step = 0; ; step++) {
+      // On a busy machine the checks lag, and a stale hint would repeat the last step.
+      lab.cluster().ifPresent(Cluster::settleOwnEvents);
+      checks.catchUp(lab.view().order(), TIMEOUT);
+      String line = hints.await(Iterables.getLast(hinted, ""));
+      boolean asksForRetry = line.equals(Obstacle.RETRY);
+      if (checks.done(task.id()) || (asksForRetry && afterMistake && hinted.isEmpty())) {
+        return checks.done(task.id());
+      }
+      if (line.isEmpty() || asksForRetry || Collections.frequency(hinted, line) == MAX_REPEATS) {
+        throw new OffScriptException(
+            task.id() + (asksForRetry ? " asks for a retry too late" : " stays open"));
+      }
+      if (step == mistakeAt) {
+        String move = WrongMoves.draw(task, line, lab.view(), random);
+        typed.add("(wrong) " + move);
+        var unused = typeWithin(lab, move, PATIENCE);
+        afterMistake = true;
+        slips++;
+        hinted.clear();
+      } else {
+        typed.add(line);
+        hinted.add(line);
+        CommandResult result = typeWithin(lab, line, TIMEOUT);
+        if (result.status() == 2) {
+          throw new OffScriptException(
+              task.id() + ": the hint's line was refused: " + Style.strip(result.message()));
+        }
+      }
+    }
+  }
+
+  /** Types a line of the lesson, and presses Ctrl-C when the time is over. */
+  static CommandResult typeWithin(Lab lab, String line, Duration patience)
+      throws InterruptedException {
+    CompletableFuture<CommandResult> result = new CompletableFuture<>();
+    Thread command =
+        new DaemonThreads("detour").newThread(() -> result.complete(lab.run(line, reply -> {})));
+    command.start();
+    try {
+      command.join(patience.toMillis());
+    } finally {
+      command.interrupt();
+    }
+    return result.join();
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.trial;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.script.TypedLine;
+
+/** The interface in front of a simulated learner. */
+public interface LearnerScreen {
+  /** Runs a line that the learner types. */
+  CommandResult type(String line);
+
+  /**
+   * Runs a line that the lesson has given the learner. It reaches no local file, because others may
+   * have written the lesson.
+   */
+  default CommandResult typeForLesson(LessonSession session, TypedLine line)
+      throws InterruptedException {
+    return session.runConfined(line, reply -> {});
+  }
+
+  /** The lesson waits at this card. A task comes twice: open, and done. */
+  default void read(Card card) {}
+
+  /** The letter to answer. A verdict repeats the answer, so the longest makes the longest card. */
+  default String choose(List<Card.Option> choices) {
+    return Collections.max(choices, Comparator.comparingInt(choice -> choice.text().length()))
+        .letter();
+  }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.trial;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import sandstore.lab.Lab;
+import sandstore.lab.card.Card;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Style;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.engine.input.OffScriptException;
+import sandstore.lessons.engine.input.TaskSolver;
+import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.machine.Step;
+import sandstore.lessons.script.CardSpan;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+
+/**
+ * Takes a lesson as a learner does: it reads the state of the session, and types a command. Every
+ * test of a lesson plays through it.
+ */
+final class SimulatedLearner {
+  private static final Duration GRADED = Duration.ofSeconds(5L * TaskSolver.SLACK);
+
+  private final Lab lab;
+  private final Lesson lesson;
+  private final LearnerScreen screen;
+  private final Duration thinking;
+  private final Map<String, String> grades = new LinkedHashMap<>();
+
+  /**
+   * @param thinking the pause at each question, and before each line of a task
+   */
+  SimulatedLearner(Lab lab, Lesson lesson, LearnerScreen screen, Duration thinking) {
+    this.lab = lab;
+    this.lesson = lesson;
+    this.screen = screen;
+    this.thinking = thinking;
+  }
+
+  LessonSession session() {
+    return LessonSession.in(lab);
+  }
+
+  /**
+   * Starts the lesson, from a copy in the lab's working folder unless it comes with the lab.
+   *
+   * @param options further options of the command, each after a blank
+   */
+  void start(String options) throws OffScriptException, InterruptedException, IOException {
+    String name = lesson.id();
+    if (LessonCatalog.graded().stream().noneMatch(own -> own.source().equals(lesson.source()))) {
+      name += ".md";
+      // The lessons that come before this one are not needed, and may be missing.
+      String text = lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", "prerequisites: []\n");
+      Files.writeString(lab.settings().workingFolder().resolve(name), text);
+    }
+    String seed = lesson.isPuzzle() ? " --seed " + lesson.seed() : "";
+    CommandResult result = screen.type(lesson.kind() + " start " + name + seed + options);
+    if (result.status() != 0) {
+      throw new OffScriptException("it did not start: " + Style.strip(result.message()));
+    }
+    requireNoSurprise();
+  }
+
+  /** Plays to the end with the solutions. Returns the right choice of each question. */
+  Map<String, String> finish() throws OffScriptException, InterruptedException {
+    while (lab.card().kind() != Card.Kind.END) {
+      step();
+    }
+    screen.read(lab.card());
+    awaitEndOfScreen();
+    for (ScreenPart.Question question : lesson.questions().toList()) {
+      if (!grades.containsKey(question.id())) {
+        throw new OffScriptException(question.id() + " was not graded before its screen ended");
+      }
+    }
+    return grades;
+  }
+
+  /** The task at which the lesson waits for the learner. */
+  Optional<ScreenPart.Task> openTask() {
+    LessonState state = session().state();
+    Step step = session().steps().get(state.place());
+    return step.is(Step.Kind.TASK)
+            && state.phase() != Phase.READING
+            && lab.card().kind() == Card.Kind.TASK
+        ? Optional.of(session().steps().task(step))
+        : Optional.empty();
+  }
+
+  /** Leaves the present card: it answers the question, or types the solution of the task. */
+  void step() throws OffScriptException, InterruptedException {
+    LessonState state = session().state();
+    Step step = session().steps().get(state.place());
+    grades.putAll(state.grades());
+    screen.read(lab.card());
+    if (lab.card().asks()) {
+      TimeUnit.MILLISECONDS.sleep(thinking.toMillis());
+      command("answer " + screen.choose(lab.card().choices()));
+      return;
+    }
+    if (state.phase() == Phase.NOT_YET || openTask().isPresent()) {
+      solver().solve(session().steps().task(step), session().checks());
+      session().awaitResults();
+      screen.read(lab.card());
+    }
+    if (session().steps().restOfScreen(state.place() - 1).stream()
+        .skip(state.phase() == Phase.READING ? 0 : 1)
+        .noneMatch(
+            later ->
+                later.is(Step.Kind.LINE, Step.Kind.QUESTION, Step.Kind.TASK, Step.Kind.EXPECT))) {
+      awaitEndOfScreen();
+    }
+    command("next");
+  }
+
+  TaskSolver solver() {
+    return new TaskSolver(
+        lab,
+        lesson,
+        line -> {
+          if (!line.isShown()) {
+            return session().runConfined(line, reply -> {});
+          }
+          TimeUnit.MILLISECONDS.sleep(thinking.toMillis());
+          return screen.typeForLesson(session(), line);
+        });
+  }
+
+  /** Types a command that moves the lesson. It must succeed, and so must the lesson's lines. */
+  private void command(String line) throws OffScriptException, InterruptedException {
+    CommandResult result = screen.type(line);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    requireNoSurprise();
+    if (result.status() != 0) {
+      throw new OffScriptException(line + ": " + Style.strip(result.message()));
+    }
+  }
+
+  private void requireNoSurprise() throws OffScriptException {
+    if (session().surprise().isPresent()) {
+      throw new OffScriptException(session().surprise().get());
+    }
+  }
+
+  /**
+   * A reader is slower than the last events of a screen, which decide its questions and moments.
+   */
+  private void awaitEndOfScreen() throws OffScriptException, InterruptedException {
+    CheckEvaluator checks = session().checks();
+    Duration timeout = lesson.setup().atPace(GRADED);
+    Lesson.Screen present =
+        lesson.screens().get(session().steps().get(session().state().place()).screen());
+    for (ScreenPart.Question question : present.parts(ScreenPart.Question.class).toList()) {
+      String id = question.id();
+      if (!checks.await(() -> checks.correctChoice(id).isPresent(), timeout)) {
+        throw new OffScriptException(
+            id + " cannot be graded: none or several of its choices are right");
+      }
+      grades.put(id, checks.correctChoice(id).orElseThrow());
+    }
+    for (CardSpan card : present.cards()) {
+      if (card.moment().isPresent() && !checks.await(() -> checks.moment(card) > 0, timeout)) {
+        throw new OffScriptException(
+            "%s:%s: the condition of this moment never became true"
+                .formatted(lesson.file(), card.moment().get().line()));
+      }
+    }
+  }
+}

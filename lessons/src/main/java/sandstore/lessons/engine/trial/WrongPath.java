@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine.trial;
+
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import sandstore.lab.Lab;
+import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.TaskWatch;
+import sandstore.lessons.engine.input.OffScriptException;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.NamedCondition;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
+
+/**
+ * Plays lines that must not complete a task.
+ *
+ * @param onIdle runs when all lines were typed, and only time has to pass
+ */
+record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
+  /** Resumes at the screen of the task, and solves what comes before the task. */
+  private SimulatedLearner reach(ScreenPart.Task task)
+      throws OffScriptException, InterruptedException, IOException {
+    LearnerProgress.in(lab.home())
+        .at(
+            lesson.id(),
+            Iterables.indexOf(lesson.screens(), screen -> screen.parts().contains(task)));
+    SimulatedLearner learner =
+        new SimulatedLearner(lab, lesson, line -> lab.run(line, reply -> {}), Duration.ZERO);
+    learner.start("");
+    while (learner.openTask().filter(open -> open.id().equals(task.id())).isEmpty()) {
+      learner.step();
+    }
+    return learner;
+  }
+
+  /** Requires that exactly the checks fail that the wrong path names. */
+  void play(Lesson.Way way) throws OffScriptException, InterruptedException, IOException {
+    ScreenPart.Task task =
+        lesson.tasks().filter(each -> each.id().equals(way.of())).findFirst().orElseThrow();
+    SimulatedLearner learner = reach(task);
+    for (TypedLine line : way.lines()) {
+      learner.solver().type(learner.session().checks().filled(task.id(), line));
+    }
+    onIdle.run();
+    CheckEvaluator checks = learner.session().checks();
+    Predicate<TaskWatch.CheckStatus> fails = status -> way.fails().contains(status.check().name());
+    BooleanSupplier decided =
+        () ->
+            checks.gradedStatuses(task.id()).stream()
+                    .allMatch(s -> fails.test(s) ? s.broken() : s.met())
+                || checks.gradedStatuses(task.id()).stream()
+                    .filter(s -> s.check().kind() == NamedCondition.Kind.CHECK)
+                    .anyMatch(fails.and(TaskWatch.CheckStatus::met));
+    // The loop below judges each check, whether the wait has timed out or not.
+    var unused = checks.await(decided, lesson.setup().atPace(task.within()));
+    for (TaskWatch.CheckStatus status : checks.gradedStatuses(task.id())) {
+      if (status.met() == fails.test(status)) {
+        String name = status.check().name();
+        throw new OffScriptException(
+            "the wrong path for "
+                + task.id()
+                + (status.met()
+                    ? " meets " + name
+                    : " fails " + name + " as well, saw " + status.saw()));
+      }
+    }
+  }
+
+  /** Fails if this line alone solves a puzzle. */
+  void requireUnsolvedBy(String line) throws OffScriptException, InterruptedException, IOException {
+    ScreenPart.Task goal = lesson.tasks().findFirst().orElseThrow();
+    CheckEvaluator checks = reach(goal).session().checks();
+    var unused = lab.run(line, reply -> {});
+    onIdle.run();
+    BooleanSupplier decided =
+        () ->
+            checks.done(goal.id())
+                || checks.gradedStatuses(goal.id()).stream()
+                    .anyMatch(TaskWatch.CheckStatus::broken);
+    if (checks.await(decided, lesson.setup().atPace(goal.within())) && checks.done(goal.id())) {
+      throw new OffScriptException("`" + line + "` solves it");
+    }
+  }
+}
