@@ -1,6 +1,5 @@
 package sandstore.lessons.script;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -187,8 +186,10 @@ public final class Linter {
             .distinct()
             .toList();
     literalCommand(
-        Iterables.find(
-            examples, example -> mistakeIn.apply(example.text()).isEmpty(), examples.get(0)));
+        examples.stream()
+            .filter(example -> mistakeIn.apply(example.text()).isEmpty())
+            .findFirst()
+            .orElse(examples.get(0)));
   }
 
   private void literalCommand(TypedLine line) {

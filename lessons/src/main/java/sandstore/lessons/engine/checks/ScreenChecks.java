@@ -30,6 +30,8 @@ public final class ScreenChecks {
   /** Gets the results of each event, on the event thread. */
   public interface Listener {
     /**
+     * Takes the results of one event.
+     *
      * @param screen from 0; the last event of a screen may come after the next screen has begun
      */
     void onEvent(int screen, List<CheckEvent> results, ClusterView after);
@@ -53,6 +55,8 @@ public final class ScreenChecks {
   private long handled;
 
   /**
+   * No checks run before {@link #begin}.
+   *
    * @param firstAnswer returns the learner's graded answer to a question in an earlier run
    */
   public ScreenChecks(

@@ -14,8 +14,8 @@ import sandstore.lessons.engine.checks.ScreenChecks;
 import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.LessonSteps;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.engine.output.RunValues;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -85,7 +85,8 @@ final class ClusterRestore {
     }
   }
 
-  void newCluster(CommandContext context, Step from) throws InterruptedException, IOException {
+  void newCluster(CommandContext context, LessonStep from)
+      throws InterruptedException, IOException {
     cluster.refuseOthersClusters();
     checks.stop();
     cluster.clear();
@@ -95,7 +96,8 @@ final class ClusterRestore {
     }
   }
 
-  void replay(CommandContext context, Step step, LessonState state) throws InterruptedException {
+  void replay(CommandContext context, LessonStep step, LessonState state)
+      throws InterruptedException {
     int from = state.restore().from();
     int done = Math.max(0, state.restore().cursor() - 1 - from);
     context.progress(
@@ -148,7 +150,7 @@ final class ClusterRestore {
   }
 
   /** Does the open task. That earns no credit, but it tests the learner's prediction. */
-  boolean solveSkipped(CommandContext context, Step step) throws InterruptedException {
+  boolean solveSkipped(CommandContext context, LessonStep step) throws InterruptedException {
     if (lab.cluster().isEmpty()) {
       return false;
     }

@@ -22,11 +22,11 @@ import sandstore.lessons.engine.machine.Input;
 import sandstore.lessons.engine.machine.Input.Signal;
 import sandstore.lessons.engine.machine.LessonMachine;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.LessonSteps;
 import sandstore.lessons.engine.machine.Output;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
-import sandstore.lessons.engine.machine.Verdict;
+import sandstore.lessons.engine.machine.QuestionVerdict;
 import sandstore.lessons.engine.output.GivenHints;
 import sandstore.lessons.engine.output.LessonCards;
 import sandstore.lessons.engine.output.LessonText;
@@ -147,7 +147,7 @@ final class LessonDriver {
     for (Output output : outputs) {
       succeeded = perform(context, output);
     }
-    if (outputs.stream().anyMatch(output -> !output.step().is(Step.Kind.LINE))) {
+    if (outputs.stream().anyMatch(output -> !output.step().is(LessonStep.Kind.LINE))) {
       checks.awaitResults(); // the machine must know the verdicts before it opens a card
     }
     return succeeded;
@@ -155,7 +155,7 @@ final class LessonDriver {
 
   private boolean perform(CommandContext context, Output output)
       throws InterruptedException, IOException {
-    Step step = output.step();
+    LessonStep step = output.step();
     boolean succeeded = true;
     switch (output.action()) {
       case BEGIN_SCREEN -> beginScreen(context, step.screen());
@@ -201,9 +201,9 @@ final class LessonDriver {
     return new ObstacleRemoval(lab, lesson, checks, state.stride(), line -> type(context, line));
   }
 
-  private void newCluster(CommandContext context, Step from)
+  private void newCluster(CommandContext context, LessonStep from)
       throws InterruptedException, IOException {
-    Step target = steps.get(state.place());
+    LessonStep target = steps.get(state.place());
     if (state.restore().purpose() == LessonState.Purpose.ARRIVE) {
       cards.begin(target.screen(), 0);
     }
@@ -221,7 +221,7 @@ final class LessonDriver {
     texts.printCard(context, texts.heading(lesson, screen));
   }
 
-  private void show(CommandContext context, Step step) {
+  private void show(CommandContext context, LessonStep step) {
     texts.printCard(context, texts.part(cards.reach(step.part()), lab.spec("watch").isPresent()));
   }
 
@@ -257,7 +257,7 @@ final class LessonDriver {
     return result;
   }
 
-  private void recordAnswer(CommandContext context, Step step) {
+  private void recordAnswer(CommandContext context, LessonStep step) {
     ScreenPart.Question question = (ScreenPart.Question) values.shown(step.screen(), step.part());
     Optional<String> letter = Optional.ofNullable(state.answers().get(question.id()));
     letter.ifPresent(given -> values.keepAnswer(step.screen(), question.id(), given));
@@ -271,7 +271,7 @@ final class LessonDriver {
     }
   }
 
-  private void beginTask(CommandContext context, Step step, boolean printed) {
+  private void beginTask(CommandContext context, LessonStep step, boolean printed) {
     ScreenPart.Task task = steps.task(step);
     folder.clock().beginTask(task);
     values.keepTask(step.screen(), task.id());
@@ -289,7 +289,7 @@ final class LessonDriver {
     }
   }
 
-  private boolean awaitChecks(CommandContext context, Step step) throws InterruptedException {
+  private boolean awaitChecks(CommandContext context, LessonStep step) throws InterruptedException {
     ScreenPart.Task task = steps.task(step);
     CheckEvaluator evaluator = checks.evaluator();
     show(context, step);
@@ -310,7 +310,7 @@ final class LessonDriver {
     return done;
   }
 
-  private void showVerdict(CommandContext context, Verdict verdict) {
+  private void showVerdict(CommandContext context, QuestionVerdict verdict) {
     cards.showVerdict(verdict.card());
     if (state.stride() == Input.Stride.CARD) {
       texts.print(context, verdict.reply());
@@ -331,7 +331,7 @@ final class LessonDriver {
     progress.finished(lesson.id(), hints.hints(), LocalDate.now(ZoneId.systemDefault()));
   }
 
-  TaskHelp help(Step task) {
+  TaskHelp help(LessonStep task) {
     return new TaskHelp(lab, lesson, task.screen(), steps.task(task), checks.evaluator());
   }
 
@@ -366,7 +366,7 @@ final class LessonDriver {
   private List<String> accept(int screen, CheckEvent result) {
     if (result instanceof CheckEvent.Graded graded) {
       ScreenPart.Question question = values.grade(screen, graded.question(), checks::value);
-      Verdict verdict = new LessonVerdicts(folder, texts).write(screen, question, graded);
+      QuestionVerdict verdict = new LessonVerdicts(folder, texts).write(screen, question, graded);
       if (apply(new Input.Graded(verdict)).isEmpty()) {
         return List.of();
       }
@@ -382,7 +382,7 @@ final class LessonDriver {
     return texts.result(result);
   }
 
-  private void record(Verdict verdict) {
+  private void record(QuestionVerdict verdict) {
     verdict
         .answer()
         .filter(letter -> !verdict.offPlan())

@@ -34,9 +34,9 @@ import sandstore.lessons.engine.machine.Input.Change;
 import sandstore.lessons.engine.machine.Input.Stride;
 import sandstore.lessons.engine.machine.Input.Verb;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.LessonSteps;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.engine.output.CardControls;
 import sandstore.lessons.engine.output.LessonRecap;
 import sandstore.lessons.engine.output.LessonText;
@@ -93,7 +93,7 @@ public final class LessonSession implements CardSequence {
     return present(lab)
         .filter(
             session ->
-                !session.step().is(Step.Kind.SCREEN_END)
+                !session.step().is(LessonStep.Kind.SCREEN_END)
                     || !session.steps.hasSummary(session.step().screen()))
         .isPresent();
   }
@@ -145,7 +145,7 @@ public final class LessonSession implements CardSequence {
     if (!missing.isEmpty()) {
       context.note("this " + lesson.kind() + " builds on " + String.join(", ", missing));
     }
-    boolean atTask = !step().is(Step.Kind.SCREEN);
+    boolean atTask = !step().is(LessonStep.Kind.SCREEN);
     moves.incrementAndGet();
     lab.extension().install(this);
     try {
@@ -180,7 +180,7 @@ public final class LessonSession implements CardSequence {
     return steps;
   }
 
-  private Step step() {
+  private LessonStep step() {
     return steps.get(state().place());
   }
 
@@ -351,7 +351,7 @@ public final class LessonSession implements CardSequence {
   /** The question that is open, with the values that it was shown with. */
   private Optional<ScreenPart.Question> openQuestion() {
     LessonState now = state();
-    Step step = steps.get(now.place());
+    LessonStep step = steps.get(now.place());
     return now.phase() == Phase.ASKING
         ? Optional.of((ScreenPart.Question) driver.values.shown(step.screen(), step.part()))
         : Optional.empty();
@@ -405,8 +405,8 @@ public final class LessonSession implements CardSequence {
 
   @Override
   public Optional<UsageException> vetoLine(CommandSpec command, Statement statement) {
-    Step step = step();
-    return step.is(Step.Kind.TASK)
+    LessonStep step = step();
+    return step.is(LessonStep.Kind.TASK)
             && isIn(Phase.WORKING)
             && !steps.task(step).guidance().unaided()
             && CommandCatalog.rights(command).effect() == Rights.Effect.WRITES_FILES

@@ -12,7 +12,7 @@ import sandstore.lessons.card.VerdictCards;
 import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.engine.checks.PredictionEvidence;
 import sandstore.lessons.engine.input.RaisedHands;
-import sandstore.lessons.engine.machine.Verdict;
+import sandstore.lessons.engine.machine.QuestionVerdict;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.ScreenPart;
 
@@ -26,7 +26,7 @@ record LessonVerdicts(LessonFolder folder, LessonText texts) {
    *
    * @param question with the values of this run
    */
-  Verdict write(int screen, ScreenPart.Question question, CheckEvent.Graded graded) {
+  QuestionVerdict write(int screen, ScreenPart.Question question, CheckEvent.Graded graded) {
     Card card = VerdictCards.ungraded(question, OFF_PLAN);
     List<String> text = texts.aside("your prediction", OFF_PLAN + " " + question.because());
     List<String> checked = List.of();
@@ -47,7 +47,7 @@ record LessonVerdicts(LessonFolder folder, LessonText texts) {
               .flatMap(List::stream)
               .toList();
     }
-    return new Verdict(
+    return new QuestionVerdict(
         screen,
         question.id(),
         graded.answer(),

@@ -11,8 +11,8 @@ import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.engine.checks.TaskWatch;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.engine.output.TaskHelp;
 import sandstore.lessons.script.Lesson;
@@ -25,7 +25,8 @@ import sandstore.lessons.script.TypedLine;
  */
 record TaskAssistant(LessonDriver driver, CommandContext context) {
   void check() {
-    Step step = openTask("nothing is checked here", Step.Kind.TASK, Step.Kind.EXPECT);
+    LessonStep step =
+        openTask("nothing is checked here", LessonStep.Kind.TASK, LessonStep.Kind.EXPECT);
     TaskHelp help = driver.help(step);
     List<String> text = driver.texts.checked(help.statuses());
     context.result("standing", Map.of("text", LessonText.plain(text)), text);
@@ -44,7 +45,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
    * @throws UsageException if no hint is left that helps
    */
   void hint() throws InterruptedException {
-    Step step = learnersTask("a question has no hints: choose an answer");
+    LessonStep step = learnersTask("a question has no hints: choose an answer");
     ScreenPart.Task task = driver.steps.task(step);
     LessonText texts = driver.texts;
     TaskHelp help = driver.help(step);
@@ -61,7 +62,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
   }
 
   void solution() throws InterruptedException {
-    Step step = learnersTask("a question has no solution: choose an answer");
+    LessonStep step = learnersTask("a question has no solution: choose an answer");
     ScreenPart.Task task = driver.steps.task(step);
     TaskHelp help = driver.help(step);
     if (!task.guidance().unaided() || help.isDone()) {
@@ -81,7 +82,8 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
   }
 
   void show() throws InterruptedException {
-    ScreenPart.Task task = driver.steps.task(openTask("there is no task here", Step.Kind.TASK));
+    ScreenPart.Task task =
+        driver.steps.task(openTask("there is no task here", LessonStep.Kind.TASK));
     Audience audience = driver.texts.audience();
     TypedLine line;
     do { // a line that only waits is no step for the class
@@ -90,19 +92,19 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
     } while (context.showsCards() && !line.isShown() && audience.canShowLine(driver.lesson, task));
   }
 
-  private Step learnersTask(String atQuestion) throws InterruptedException {
+  private LessonStep learnersTask(String atQuestion) throws InterruptedException {
     driver.checks.awaitResults();
     LessonState state = driver.state();
     if (state.phase() == Phase.ASKING) {
       String letters = driver.steps.question(driver.steps.get(state.place())).letters();
       throw new UsageException(atQuestion, "answer " + letters);
     }
-    return openTask("there is no task here", Step.Kind.TASK);
+    return openTask("there is no task here", LessonStep.Kind.TASK);
   }
 
-  private Step openTask(String otherwise, Step.Kind... kinds) {
+  private LessonStep openTask(String otherwise, LessonStep.Kind... kinds) {
     LessonState state = driver.state();
-    Step step = driver.steps.get(state.place());
+    LessonStep step = driver.steps.get(state.place());
     if (state.phase() == Phase.READING || !step.is(kinds)) {
       throw new UsageException(otherwise, "task shows what to do");
     }

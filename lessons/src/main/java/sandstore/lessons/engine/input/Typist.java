@@ -6,8 +6,6 @@ import sandstore.lessons.script.TypedLine;
 
 /** Types a line of a lesson, and returns how it ended. */
 public interface Typist {
-  /**
-   * @throws InterruptedException if the line was interrupted
-   */
+  /** Returns when the line has ended, and throws if it was interrupted. */
   CommandResult type(TypedLine line) throws InterruptedException;
 }

@@ -17,7 +17,7 @@ public sealed interface Input {
   record TaskDone(String task) implements Input {}
 
   /** The cluster has decided a question. */
-  record Graded(Verdict verdict) implements Input {}
+  record Graded(QuestionVerdict verdict) implements Input {}
 
   /** The first three are results of the last outputs. */
   enum Signal implements Input {

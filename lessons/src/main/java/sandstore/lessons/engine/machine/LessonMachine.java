@@ -14,8 +14,8 @@ import sandstore.lessons.engine.machine.Input.Signal;
 import sandstore.lessons.engine.machine.Input.Stride;
 import sandstore.lessons.engine.machine.LessonState.Purpose;
 import sandstore.lessons.engine.machine.LessonState.Restore;
+import sandstore.lessons.engine.machine.LessonStep.Kind;
 import sandstore.lessons.engine.machine.Output.Action;
-import sandstore.lessons.engine.machine.Step.Kind;
 
 /**
  * Decides what a lesson does next. {@link #apply} is a pure function: it reads no clock, no cluster
@@ -32,7 +32,7 @@ public final class LessonMachine {
   private final List<Output> outputs = new ArrayList<>();
   private final Map<String, String> answers;
   private final Map<String, String> grades;
-  private final List<Verdict> verdicts;
+  private final List<QuestionVerdict> verdicts;
   private Phase phase;
   private int place;
   private Stride stride;
@@ -89,7 +89,7 @@ public final class LessonMachine {
         summaryWaits);
   }
 
-  private Step step() {
+  private LessonStep step() {
     return steps.get(place);
   }
 
@@ -223,7 +223,7 @@ public final class LessonMachine {
   }
 
   /** After a retry, the cluster decides the question again. The same verdict is not repeated. */
-  private void onVerdict(Verdict verdict) {
+  private void onVerdict(QuestionVerdict verdict) {
     if (!verdict.right().equals(grades.get(verdict.question()))) {
       if (!verdict.offPlan()) {
         grades.put(verdict.question(), verdict.right());
@@ -437,14 +437,14 @@ public final class LessonMachine {
       }
     }
     offPlan = false;
-    verdicts.removeIf(Verdict::offPlan);
+    verdicts.removeIf(QuestionVerdict::offPlan);
     emit(Action.END_REPLAY);
     arrive();
   }
 
   /** The checks need their whole screen, and a local file outlasts its cluster. */
   private boolean needsReplay(int cursor) {
-    Step step = steps.get(cursor);
+    LessonStep step = steps.get(cursor);
     return step.is(Kind.SCREEN, Kind.QUESTION)
         ? step.screen() >= steps.get(restore.from()).screen()
         : step.runs("sample")

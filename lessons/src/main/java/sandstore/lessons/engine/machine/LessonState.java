@@ -26,7 +26,7 @@ public record LessonState(
     Restore restore,
     Map<String, String> answers,
     Map<String, String> grades,
-    List<Verdict> verdicts,
+    List<QuestionVerdict> verdicts,
     boolean summaryWaits) {
   /**
    * The way back to a place.

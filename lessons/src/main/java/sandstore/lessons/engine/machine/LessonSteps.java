@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lessons.card.CardSplitter;
-import sandstore.lessons.engine.machine.Step.Kind;
+import sandstore.lessons.engine.machine.LessonStep.Kind;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.Puzzle;
@@ -16,7 +16,7 @@ import sandstore.lessons.script.TypedLine;
 /** A lesson as one list of steps. A place in the lesson is an index of that list. Immutable. */
 public final class LessonSteps {
   private final Lesson lesson;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<LessonStep> steps = new ArrayList<>();
 
   /** The hidden lines that prepare a puzzle come before its screen. */
   public LessonSteps(Lesson lesson) {
@@ -41,11 +41,12 @@ public final class LessonSteps {
   }
 
   private void add(Kind kind, int screen, int part, boolean hasText) {
-    steps.add(new Step(kind, screen, part, hasText, Optional.empty()));
+    steps.add(new LessonStep(kind, screen, part, hasText, Optional.empty()));
   }
 
   private void addLines(List<TypedLine> lines, int screen, int part, boolean hasText) {
-    lines.forEach(line -> steps.add(new Step(Kind.LINE, screen, part, hasText, Optional.of(line))));
+    lines.forEach(
+        line -> steps.add(new LessonStep(Kind.LINE, screen, part, hasText, Optional.of(line))));
   }
 
   private static Kind kindOf(ScreenPart part) {
@@ -59,7 +60,7 @@ public final class LessonSteps {
     return lesson;
   }
 
-  public Step get(int place) {
+  public LessonStep get(int place) {
     return steps.get(place);
   }
 
@@ -68,17 +69,17 @@ public final class LessonSteps {
   }
 
   /** The part of a step, which must be inside a screen. */
-  public ScreenPart part(Step step) {
+  public ScreenPart part(LessonStep step) {
     return lesson.screens().get(step.screen()).parts().get(step.part());
   }
 
   /** The task of a step of the kind {@code TASK} or {@code EXPECT}. */
-  public ScreenPart.Task task(Step step) {
+  public ScreenPart.Task task(LessonStep step) {
     return (ScreenPart.Task) part(step);
   }
 
   /** The question of a step of the kind {@code QUESTION}. */
-  public ScreenPart.Question question(Step step) {
+  public ScreenPart.Question question(LessonStep step) {
     return (ScreenPart.Question) part(step);
   }
 
@@ -95,23 +96,23 @@ public final class LessonSteps {
   }
 
   /** The steps of the same screen after this place. */
-  public List<Step> restOfScreen(int place) {
+  public List<LessonStep> restOfScreen(int place) {
     return steps.subList(place + 1, size()).stream()
         .takeWhile(step -> step.screen() == get(place).screen())
         .toList();
   }
 
   /** The steps of the same screen before this place. */
-  List<Step> screenBefore(int place) {
+  List<LessonStep> screenBefore(int place) {
     return steps.subList(Math.min(place, placeOf(get(place).screen(), -1)), place);
   }
 
-  boolean isUnaided(Step step) {
+  boolean isUnaided(LessonStep step) {
     return step.is(Kind.TASK) && task(step).guidance().unaided();
   }
 
   /** Whether the lab can do this task. Nothing builds on an unaided one, so it stays undone. */
-  boolean isSolvable(Step step) {
+  boolean isSolvable(LessonStep step) {
     return step.is(Kind.TASK)
         && !isUnaided(step)
         && (lesson.solutionOf(task(step).id()).isPresent()

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param step the step that it is about
  * @param verdict present in the actions that name a verdict
  */
-public record Output(Action action, Step step, Optional<Verdict> verdict) {
+public record Output(Action action, LessonStep step, Optional<QuestionVerdict> verdict) {
   /** An action that can fail says so. All others succeed, unless they are interrupted. */
   public enum Action {
     BEGIN_SCREEN,

@@ -13,9 +13,9 @@ import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.TaskWatch.CheckStatus;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.LessonSteps;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
@@ -30,7 +30,7 @@ public record CardControls(
   /** {@code elections 2/4}, with a mark if a question is open or the cluster is being prepared. */
   public static String position(LessonSteps steps, LessonState state) {
     Lesson lesson = steps.lesson();
-    Step step = steps.get(state.place());
+    LessonStep step = steps.get(state.place());
     String mark =
         switch (state.phase()) {
           case ASKING -> " ?";
@@ -118,7 +118,7 @@ public record CardControls(
   }
 
   private void openTask(Card.Builder card, Card read, CheckEvaluator evaluator) {
-    Step step = steps.get(state.place());
+    LessonStep step = steps.get(state.place());
     ScreenPart.Task task = steps.task(step);
     TaskHelp help = new TaskHelp(lab, steps.lesson(), step.screen(), task, evaluator);
     List<CheckStatus> statuses = help.statuses();

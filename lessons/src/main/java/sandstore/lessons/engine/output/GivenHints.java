@@ -49,7 +49,10 @@ public final class GivenHints {
           "there is no hint for this", "task shows it again; skip continues without it");
     }
     TaskHelp.NumberedHint next =
-        Iterables.find(useful, hint -> !wasRead(task, hint.number()), Iterables.getLast(useful));
+        useful.stream()
+            .filter(hint -> !wasRead(task, hint.number()))
+            .findFirst()
+            .orElse(Iterables.getLast(useful));
     markRead(task, next.number());
     return next;
   }

@@ -7,8 +7,8 @@ import sandstore.lab.Lab;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.LessonSteps;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 
@@ -63,7 +63,8 @@ public final class LessonRecap {
   }
 
   /** Goes one card or screen on. Returns false if the learner is at the newest one already. */
-  public boolean forward(CommandContext context, LessonState state, Function<Step, TaskHelp> help) {
+  public boolean forward(
+      CommandContext context, LessonState state, Function<LessonStep, TaskHelp> help) {
     if (context.showsCards()) {
       back = 0;
       return cards.forward();
@@ -86,10 +87,10 @@ public final class LessonRecap {
   }
 
   /** Returns to the present step, and shows it again. */
-  public void task(CommandContext context, LessonState state, Function<Step, TaskHelp> help) {
+  public void task(CommandContext context, LessonState state, Function<LessonStep, TaskHelp> help) {
     back = 0;
     cards.toLastCard();
-    Step step = steps.get(state.place());
+    LessonStep step = steps.get(state.place());
     switch (state.phase()) {
       case READING, NOT_READY, STOPPED -> texts.printCard(context, texts.card(cards.card()));
       case FINISHED -> texts.printCard(context, texts.end(lesson, progress));
@@ -102,7 +103,7 @@ public final class LessonRecap {
             texts.printCard(context, texts.part(part, lab.spec("watch").isPresent()));
           }
         }
-        if (step.is(Step.Kind.TASK, Step.Kind.EXPECT)) {
+        if (step.is(LessonStep.Kind.TASK, LessonStep.Kind.EXPECT)) {
           texts.printCard(context, texts.statuses(help.apply(step)));
         }
       }

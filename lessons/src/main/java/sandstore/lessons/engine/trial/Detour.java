@@ -160,7 +160,7 @@ final class Detour implements LearnerScreen {
       // On a busy machine the checks lag, and a stale hint would repeat the last step.
       lab.cluster().ifPresent(Cluster::settleOwnEvents);
       checks.catchUp(lab.view().order(), TIMEOUT);
-      String line = hints.await(Iterables.getLast(hinted, ""));
+      String line = hints.await(hinted.isEmpty() ? "" : Iterables.getLast(hinted));
       boolean asksForRetry = line.equals(Obstacle.RETRY);
       if (checks.done(task.id()) || (asksForRetry && afterMistake && hinted.isEmpty())) {
         return checks.done(task.id());

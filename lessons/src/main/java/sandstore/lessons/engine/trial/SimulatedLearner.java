@@ -18,8 +18,8 @@ import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -90,8 +90,8 @@ final class SimulatedLearner {
   /** The task at which the lesson waits for the learner. */
   Optional<ScreenPart.Task> openTask() {
     LessonState state = session().state();
-    Step step = session().steps().get(state.place());
-    return step.is(Step.Kind.TASK)
+    LessonStep step = session().steps().get(state.place());
+    return step.is(LessonStep.Kind.TASK)
             && state.phase() != Phase.READING
             && lab.card().kind() == Card.Kind.TASK
         ? Optional.of(session().steps().task(step))
@@ -101,7 +101,7 @@ final class SimulatedLearner {
   /** Leaves the present card: it answers the question, or types the solution of the task. */
   void step() throws OffScriptException, InterruptedException {
     LessonState state = session().state();
-    Step step = session().steps().get(state.place());
+    LessonStep step = session().steps().get(state.place());
     grades.putAll(state.grades());
     screen.read(lab.card());
     if (lab.card().asks()) {
@@ -118,7 +118,11 @@ final class SimulatedLearner {
         .skip(state.phase() == Phase.READING ? 0 : 1)
         .noneMatch(
             later ->
-                later.is(Step.Kind.LINE, Step.Kind.QUESTION, Step.Kind.TASK, Step.Kind.EXPECT))) {
+                later.is(
+                    LessonStep.Kind.LINE,
+                    LessonStep.Kind.QUESTION,
+                    LessonStep.Kind.TASK,
+                    LessonStep.Kind.EXPECT))) {
       awaitEndOfScreen();
     }
     command("next");

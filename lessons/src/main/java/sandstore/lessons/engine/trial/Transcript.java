@@ -34,7 +34,7 @@ final class Transcript implements LearnerScreen {
     this.lesson = lesson;
     this.run = run;
     lines.add(lesson.id() + ", run " + run + ": " + firstLeader());
-    var untilTheLabCloses = lab.addReplyListener(this::show);
+    var unused = lab.addReplyListener(this::show); // until the lab closes
   }
 
   List<String> lines() {

@@ -171,7 +171,7 @@ final class RetryTaskTest {
   void aReviewShowsTheLearnersOwnCluster() {
     learner.types("lesson start bit-rot; a; skip; lesson quit");
     assertThat(learner.types("review"))
-        .contains("began with up raft", "Your cluster at that moment", "node3");
+        .contains("up raft --nodes 3", "Your cluster at that moment", "node3");
   }
 
   @Test

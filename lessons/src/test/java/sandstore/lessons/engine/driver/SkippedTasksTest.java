@@ -24,8 +24,8 @@ import sandstore.lab.view.NodeView;
 import sandstore.lessons.Learner;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.Phase;
-import sandstore.lessons.engine.machine.Step;
 import sandstore.lessons.engine.trial.LessonTrial;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -104,7 +104,7 @@ final class SkippedTasksTest {
       for (int cards = 0; cards < MAX_CARDS && !isFinished(lab); cards++) {
         LessonSession session = LessonSession.in(lab);
         Phase phase = session.state().phase();
-        Step step = session.steps().get(session.state().place());
+        LessonStep step = session.steps().get(session.state().place());
         if (phase == Phase.WORKING && !session.steps().task(step).guidance().unaided()) {
           ScreenPart.Task task = session.steps().task(step);
           beforeSkip.apply(lesson, task).forEach(learner::types);

@@ -44,7 +44,7 @@ final class LessonMachineTest {
       state = LessonState.initial(steps.placeOf(screen, -1), Map.of());
     }
 
-    Step step() {
+    LessonStep step() {
       return steps.get(state.place());
     }
 
@@ -67,7 +67,7 @@ final class LessonMachineTest {
     private void check(Output output) {
       if (output.action() == Action.BEGIN_SCREEN) {
         firstAnswers.clear();
-      } else if (output.step().is(Step.Kind.QUESTION)
+      } else if (output.step().is(LessonStep.Kind.QUESTION)
           && output.step().screen() == step().screen()) {
         String id = steps.question(output.step()).id();
         Optional<String> answer = Optional.ofNullable(state.answers().get(id));
@@ -152,7 +152,7 @@ final class LessonMachineTest {
     if (draw < 12 && !questions.isEmpty()) {
       String id = any(random, questions);
       return new Input.Graded(
-          new Verdict(
+          new QuestionVerdict(
               run.step().screen(),
               id,
               run.firstAnswers.get(id),

@@ -14,7 +14,8 @@ import sandstore.lessons.script.TypedLine;
  * @param hasText whether its card has something to read
  * @param line present in a step of the kind {@code LINE}
  */
-public record Step(Kind kind, int screen, int part, boolean hasText, Optional<TypedLine> line) {
+public record LessonStep(
+    Kind kind, int screen, int part, boolean hasText, Optional<TypedLine> line) {
   /**
    * A block of commands is one {@code BLOCK}, a {@code LINE} for each command, and a {@code TEXT}.
    */

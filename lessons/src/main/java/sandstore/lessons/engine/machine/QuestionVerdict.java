@@ -15,7 +15,7 @@ import sandstore.lab.card.Card;
  * @param text the lines for the prompt
  * @param reply the lines to print beside the card; mostly empty
  */
-public record Verdict(
+public record QuestionVerdict(
     int screen,
     String question,
     Optional<String> answer,
