@@ -38,11 +38,12 @@ final class LessonFolder {
   LessonFolder(Lab lab, Lesson lesson) {
     this.lab = lab;
     this.lesson = lesson;
-    this.path = lab.home().resolve("lesson");
+    this.path = lab.home().resolve(LessonSession.FOLDER);
     this.clock = new LessonClock(lab, lesson);
     this.downloads =
         lesson
             .lines()
+            .map(line -> line.filled(value -> Optional.of("x")))
             .flatMap(line -> CommandLineParser.parse(line.text()).stream())
             .filter(statement -> statement.name().equals("get"))
             .flatMap(statement -> statement.arguments().stream())

@@ -51,6 +51,9 @@ import sandstore.lessons.script.TypedLine;
  * inputs of the machine.
  */
 public final class LessonSession implements CardSequence {
+  /** The folder in the lab's home that holds the local files of the lesson. */
+  public static final String FOLDER = "lesson";
+
   private final Lab lab;
   private final Lesson lesson;
   private final LessonCluster cluster;

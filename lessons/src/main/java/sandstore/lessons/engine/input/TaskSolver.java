@@ -29,7 +29,7 @@ public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
       for (TypedLine line : solution.get().lines()) {
         type(evaluator.filled(task.id(), line));
       }
-    } else if (!task.guidance().steps().isEmpty()) {
+    } else if (task.byLearner() && !task.guidance().steps().isEmpty()) {
       followSteps(task, evaluator);
     } else if (task.byLearner()) {
       throw new OffScriptException(task.id() + " has no solution");

@@ -188,12 +188,20 @@ final class Detour implements LearnerScreen {
     }
   }
 
-  /** Types a line of the lesson, and presses Ctrl-C when the time is over. */
+  /**
+   * Types a line of the lesson, which reaches no local file, and presses Ctrl-C when the time is
+   * over.
+   */
   static CommandResult typeWithin(Lab lab, String line, Duration patience)
       throws InterruptedException {
     CompletableFuture<CommandResult> result = new CompletableFuture<>();
     Thread command =
-        new DaemonThreads("detour").newThread(() -> result.complete(lab.run(line, reply -> {})));
+        new DaemonThreads("detour")
+            .newThread(
+                () ->
+                    result.complete(
+                        lab.runConfined(
+                            line, lab.home().resolve(LessonSession.FOLDER), reply -> {})));
     command.start();
     try {
       command.join(patience.toMillis());
