@@ -185,8 +185,12 @@ public final class LessonMachine {
   private void retry(Change change) {
     int partStart = steps.placeOf(step().screen(), step().part());
     switch (phase) {
+      // If nothing has changed since the task began, the trouble began before the task.
       case WORKING, TASK_DONE ->
-          restore(Purpose.RETRY, place, step().is(Kind.TASK) ? change : Change.OTHER);
+          restore(
+              Purpose.RETRY,
+              place,
+              step().is(Kind.TASK) && change == Change.FAULTS ? change : Change.OTHER);
       case LINE_FAILED, NOT_YET -> restore(Purpose.RETRY, partStart, Change.OTHER);
       case NOT_READY, STOPPED -> {
         if (step().is(Kind.TASK, Kind.EXPECT, Kind.BLOCK, Kind.LINE)) {

@@ -221,9 +221,11 @@ final class LessonMachineTest {
             Action.REPORT_RETRY,
             Action.REOPEN_CARD,
             Action.RESUME_TASK);
-    assertThat(run.command(Verb.RETRY, Stride.CARD, Change.OTHER))
-        .map(Output::action)
-        .startsWith(Action.NEW_CLUSTER)
-        .endsWith(Action.RESUME_TASK);
+    for (Change change : List.of(Change.OTHER, Change.NONE)) {
+      assertThat(run.command(Verb.RETRY, Stride.CARD, change))
+          .map(Output::action)
+          .startsWith(Action.NEW_CLUSTER)
+          .endsWith(Action.RESUME_TASK);
+    }
   }
 }
