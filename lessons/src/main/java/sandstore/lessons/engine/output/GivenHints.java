@@ -1,6 +1,5 @@
 package sandstore.lessons.engine.output;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +51,7 @@ public final class GivenHints {
         useful.stream()
             .filter(hint -> !wasRead(task, hint.number()))
             .findFirst()
-            .orElse(Iterables.getLast(useful));
+            .orElse(useful.get(useful.size() - 1));
     markRead(task, next.number());
     return next;
   }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.trial;
 
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,7 +159,7 @@ final class Detour implements LearnerScreen {
       // On a busy machine the checks lag, and a stale hint would repeat the last step.
       lab.cluster().ifPresent(Cluster::settleOwnEvents);
       checks.catchUp(lab.view().order(), TIMEOUT);
-      String line = hints.await(hinted.isEmpty() ? "" : Iterables.getLast(hinted));
+      String line = hints.await(hinted.isEmpty() ? "" : hinted.get(hinted.size() - 1));
       boolean asksForRetry = line.equals(Obstacle.RETRY);
       if (checks.done(task.id()) || (asksForRetry && afterMistake && hinted.isEmpty())) {
         return checks.done(task.id());
