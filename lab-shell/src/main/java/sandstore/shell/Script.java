@@ -3,7 +3,6 @@ package sandstore.shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,6 +11,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JobStatus;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -24,7 +24,6 @@ import sandstore.shell.reply.ScriptPosition;
  * of the command.
  */
 final class Script {
-  private static final Set<String> EXIT_WORDS = Set.of("exit", "quit");
 
   private final BiFunction<String, Consumer<Reply>, CommandResult> lab;
   private final ReplyPrinter printer;
@@ -69,24 +68,26 @@ final class Script {
     try {
       List<Statement> statements = CommandLineParser.parse(text);
       boolean alone = fromOption && statements.size() == 1;
-      for (Statement statement : statements) {
-        if (!over) {
-          run(statement, file, firstLine - 1 + statement.line(), alone);
-        }
-      }
+      List<Statement> beforeExit =
+          statements.stream().takeWhile(statement -> !statement.runs("exit", "quit")).toList();
+      LinePlayer<Statement> player =
+          statement -> {
+            CommandResult result = run(statement, file, firstLine - 1 + statement.line(), alone);
+            return keepGoing ? CommandResult.OK : result;
+          };
+      over = player.play(beforeExit).isPresent() || beforeExit.size() < statements.size();
+    } catch (InterruptedException e) {
+      over = true; // the stopped command has reported its outcome
     } catch (UsageException e) {
       CommandResult outcome = new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
       boolean alone = fromOption && text.lines().count() < 2;
       end(outcome, new ScriptPosition(file, firstLine - 1 + e.line(), 0, e.typed()), alone);
+      over = !keepGoing;
     }
     return this;
   }
 
-  private void run(Statement statement, String file, int line, boolean alone) {
-    if (EXIT_WORDS.contains(statement.name())) {
-      over = true;
-      return;
-    }
+  private CommandResult run(Statement statement, String file, int line, boolean alone) {
     commands++;
     ScriptPosition position = new ScriptPosition(file, line, commands, statement.source());
     Consumer<Reply> replies =
@@ -95,7 +96,9 @@ final class Script {
           ambiguityOfJob(reply, statement).ifPresent(printer);
           jobs.observe(position, reply);
         };
-    end(statement.withAmbiguityHint(lab.apply(statement.source(), replies)), position, alone);
+    CommandResult result = statement.withAmbiguityHint(lab.apply(statement.source(), replies));
+    end(result, position, alone);
+    return result;
   }
 
   /** The lab gets the statement in its plain form, so it cannot give this hint. */
@@ -137,7 +140,6 @@ final class Script {
       printer.ended(outcome, position);
     }
     status = status == 0 ? outcome.status() : status;
-    over |= outcome.status() != 0 && !keepGoing;
   }
 
   /** The exit status of the first failure; 0 if there was none. */

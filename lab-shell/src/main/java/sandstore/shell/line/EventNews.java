@@ -1,5 +1,7 @@
 package sandstore.shell.line;
 
+import sandstore.lab.event.Subscription;
+
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
 import sandstore.lab.card.Card;
@@ -20,7 +22,7 @@ final class EventNews implements AutoCloseable {
 
   private final LabSession lab;
   private final TerminalOutput output;
-  private final AutoCloseable subscription;
+  private final Subscription subscription;
   private EventNotifier notifier;
 
   /** A command runs, and {@link #BLOCKED} was not printed for it. */
@@ -90,7 +92,7 @@ final class EventNews implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Exception {
+  public void close() {
     subscription.close();
   }
 

@@ -20,6 +20,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -200,7 +201,7 @@ public final class Prompt {
     TypedLines lines = typedLines(running);
     welcome();
     lab.columns(output::columns);
-    AutoCloseable replySubscription =
+    Subscription replySubscription =
         lab.addReplyListener(plainPrinter.isEmpty() ? promptPrinter::defer : printer);
     Optional<EventNews> news =
         withNews ? Optional.of(new EventNews(lab, output, failures)) : Optional.empty();
@@ -262,8 +263,8 @@ public final class Prompt {
       }
     }
     // The user leaves, so the end of the nodes is no news.
-    news.ifPresent(Prompt::close);
-    close(replySubscription);
+    news.ifPresent(EventNews::close);
+    replySubscription.close();
     leave();
   }
 
@@ -393,14 +394,6 @@ public final class Prompt {
           Style.BAD.of("the view failed and was closed (details: lab.log in the home folder)"));
     }
     refresher.forget();
-  }
-
-  private static void close(AutoCloseable subscription) {
-    try {
-      subscription.close();
-    } catch (Exception e) {
-      LOG.warn("failed to close {}", subscription, e);
-    }
   }
 
   /** The lab has ended, so a line could not run any more. */

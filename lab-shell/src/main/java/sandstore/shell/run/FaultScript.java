@@ -3,14 +3,9 @@ package sandstore.shell.run;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.lab.StartedJobs;
@@ -19,6 +14,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.serve.testing.TemporaryLab;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -32,20 +28,23 @@ import sandstore.wire.transport.DaemonThreads;
  */
 final class FaultScript {
   private static final Duration TIME_AFTER_PROGRAM = Duration.ofSeconds(5);
-  private static final ThreadFactory THREADS = new DaemonThreads("fault-script");
+
+  /** The result of a line that a limit or a signal has ended. */
+  private static final CommandResult UNFINISHED = new CommandResult(3, "not finished", "");
 
   record FailedLine(Statement statement, int status) {}
 
   private final TemporaryLab lab;
   private final String name;
   private final Consumer<String> report;
-  private final Queue<Statement> left;
+  private List<Statement> left;
   private final CompletableFuture<Boolean> programEnded = new CompletableFuture<>();
   private final CompletableFuture<Boolean> timeIsUp = new CompletableFuture<>();
   private final CompletableFuture<?> signalled;
-  private final Thread player = THREADS.newThread(this::playRest);
+  private final Thread player = new DaemonThreads("fault-script").newThread(this::playRest);
   private final StartedJobs<Statement> jobs = new StartedJobs<>(true);
   private Optional<FailedLine> failure = Optional.empty();
+  private boolean announced;
   private volatile boolean finished;
 
   /** The script ends at once when {@code signalled} completes. */
@@ -57,7 +56,7 @@ final class FaultScript {
       CompletableFuture<?> signalled) {
     this.lab = lab;
     this.name = name;
-    this.left = new ArrayDeque<>(lines);
+    this.left = lines;
     this.report = report;
     this.signalled = signalled;
   }
@@ -72,23 +71,22 @@ final class FaultScript {
             line -> succeeded(line, lab.lab().findError(line.source()).orElse(CommandResult.OK)))) {
       return false;
     }
-    Statement up =
-        !left.isEmpty() && left.element().name().equals("up")
-            ? left.remove()
-            : CommandLineParser.parse("up raft").get(0);
-    return runUntil(signalled, up.source(), reply -> {})
-        .filter(result -> succeeded(up, result))
-        .isPresent();
+    boolean ownUp = !left.isEmpty() && left.get(0).runs("up");
+    List<Statement> up = ownUp ? take(1) : CommandLineParser.parse("up raft");
+    return play(up, line -> reported(line, runUntil(signalled, line.source(), reply -> {})))
+        .isEmpty();
+  }
+
+  private List<Statement> take(int count) {
+    List<Statement> first = left.subList(0, count);
+    left = left.subList(count, left.size());
+    return first;
   }
 
   /** Plays the lines before the first {@code wait}. Returns whether they have succeeded. */
   boolean prepare() {
-    while (!left.isEmpty() && !left.element().name().equals("wait")) {
-      if (!play(left.remove())) {
-        return false;
-      }
-    }
-    return !signalled.isDone();
+    int beforeWait = (int) left.stream().takeWhile(line -> !line.runs("wait")).count();
+    return play(take(beforeWait), this::run).isEmpty() && !signalled.isDone();
   }
 
   void startRest() {
@@ -96,54 +94,59 @@ final class FaultScript {
   }
 
   private void playRest() {
-    boolean announced = false;
-    while (!left.isEmpty()) {
-      Statement line = left.remove();
-      if (programEnded.isDone() && !announced && !isCondition(line)) {
-        announced = true;
-        report.accept("the command had ended before " + place(line));
-      }
-      if (!play(line)) {
-        Statement next = failure.isPresent() ? left.peek() : line;
-        if (next != null) {
-          report.accept(
-              "the script was not played from "
-                  + place(next)
-                  + " on"
-                  + (failure.isEmpty() && line.name().equals("wait")
-                      ? "; this was still open: " + Style.sanitize(line.source())
-                      : ""));
-        }
-        return;
-      }
+    LinePlayer.Stop<Statement> stop = play(left, this::run).orElse(null);
+    int next = stop == null ? left.size() : stop.index() + (failure.isPresent() ? 1 : 0);
+    if (next < left.size()) {
+      Statement line = left.get(next);
+      report.accept(
+          "the script was not played from "
+              + place(line)
+              + " on"
+              + (failure.isEmpty() && line.runs("wait")
+                  ? "; this was still open: " + Style.sanitize(line.source())
+                  : ""));
     }
   }
 
-  private static boolean isCondition(Statement line) {
-    return line.name().equals("wait") || line.name().equals("expect");
+  /**
+   * Limits and signals end these lines, so an interrupt means only that the first is unfinished.
+   */
+  private static Optional<LinePlayer.Stop<Statement>> play(
+      List<Statement> lines, LinePlayer<Statement> player) {
+    try {
+      return player.play(lines);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of(new LinePlayer.Stop<>(lines.get(0), 0, UNFINISHED));
+    }
   }
 
-  /** Returns false if the line has failed, or was not finished. */
-  private boolean play(Statement line) {
+  private CommandResult run(Statement line) throws InterruptedException {
+    if (programEnded.isDone() && !announced && !line.runs("wait", "expect")) {
+      announced = true;
+      report.accept("the command had ended before " + place(line));
+    }
     Consumer<Reply> replies =
         reply -> {
           print(reply);
           jobs.observe(line, reply);
         };
-    Optional<CommandResult> result =
-        switch (line.name()) {
-          case "expect" -> runUntil(signalled, line.source(), replies);
-          case "wait" -> runUntil(programEnded, line.source(), replies).or(() -> checkOnce(line));
-          default -> runUntil(timeIsUp, line.source(), replies);
-        };
-    return result.filter(ended -> succeeded(line, ended)).isPresent();
+    CompletableFuture<?> limit =
+        line.runs("expect") ? signalled : line.runs("wait") ? programEnded : timeIsUp;
+    Optional<CommandResult> result = runUntil(limit, line.source(), replies);
+    return reported(line, result.isEmpty() && line.runs("wait") ? checkOnce(line) : result);
+  }
+
+  private CommandResult reported(Statement line, Optional<CommandResult> result) {
+    result.ifPresent(ended -> succeeded(line, ended));
+    return result.orElse(UNFINISHED);
   }
 
   /**
    * A condition that is not true is no failure here, but a wrong condition is. The leader's counts
    * need a moment to include the last request.
    */
-  private Optional<CommandResult> checkOnce(Statement wait) {
+  private Optional<CommandResult> checkOnce(Statement wait) throws InterruptedException {
     String condition = wait.inForeground().source().replaceFirst(" within \\S+$", "");
     return runUntil(signalled, condition + " within 3s", this::print)
         .filter(result -> result.status() != 1);
@@ -151,20 +154,10 @@ final class FaultScript {
 
   /** Empty if the limit or a signal comes before the result. The line is then interrupted. */
   private Optional<CommandResult> runUntil(
-      CompletableFuture<?> limit, String line, Consumer<Reply> replies) {
-    if (limit.isDone() || signalled.isDone()) {
-      return Optional.empty();
-    }
-    ExecutorService thread = Executors.newSingleThreadExecutor(THREADS);
-    try {
-      CompletableFuture<CommandResult> result =
-          CompletableFuture.supplyAsync(() -> lab.run(line, replies), thread);
-      CompletableFuture.anyOf(result, limit, signalled).join();
-      return result.isDone() ? Optional.of(result.join()) : Optional.empty();
-    } finally {
-      thread.shutdownNow();
-      Uninterruptibles.awaitTerminationUninterruptibly(thread);
-    }
+      CompletableFuture<?> limit, String line, Consumer<Reply> replies)
+      throws InterruptedException {
+    CompletableFuture<?> end = CompletableFuture.anyOf(limit, signalled);
+    return end.isDone() ? Optional.empty() : LinePlayer.runUntil(end, () -> lab.run(line, replies));
   }
 
   private boolean succeeded(Statement line, CommandResult result) {

@@ -3,8 +3,6 @@ package sandstore.lessons.exercise;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
@@ -25,15 +20,15 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.LinePlayer;
+import sandstore.lab.syntax.MarkedLine;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays the scenarios of an exercise with one version of its rule. Each has a cluster and a home of
  * its own.
  */
 record ExerciseRun(CommandContext context, Exercise exercise) {
-  private static final String MAY_FAIL = "? ";
 
   /** Returns why the rule fails; empty if it passes. */
   Optional<String> judge(String source) throws IOException, InterruptedException {
@@ -90,7 +85,8 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
         Style.GOOD.of("── ") + Style.STRONG.of(scenario.title()));
     Optional<String> stopped = type(lab, scenario.script().lines().toList());
     List<Reply> picture = new ArrayList<>();
-    CommandResult verdict = run(lab, "check", picture::add);
+    LinePlayer<MarkedLine> checker = line -> lab.run(line.text(), picture::add);
+    CommandResult verdict = checker.play(new MarkedLine("check"));
     if (verdict.status() == 1) {
       picture.forEach(context::reply);
       return Optional.of("with this rule, a client got an impossible answer");
@@ -102,42 +98,23 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
   }
 
   private Optional<String> type(Lab lab, List<String> lines) throws InterruptedException {
-    for (String written : lines) {
-      boolean mayFail = written.startsWith(MAY_FAIL);
-      String line = mayFail ? written.substring(MAY_FAIL.length()) : written;
-      CommandResult result = run(lab, line, reply -> {});
-      if (!line.startsWith("wait ")) {
-        context.result(
-            "typed",
-            Map.of("line", line, "outcome", result.outcome()),
-            "  "
-                + line
-                + "  "
-                + (result.status() == 0 ? Style.DIM : Style.WARN).of(result.outcome()));
-      }
-      if (result.status() != 0 && !mayFail) {
-        return Optional.of(
-            "the store must also stay available, but `"
-                + line
-                + "` did not succeed: "
-                + result.message());
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Uses another thread, because a command would report Ctrl-C as its own failure. */
-  private static CommandResult run(Lab lab, String line, Consumer<Reply> replies)
-      throws InterruptedException {
-    FutureTask<CommandResult> result = new FutureTask<>(() -> lab.run(line, replies));
-    Thread command = new DaemonThreads("exercise").newThread(result);
-    command.start();
-    try {
-      command.join();
-    } finally {
-      command.interrupt();
-      Uninterruptibles.joinUninterruptibly(command);
-    }
-    return Objects.requireNonNull(Futures.getUnchecked(result));
+    LinePlayer<MarkedLine> player =
+        line -> {
+          CommandResult result = lab.run(line.text(), reply -> {});
+          if (!line.runs("wait")) {
+            Style style = result.status() == 0 ? Style.DIM : Style.WARN;
+            context.result(
+                "typed",
+                Map.of("line", line.text(), "outcome", result.outcome()),
+                "  " + line.text() + "  " + style.of(result.outcome()));
+          }
+          return result;
+        };
+    return player
+        .play(MarkedLine.all(lines))
+        .map(
+            stop ->
+                "the store must also stay available, but `%s` did not succeed: %s"
+                    .formatted(stop.line().text(), stop.result().message()));
   }
 }

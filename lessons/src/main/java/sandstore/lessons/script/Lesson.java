@@ -175,7 +175,7 @@ public record Lesson(
     return screens.subList(first, screen + 1).stream()
         .flatMap(s -> s.parts(ScreenPart.Typing.class))
         .flatMap(typing -> typing.lines().stream())
-        .anyMatch(line -> line.text().startsWith("transfer "));
+        .anyMatch(line -> line.beginsWith("transfer"));
   }
 
   Lesson with(List<Screen> otherScreens, List<Hints> otherHints) {

@@ -1,10 +1,14 @@
 package sandstore.lessons.script;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.ScriptLine;
+import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.Word;
 
 /**
  * A command in a lesson.
@@ -13,7 +17,12 @@ import sandstore.lab.reply.Style;
  * @param line in the file, from 1
  * @param quiet it only prepares the cluster, so the lesson shows neither the line nor its reply
  */
-public record TypedLine(String text, boolean fails, int line, boolean quiet) {
+public record TypedLine(String text, boolean fails, int line, boolean quiet) implements ScriptLine {
+  /** A line that must succeed, and that has no place in the file. */
+  public static TypedLine of(String text) {
+    return new TypedLine(text, false, 0);
+  }
+
   /** A line that is shown. */
   public TypedLine(String text, boolean fails, int line) {
     this(text, fails, line, false);
@@ -43,27 +52,47 @@ public record TypedLine(String text, boolean fails, int line, boolean quiet) {
 
   /** Whether learners see the line. A line that only waits is never shown. */
   public boolean isShown() {
-    return !quiet && !text.startsWith("wait ");
+    return !quiet && !beginsWith("wait");
   }
 
-  /** Whether a failure with this result is the one that {@link #fails} announces. */
-  public boolean excuses(CommandResult result) {
-    return fails
-        && (result.status() == 1 || result.status() == 3); // a refused line was never tried
+  /** Whether its first command begins with this phrase. */
+  public boolean beginsWith(String phrase) {
+    return statements().stream().limit(1).anyMatch(first -> first.beginsWith(phrase));
   }
 
-  /** How the result differs from what the lesson says, with the place; empty if it does not. */
-  public Optional<String> surprise(String file, CommandResult result) {
-    String ending = result.outcome() + " " + Style.strip(result.message());
-    return (fails ? excuses(result) : result.status() == 0)
-        ? Optional.empty()
-        : Optional.of(
-            "%s:%s: `%s`%s: %s"
-                .formatted(file, line, text, fails ? " was expected to fail" : "", ending));
+  /** A command that {@code repeat} runs counts, too. */
+  @Override
+  public boolean runs(String... phrases) {
+    return statements().stream().map(TypedLine::withoutRepeat).anyMatch(one -> one.runs(phrases));
   }
 
-  /** Whether the line starts a cluster. */
-  public boolean startsCluster() {
-    return text.startsWith("up ");
+  private static Statement withoutRepeat(Statement statement) {
+    List<Word> repeated =
+        statement.arguments().stream()
+            .dropWhile(word -> word.text().matches("--.*|[0-9]+"))
+            .toList();
+    return statement.runs("repeat") && !repeated.isEmpty() ? statement.with(repeated) : statement;
+  }
+
+  /** Each of its commands as a line of its own. */
+  public List<String> commands() {
+    return statements().stream().map(Statement::source).toList();
+  }
+
+  @Override
+  public boolean allows(CommandResult result) {
+    return fails ? result.hasFailed() : result.status() == 0;
+  }
+
+  /** Describes a result that the line does not allow, with its place in the file. */
+  public String surprise(String file, CommandResult result) {
+    return "%s:%s: `%s`%s: %s %s"
+        .formatted(
+            file,
+            line,
+            text,
+            fails ? " was expected to fail" : "",
+            result.outcome(),
+            Style.strip(result.message()));
   }
 }

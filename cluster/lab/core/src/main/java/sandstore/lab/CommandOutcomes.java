@@ -61,9 +61,9 @@ final class CommandOutcomes {
     return changesCluster || hasUnknownOutcome()
         ? new CommandResult(
             3,
-            "stopped by Ctrl-C; what was under way may have happened",
+            CommandResult.INTERRUPTED + "; what was under way may have happened",
             changesCluster ? "status shows the cluster" : LOOK_AT_IT)
-        : new CommandResult(1, "stopped by Ctrl-C", "");
+        : new CommandResult(1, CommandResult.INTERRUPTED, "");
   }
 
   CommandResult misuse(CommandLine parser, ParameterException e) {

@@ -85,7 +85,9 @@ public final class Job {
       if (number > 0) {
         end =
             new CommandResult(
-                end.status(), end.message().replace("stopped by Ctrl-C", "cancelled"), end.hint());
+                end.status(),
+                end.message().replace(CommandResult.INTERRUPTED, "cancelled"),
+                end.hint());
         report(end);
       }
     } finally {

@@ -9,6 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
@@ -41,10 +42,10 @@ public interface LabSession extends AutoCloseable {
    * Each listener has its own thread. A listener that lags more than 10,000 events misses some, and
    * sees a gap in {@link LabEvent#order}. That number starts at 1 for each cluster.
    */
-  AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener);
+  Subscription listen(BiConsumer<LabEvent, ClusterView> listener);
 
   /** Like {@link #listen}, but the heartbeats of an idle cluster may arrive some seconds late. */
-  default AutoCloseable listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
+  default Subscription listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
     return listen(listener);
   }
 
@@ -90,7 +91,7 @@ public interface LabSession extends AutoCloseable {
    * Calls the listener, on any thread, with replies that belong to no command, until the handle is
    * closed.
    */
-  AutoCloseable addReplyListener(Consumer<Reply> listener);
+  Subscription addReplyListener(Consumer<Reply> listener);
 
   /** Sets the source of the terminal's width in characters, for commands that wrap text. */
   default void columns(IntSupplier width) {}

@@ -17,6 +17,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.event.ViewListeners;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -158,7 +159,7 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public AutoCloseable addReplyListener(Consumer<Reply> listener) {
+  public Subscription addReplyListener(Consumer<Reply> listener) {
     replyListeners.add(listener);
     return () -> replyListeners.remove(listener);
   }
@@ -184,13 +185,13 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener) {
+  public Subscription listen(BiConsumer<LabEvent, ClusterView> listener) {
     cluster().ifPresent(Cluster::keepLive);
     return viewListeners.add(listener);
   }
 
   @Override
-  public AutoCloseable listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
+  public Subscription listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
     return viewListeners.addDeferrable(listener);
   }
 

@@ -24,6 +24,16 @@ public @interface Rights {
    */
   boolean destructive() default false;
 
+  /** Which part of a {@link FaultState} it changes, so that {@code undo} can take it back. */
+  Faults faults() default Faults.NONE;
+
+  /** The parts of a {@link FaultState}. */
+  enum Faults {
+    NONE,
+    PROCESSES,
+    RULES
+  }
+
   /** Which keys may run a command over the network. */
   enum Remote {
     /** None. For commands that print or make keys, or start programs. */

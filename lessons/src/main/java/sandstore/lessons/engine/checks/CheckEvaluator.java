@@ -216,16 +216,6 @@ public final class CheckEvaluator {
     return task(task).advice(latest, chosenLeader);
   }
 
-  /** Waits up to a second until the checks have seen the event of this order. */
-  public synchronized void catchUp(long wanted) throws InterruptedException {
-    catchUp(wanted, Duration.ofSeconds(1));
-  }
-
-  public synchronized void catchUp(long wanted, Duration timeout) throws InterruptedException {
-    // After a timeout, the caller sees earlier statuses. The checks still get every event.
-    var unused = await(() -> evaluated >= wanted, timeout);
-  }
-
   /** How many tasks are done and questions answered. */
   synchronized int completed() {
     return (int)

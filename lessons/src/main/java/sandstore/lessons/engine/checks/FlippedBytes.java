@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.checks;
 
-import com.google.common.base.Splitter;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sandstore.lab.process.DiskDamage;
+import sandstore.lessons.script.TypedLine;
 import sandstore.proto.BytesFlipped;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
@@ -22,7 +22,6 @@ import sandstore.wire.chunk.ChunkKey;
  */
 final class FlippedBytes {
   private static final String FOLDER = "chunks/";
-  private static final Splitter STATEMENTS = Splitter.on(';').trimResults();
 
   private record FlippedRange(String node, String chunk, long offset, boolean forged) {
     String command(String what) {
@@ -83,12 +82,16 @@ final class FlippedBytes {
 
   /** Whether the damage of one of these lines was flipped back. */
   boolean hasUndone(List<String> lines) {
-    return lines.stream().flatMap(STATEMENTS::splitToStream).anyMatch(restored::containsValue);
+    return !restored.isEmpty() && commands(lines).stream().anyMatch(restored::containsValue);
+  }
+
+  private static List<String> commands(List<String> lines) {
+    return lines.stream().flatMap(line -> TypedLine.of(line).commands().stream()).toList();
   }
 
   /** The line without the statements that would flip bytes back, unless it does nothing else. */
   String withoutRepeats(String line) {
-    List<String> all = STATEMENTS.splitToList(line);
+    List<String> all = TypedLine.of(line).commands();
     List<String> left = all.stream().filter(one -> !damaged.containsValue(one)).toList();
     return left.isEmpty() || left.equals(all) ? line : String.join("; ", left);
   }
@@ -100,13 +103,14 @@ final class FlippedBytes {
    * @param unaided whether the learner chooses the copies; then more damage could destroy the file
    */
   Optional<Obstacle> obstacle(List<String> plan, boolean unaided) {
-    List<String> planned = plan.stream().flatMap(STATEMENTS::splitToStream).toList();
+
     String remedy =
         restored.entrySet().stream()
-            .filter(flip -> unaided || isNeeded(flip.getKey(), flip.getValue(), plan, planned))
+            .filter(flip -> unaided || isNeeded(flip.getKey(), flip.getValue(), plan))
             .map(
                 flip ->
-                    planned.contains(flip.getValue()) && !damaged.containsValue(flip.getValue())
+                    commands(plan).contains(flip.getValue())
+                            && !damaged.containsValue(flip.getValue())
                         ? flip.getValue()
                         : flip.getKey().command(flip.getKey().chunk()))
             .distinct()
@@ -120,10 +124,9 @@ final class FlippedBytes {
   }
 
   /** If the lesson itself flips a range a second time, it wants the bytes back. */
-  private boolean isNeeded(
-      FlippedRange range, String command, List<String> plan, List<String> planned) {
+  private boolean isNeeded(FlippedRange range, String command, List<String> plan) {
     boolean prepared = beforeTask.contains(range);
-    return (prepared || planned.contains(command))
+    return (prepared || commands(plan).contains(command))
         && Collections.frequency(plan, command) + (prepared ? 1 : 0) < 2;
   }
 }

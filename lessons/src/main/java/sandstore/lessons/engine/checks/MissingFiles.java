@@ -5,17 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import sandstore.lessons.script.TypedLine;
 import sandstore.proto.Event;
 
 /**
  * Notices that the learner has moved or removed a file that the next step reads. Not thread-safe.
  */
 final class MissingFiles {
-  private static final Pattern READ =
-      Pattern.compile("(?:cat|get|cp|append|chunks|corrupt)\\b[^/;]* (/[^ ;]+)");
-
   /** The new path of each file or folder that has left its place; empty if it was removed. */
   private final Map<String, String> gone = new TreeMap<>();
 
@@ -55,21 +51,28 @@ final class MissingFiles {
    * @param steps all lines of the task; what they move or remove is no obstacle
    */
   Optional<Obstacle> obstacle(String line, List<String> steps) {
-    Matcher read = READ.matcher(line);
-    if (!read.lookingAt() || steps.stream().anyMatch(step -> step.matches("(.* )?(rm|mv) .*"))) {
+    String read =
+        TypedLine.of(line).statements().stream()
+            .limit(1)
+            .filter(first -> first.runs("cat", "get", "cp", "append", "chunks", "corrupt"))
+            .flatMap(first -> first.values().stream())
+            .filter(value -> value.startsWith("/"))
+            .findFirst()
+            .orElse("");
+    if (read.isEmpty() || steps.stream().anyMatch(step -> TypedLine.of(step).runs("rm", "mv"))) {
       return Optional.empty();
     }
     return gone.entrySet().stream()
-        .filter(file -> isWithin(read.group(1), file.getKey()))
+        .filter(file -> isWithin(read, file.getKey()))
         .findFirst()
         .map(
             file ->
                 file.getValue().matches("[\\w/.-]+")
                     ? new Obstacle(
-                        "This step needs " + read.group(1) + ", but it was moved.",
+                        "This step needs " + read + ", but it was moved.",
                         "mv " + file.getValue() + " " + file.getKey())
                     : new Obstacle(
-                        "This step needs " + read.group(1) + ", but it is gone.", Obstacle.RETRY));
+                        "This step needs " + read + ", but it is gone.", Obstacle.RETRY));
   }
 
   private static boolean isWithin(String path, String folder) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.checks;
 
-import com.google.common.base.Splitter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -91,12 +90,7 @@ public final class ObstacleWatch {
 
   /** Of several such lines, one may revert another on purpose, so only a single one is watched. */
   private Optional<Obstacle> undoneSetting(ClusterView view) {
-    List<String> settings =
-        lines.stream()
-            .flatMap(line -> Splitter.on(';').trimResults().splitToStream(line))
-            .filter(line -> line.matches("(unsafe|disk|skew) .*"))
-            .distinct()
-            .toList();
+    List<String> settings = plan.commands("unsafe", "disk", "skew");
     if (settings.size() != 1 || plan.uses("heal")) {
       return Optional.empty();
     }

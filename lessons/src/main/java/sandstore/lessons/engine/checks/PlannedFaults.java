@@ -7,12 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
-import sandstore.lab.syntax.Word;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lessons.script.TypedLine;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
 
@@ -21,7 +19,7 @@ import sandstore.wire.NodeId;
  */
 final class PlannedFaults {
   private final ClusterView start;
-  private final Set<String> commands = new HashSet<>();
+  private final List<Statement> statements;
   private final Set<NodeId> stopped = new TreeSet<>();
   private final Set<NodeId> started = new TreeSet<>();
   private final Set<Set<String>> links = new HashSet<>();
@@ -30,12 +28,13 @@ final class PlannedFaults {
   /** Words such as {@code leader} mean the nodes of the view {@code start}. */
   PlannedFaults(List<String> lines, ClusterView start) {
     this.start = start;
-    lines.stream().flatMap(line -> CommandLineParser.parse(line).stream()).forEach(this::read);
+    this.statements =
+        lines.stream().flatMap(line -> TypedLine.of(line).statements().stream()).toList();
+    statements.forEach(this::read);
   }
 
   private void read(Statement statement) {
-    String words = String.join(" ", statement.arguments().stream().map(Word::text).toList());
-    commands.add(statement.name());
+    String words = String.join(" ", statement.values());
     switch (statement.name()) {
       case "kill", "stop", "pause", "powerloss", "restart", "member" -> {
         stopped.addAll(nodes(words));
@@ -104,6 +103,15 @@ final class PlannedFaults {
   }
 
   boolean uses(String... names) {
-    return Stream.of(names).anyMatch(commands::contains);
+    return !commands(names).isEmpty();
+  }
+
+  /** The different commands that have one of these names, each as a line. */
+  List<String> commands(String... names) {
+    return statements.stream()
+        .filter(statement -> List.of(names).contains(statement.name()))
+        .map(Statement::source)
+        .distinct()
+        .toList();
   }
 }

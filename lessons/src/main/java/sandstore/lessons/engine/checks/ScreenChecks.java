@@ -12,6 +12,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.JobState;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -38,10 +39,7 @@ public final class ScreenChecks {
   }
 
   private record Running(
-      int screen,
-      CheckEvaluator evaluator,
-      Optional<PassRecorder> recorder,
-      AutoCloseable events) {}
+      int screen, CheckEvaluator evaluator, Optional<PassRecorder> recorder, Subscription events) {}
 
   private final Lab lab;
   private final Lesson lesson;
@@ -81,7 +79,7 @@ public final class ScreenChecks {
     Lesson.Screen screen = lesson.screens().get(number);
     awaitLeaderIfNeeded(screen);
     CompletableFuture<CheckEvaluator> future = new CompletableFuture<>();
-    AutoCloseable events =
+    Subscription events =
         lab.listen((event, view) -> onEvent(number, future.join().onEvent(event, view), view));
     ClusterView begin = lab.view(); // after the subscription, so that no event is missed
     Optional<PassRecorder> recorder =
@@ -93,7 +91,7 @@ public final class ScreenChecks {
       future.complete(new CheckEvaluator(screen, begin, this::job, writer));
     } catch (ConditionException e) {
       future.completeExceptionally(e);
-      close(events);
+      events.close();
       throw new UsageException(
           lesson.file() + ": " + e.getMessage(), "lesson lint " + lesson.id() + " says where");
     }
@@ -168,7 +166,7 @@ public final class ScreenChecks {
 
   /** Ends the checks, and saves their recording. */
   public void stop() {
-    running.ifPresent(now -> close(now.events()));
+    running.ifPresent(now -> now.events().close());
     save();
     running = Optional.empty();
   }
@@ -180,14 +178,6 @@ public final class ScreenChecks {
       saved = true;
       StoredPasses.in(lab.home())
           .end(lesson, now.screen(), now.recorder().get(), now.evaluator().completed());
-    }
-  }
-
-  private static void close(AutoCloseable subscription) {
-    try {
-      subscription.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("failed to close a subscription", e);
     }
   }
 
@@ -214,7 +204,7 @@ public final class ScreenChecks {
   }
 
   /**
-   * * The present value of an expression in the screen's prose, or of the path in the mark of an
+   * The present value of an expression in the screen's prose, or of the path in the mark of an
    * entry; empty if it has none.
    */
   public Optional<String> value(String expression) {

@@ -11,10 +11,12 @@ import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionWatch;
 import sandstore.lab.condition.JobStates;
 import sandstore.lab.health.QuorumState;
+import sandstore.lab.syntax.Statement;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.NamedCondition;
+import sandstore.lessons.script.TypedLine;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
@@ -102,7 +104,8 @@ public final class TaskGuide {
     String check = openCheck(statuses);
     String line = line(check, view);
     boolean needsLeader =
-        !line.isEmpty() && (chosenLeader || line.matches("(.*; )?(kill|isolate) leader"));
+        !line.isEmpty()
+            && (chosenLeader || TypedLine.of(line).runs("kill leader", "isolate leader"));
     if (needsLeader && isElecting(view)) {
       return new Advice(obstacle, check, "");
     }
@@ -146,14 +149,17 @@ public final class TaskGuide {
 
   /** {@code kill} refuses a node that is dead already. */
   private static String withoutDeadNodes(String line, ClusterView view) {
-    if (!line.matches("kill( (node|zone|site)[0-9]+)+")) {
+    List<Statement> all = TypedLine.of(line).statements();
+    if (all.size() != 1
+        || !all.get(0).runs("kill")
+        || !all.get(0).values().stream().allMatch(name -> name.matches("(node|zone|site)[0-9]+"))) {
       return line;
     }
     PlannedFaults plan = new PlannedFaults(List.of(line), view);
     List<NodeId> left =
         view.nodeIds(n -> plan.stops(n.id()) && n.process() != NodeView.Process.EXITED);
-    boolean all = left.equals(view.nodeIds(n -> plan.stops(n.id())));
-    return all ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeId.names(left));
+    boolean allRun = left.equals(view.nodeIds(n -> plan.stops(n.id())));
+    return allRun ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeId.names(left));
   }
 
   boolean hasObstacle() {

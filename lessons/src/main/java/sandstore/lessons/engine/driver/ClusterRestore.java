@@ -2,6 +2,7 @@
 package sandstore.lessons.engine.driver;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,14 +119,14 @@ final class ClusterRestore {
           checks.evaluator().reach(steps.part(step), lab.view());
           checks.evaluator().answer(id, Optional.ofNullable(state.answers().get(id)));
         }
-        case LINE -> solver().type(checks.filled(step.line().orElseThrow()));
+        case LINE -> solver().type(List.of(checks.filled(step.line().orElseThrow())));
         default -> {
           ScreenPart.Task task = steps.task(step);
           if (values.wasSkipped(step.screen(), task.id())) {
             checks.evaluator().skip(task.id());
           }
           checks.evaluator().reach(task, lab.view());
-          solver().solve(task, checks.evaluator());
+          solver().solve(task);
         }
       }
     } catch (OffScriptException e) {
@@ -140,9 +141,7 @@ final class ClusterRestore {
   }
 
   void endReplay(CommandContext context, LessonState state) throws InterruptedException {
-    if (state.restore().cursor() > state.restore().from()) {
-      lab.cluster().ifPresent(Cluster::settle);
-    }
+    lab.cluster().ifPresent(Cluster::settle);
     checks.unmute();
     if (state.restore().purpose() == LessonState.Purpose.TIDY) {
       context.note("the lesson has restored the cluster that its next card needs");
@@ -160,7 +159,7 @@ final class ClusterRestore {
     values.keepSkipped(step.screen(), task.id(), true);
     context.progress("doing the task", 0, 1, "steps", "");
     try {
-      solver().solve(task, evaluator);
+      solver().solve(task);
     } catch (OffScriptException e) {
       LOG.info("failed to do the skipped task {}: {}", task.id(), e.getMessage());
       return false;
@@ -171,6 +170,6 @@ final class ClusterRestore {
   }
 
   private TaskSolver solver() {
-    return new TaskSolver(lab, lesson, line -> folder.run(line, reply -> {}));
+    return new TaskSolver(lab, lesson, checks, folder.player(reply -> {}));
   }
 }

@@ -2,18 +2,20 @@
 package sandstore.lessons.engine.driver;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
 import sandstore.lab.Rights;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.syntax.Statement;
 import sandstore.lab.view.ClockView;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * A learner may stop or slow the clock in any lesson. The lesson's own lines and time limits expect
@@ -25,9 +27,6 @@ import sandstore.lessons.script.ScreenPart;
  * earlier formats, one such line counts for the whole lesson.
  */
 final class LessonClock {
-  private static final Pattern COMMAND =
-      Pattern.compile("(?m)(^|; *)(repeat \\d+ )?clock (stop|run|next|until)\\b");
-  private static final Pattern STOP = Pattern.compile("\\bclock (stop|next)\\b");
   private final Lab lab;
   private final Lesson lesson;
   private final boolean alwaysSubject;
@@ -36,16 +35,14 @@ final class LessonClock {
   /** Whether the last {@code clock} line of the lesson has let the clock run. */
   private volatile boolean meantToRun;
 
-  /** Ends {@link #keepRunning}. */
-  interface Guard extends AutoCloseable {
-    @Override
-    void close();
-  }
-
   LessonClock(Lab lab, Lesson lesson) {
     this.lab = lab;
     this.lesson = lesson;
-    this.alwaysSubject = lesson.format() < 4 && COMMAND.matcher(lesson.source()).find();
+    this.alwaysSubject = lesson.format() < 4 && lesson.lines().anyMatch(LessonClock::setsClock);
+  }
+
+  private static boolean setsClock(TypedLine line) {
+    return line.runs("clock stop", "clock run", "clock next", "clock until");
   }
 
   /** Whether the lesson controls the clock now. */
@@ -54,20 +51,19 @@ final class LessonClock {
   }
 
   /** Runs a line of the lesson. */
-  CommandResult run(String line, CommandSource source) {
-    boolean setsClock = COMMAND.matcher(line).find();
+  CommandResult run(TypedLine line, CommandSource source) {
     releaseIfNormal();
-    if (setsClock) {
+    if (setsClock(line)) {
       controlled = true;
-      meantToRun = !STOP.matcher(line).find();
-    } else if (observes(line) && !line.matches("(wait|expect) .*")) {
-      return lab.runFrom(source, line);
+      meantToRun = !line.runs("clock stop", "clock next");
+    } else if (line.statements().stream().allMatch(this::observes)) {
+      return lab.runFrom(source, line.text());
     } else {
       resumeUnlessSubject();
     }
-    Guard guard = keepRunning();
+    Subscription guard = keepRunning();
     try (guard) {
-      return lab.runFrom(isSubject() ? source : source.waitingForClock(), line);
+      return lab.runFrom(isSubject() ? source : source.waitingForClock(), line.text());
     } finally {
       if (!lab.view().clock().reached().isEmpty()) {
         meantToRun = false; // the reader may step on from a breakpoint
@@ -76,9 +72,9 @@ final class LessonClock {
     }
   }
 
-  private boolean observes(String line) {
-    return !line.contains(";")
-        && lab.spec(line.split(" ", 2)[0])
+  private boolean observes(Statement statement) {
+    return !statement.runs("wait", "expect")
+        && lab.spec(statement.name())
             .filter(command -> CommandCatalog.rights(command).effect() == Rights.Effect.OBSERVES)
             .isPresent();
   }
@@ -89,7 +85,7 @@ final class LessonClock {
         Stream.concat(
                 task.guidance().steps().stream().map(Guidance.Step::line),
                 lesson.solutionOf(task.id()).stream().flatMap(way -> way.lines().stream()))
-            .anyMatch(line -> COMMAND.matcher(line.text()).find());
+            .anyMatch(LessonClock::setsClock);
     if (lesson.format() >= 4) {
       resumeUnlessSubject();
     }
@@ -100,15 +96,15 @@ final class LessonClock {
   }
 
   /**
-   * Until the guard is closed, takes back each stop that neither the lesson nor a breakpoint has
+   * Until the result is closed, takes back each stop that neither the lesson nor a breakpoint has
    * caused.
    */
-  Guard keepRunning() {
+  Subscription keepRunning() {
     if (isSubject() && !meantToRun) {
       return () -> {};
     }
     AtomicBoolean open = new AtomicBoolean(true);
-    AutoCloseable subscription =
+    Subscription subscription =
         lab.listen(
             (event, view) -> {
               if (event.event().hasClockChanged() && isInTheWay(view.clock()) && open.get()) {
@@ -120,11 +116,7 @@ final class LessonClock {
     }
     return () -> {
       open.set(false);
-      try {
-        subscription.close();
-      } catch (Exception e) {
-        throw new IllegalStateException("failed to close a subscription", e);
-      }
+      subscription.close();
     };
   }
 

@@ -6,8 +6,10 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
@@ -227,8 +229,11 @@ final class LessonDriver {
 
   private void runLine(CommandContext context, TypedLine line) throws InterruptedException {
     CommandResult result = type(context, line);
-    surprise = surprise.or(() -> line.surprise(lesson.file(), result));
-    if (result.status() != 0 && !line.excuses(result)) {
+    if (line.allows(result)) {
+      return;
+    }
+    surprise = surprise.or(() -> Optional.of(line.surprise(lesson.file(), result)));
+    if (result.status() != 0) {
       throw new UsageException(
           "the lesson cannot go on from here",
           "next tries that line again; retry first restores the state that the lesson expects");
@@ -240,21 +245,23 @@ final class LessonDriver {
     if (line.isShown()) {
       texts.print(context, texts.typed(line));
     }
-    CommandResult result =
-        folder.run(
-            line,
-            reply -> {
-              if (line.isShown() || (line.quiet() && reply instanceof Reply.Progress)) {
-                context.reply(reply);
-              }
-            });
-    if (line.startsCluster()) {
-      restore.cluster().claim();
+    Consumer<Reply> replies =
+        reply -> {
+          if (line.isShown() || (line.quiet() && reply instanceof Reply.Progress)) {
+            context.reply(reply);
+          }
+        };
+    try {
+      CommandResult result = folder.player(replies).play(line);
+      if (result.status() != 0 && !(line.quiet() && line.allows(result))) {
+        texts.reportFailure(context, line, result);
+      }
+      return result;
+    } finally {
+      if (line.runs("up")) {
+        restore.cluster().claim();
+      }
     }
-    if (result.status() != 0 && !(line.quiet() && line.excuses(result))) {
-      texts.reportFailure(context, line, result);
-    }
-    return result;
   }
 
   private void recordAnswer(CommandContext context, LessonStep step) {
@@ -298,7 +305,7 @@ final class LessonDriver {
       folder.clock().resumeUnlessSubject();
     }
     boolean done;
-    LessonClock.Guard guard = folder.clock().keepRunning();
+    Subscription guard = folder.clock().keepRunning();
     try (guard) {
       done = evaluator.awaitDone(task, lesson.setup().atPace(task.within()).multipliedBy(2));
     }

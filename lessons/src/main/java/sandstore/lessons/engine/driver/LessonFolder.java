@@ -13,10 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
-import sandstore.lab.syntax.CommandLineParser;
-import sandstore.lab.syntax.Word;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.TypedLine;
 
@@ -44,10 +42,9 @@ final class LessonFolder {
         lesson
             .lines()
             .map(line -> line.filled(value -> Optional.of("x")))
-            .flatMap(line -> CommandLineParser.parse(line.text()).stream())
-            .filter(statement -> statement.name().equals("get"))
-            .flatMap(statement -> statement.arguments().stream())
-            .map(Word::text)
+            .flatMap(line -> line.statements().stream())
+            .filter(statement -> statement.runs("get"))
+            .flatMap(statement -> statement.values().stream())
             .collect(Collectors.toSet());
   }
 
@@ -59,18 +56,9 @@ final class LessonFolder {
     return clock;
   }
 
-  /** Runs a line of the lesson; see {@link LessonClock}. */
-  CommandResult run(String line, Consumer<Reply> replies) {
-    return clock.run(line, new CommandSource(path, CommandSource.Access.CONFINED, replies));
-  }
-
-  /** The same, but Ctrl-C ends more than this line. */
-  CommandResult run(TypedLine line, Consumer<Reply> replies) throws InterruptedException {
-    CommandResult result = run(line.text(), replies);
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
-    return result;
+  /** Plays the lines of the lesson; see {@link LessonClock}. */
+  LinePlayer<TypedLine> player(Consumer<Reply> replies) {
+    return line -> clock.run(line, new CommandSource(path, CommandSource.Access.CONFINED, replies));
   }
 
   /** See {@link SessionExtension#file}. Only a sample hides a file of the user. */

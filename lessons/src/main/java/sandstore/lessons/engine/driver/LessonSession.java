@@ -16,14 +16,15 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.Rights;
 import sandstore.lab.card.Card;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.ScreenChecks;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.CardSequence;
 import sandstore.lessons.engine.input.CommandVetoes;
@@ -205,7 +206,11 @@ public final class LessonSession implements CardSequence {
   private Input.Command command(CommandContext context, Verb verb, String letter) {
     Change change = Change.OTHER;
     if (isIn(Phase.WORKING, Phase.TASK_DONE)) {
-      change = driver.restore.taskStart().change(checks().isUntouched(steps.task(step()).id()));
+      change =
+          driver
+              .restore
+              .taskStart()
+              .change(checks().evaluator().isUntouched(steps.task(step()).id()));
     }
     return new Input.Command(
         verb, context.showsCards() ? Stride.CARD : Stride.INPUT, change, letter);
@@ -324,13 +329,8 @@ public final class LessonSession implements CardSequence {
   // ---- for a simulated learner
 
   /** The checks of the present screen. */
-  public CheckEvaluator checks() {
-    return driver.checks.evaluator();
-  }
-
-  /** Waits until the state includes the results of all events so far. */
-  public void awaitResults() throws InterruptedException {
-    driver.checks.awaitResults();
+  public ScreenChecks checks() {
+    return driver.checks;
   }
 
   /** What the lab can say about the open task. */
@@ -338,10 +338,9 @@ public final class LessonSession implements CardSequence {
     return driver.help(step());
   }
 
-  /** Runs a line with the rights of the lesson, which reach no file of the learner. */
-  public CommandResult runConfined(TypedLine line, Consumer<Reply> replies)
-      throws InterruptedException {
-    return driver.folder.run(line, replies);
+  /** Plays lines with the rights of the lesson, which reach no file of the learner. */
+  public LinePlayer<TypedLine> player(Consumer<Reply> replies) {
+    return driver.folder.player(replies);
   }
 
   /** The first line of the lesson that has not ended as the lesson says, and how it has ended. */

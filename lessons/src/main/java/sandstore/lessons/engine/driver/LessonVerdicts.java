@@ -4,6 +4,7 @@ package sandstore.lessons.engine.driver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
@@ -15,6 +16,7 @@ import sandstore.lessons.engine.input.RaisedHands;
 import sandstore.lessons.engine.machine.QuestionVerdict;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /** Writes the verdicts of a lesson. */
 record LessonVerdicts(LessonFolder folder, LessonText texts) {
@@ -75,14 +77,17 @@ record LessonVerdicts(LessonFolder folder, LessonText texts) {
   /** The command fails if it finds a violation, which is the expected result here. */
   private String checked(String line) {
     List<String> lines = new ArrayList<>();
-    var unused =
-        folder.run(
-            line,
-            reply -> {
-              if (reply instanceof Reply.Result result) {
-                lines.addAll(LessonText.plain(result.text()));
-              }
-            });
+    Consumer<Reply> replies =
+        reply -> {
+          if (reply instanceof Reply.Result result) {
+            lines.addAll(LessonText.plain(result.text()));
+          }
+        };
+    try {
+      var unused = folder.player(replies).play(TypedLine.of(line));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the verdict then has no picture
+    }
     return PredictionEvidence.block(lines);
   }
 }

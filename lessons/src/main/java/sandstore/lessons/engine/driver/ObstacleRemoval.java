@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import sandstore.lab.FaultHistory;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.engine.checks.Obstacle;
 import sandstore.lessons.engine.checks.ObstacleWatch;
 import sandstore.lessons.engine.checks.ScreenChecks;
-import sandstore.lessons.engine.input.Typist;
 import sandstore.lessons.engine.machine.Input;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -24,7 +24,11 @@ import sandstore.lessons.script.TypedLine;
  * cards do not expect it. Each method returns false in a dead end.
  */
 record ObstacleRemoval(
-    Lab lab, Lesson lesson, ScreenChecks checks, Input.Stride stride, Typist typist) {
+    Lab lab,
+    Lesson lesson,
+    ScreenChecks checks,
+    Input.Stride stride,
+    LinePlayer<TypedLine> player) {
   boolean afterTask(ScreenPart.Task task) throws InterruptedException {
     return remedy(() -> checks.evaluator().advice(task.id(), false).obstacle());
   }
@@ -62,7 +66,7 @@ record ObstacleRemoval(
       if (left.isEmpty() || !typed.add(left.get().remedy())) {
         return true;
       }
-      var unused = typist.type(new TypedLine(left.get().remedy(), false, 0));
+      var unused = player.play(TypedLine.of(left.get().remedy()));
     }
   }
 }

@@ -28,27 +28,6 @@ final class TaskStart {
   /** They change nothing, although they do not only observe. */
   private static final Set<String> HARMLESS = Set.of("wait", "expect", "watch", "repeat");
 
-  /** They change only what a {@link FaultState} holds, or the clock. */
-  private static final Set<String> FAULTS =
-      Set.of(
-          "kill",
-          "stop",
-          "start",
-          "restart",
-          "pause",
-          "resume",
-          "cut",
-          "isolate",
-          "partition",
-          "slow",
-          "lose",
-          "duplicate",
-          "hold",
-          "heal",
-          "skew",
-          "undo",
-          "clock");
-
   private static final Set<Event.KindCase> LASTING =
       Set.of(
           Event.KindCase.OPERATION_INVOKED,
@@ -88,12 +67,16 @@ final class TaskStart {
 
   /** Notes a command that is about to run. */
   synchronized void observe(CommandSpec command) {
+    Rights rights = CommandCatalog.rights(command);
     boolean harmless =
-        CommandCatalog.rights(command).effect() == Rights.Effect.OBSERVES
+        rights.effect() == Rights.Effect.OBSERVES
             || HARMLESS.contains(command.name())
             || command.userObject().getClass().getName().startsWith("sandstore.lessons.");
+    boolean revertible =
+        (rights.faults() != Rights.Faults.NONE && !rights.destructive())
+            || command.name().matches("undo|clock");
     if (!harmless && commands != Change.OTHER) {
-      commands = FAULTS.contains(command.name()) ? Change.FAULTS : Change.OTHER;
+      commands = revertible ? Change.FAULTS : Change.OTHER;
     }
   }
 

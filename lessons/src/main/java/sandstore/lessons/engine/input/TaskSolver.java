@@ -2,11 +2,14 @@
 package sandstore.lessons.engine.input;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.checks.ScreenChecks;
 import sandstore.lessons.engine.checks.TaskWatch;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
@@ -14,21 +17,20 @@ import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
 /** Does tasks by the lesson's own solutions, in place of a learner. */
-public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
+public record TaskSolver(
+    Lab lab, Lesson lesson, ScreenChecks checks, LinePlayer<TypedLine> player) {
   /** Tests run on busy machines, so checks may take this many times longer than the lesson says. */
   public static final int SLACK = 3;
 
   private static final int MAX_STEPS = 20;
 
   /** Completes a task that was just reached. A lesson pack has no solutions, but it has steps. */
-  public void solve(ScreenPart.Task task, CheckEvaluator evaluator)
-      throws OffScriptException, InterruptedException {
+  public void solve(ScreenPart.Task task) throws OffScriptException, InterruptedException {
+    CheckEvaluator evaluator = checks.evaluator();
     Optional<Lesson.Way> solution = lesson.solutionOf(task.id());
     if (solution.isPresent() && task.byLearner()) {
       requireUnsolved(task, evaluator);
-      for (TypedLine line : solution.get().lines()) {
-        type(evaluator.filled(task.id(), line));
-      }
+      type(solution.get());
     } else if (task.byLearner() && !task.guidance().steps().isEmpty()) {
       followSteps(task, evaluator);
     } else if (task.byLearner()) {
@@ -37,11 +39,16 @@ public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
     awaitDone(task, evaluator);
   }
 
-  /** Types a line, which must succeed, or fail if the lesson says so. */
-  public void type(TypedLine line) throws OffScriptException, InterruptedException {
-    Optional<String> surprise = line.surprise(lesson.file(), typist.type(line));
-    if (surprise.isPresent()) {
-      throw new OffScriptException(surprise.get());
+  /** Types a solution or a wrong path, with the values that its task began with. */
+  public void type(Lesson.Way way) throws OffScriptException, InterruptedException {
+    type(way.lines().stream().map(line -> checks.evaluator().filled(way.of(), line)).toList());
+  }
+
+  /** Types lines. Each must succeed, or fail if the lesson says so. */
+  public void type(List<TypedLine> lines) throws OffScriptException, InterruptedException {
+    LinePlayer.Stop<TypedLine> stop = player.play(lines).orElse(null);
+    if (stop != null) {
+      throw new OffScriptException(stop.line().surprise(lesson.file(), stop.result()));
     }
   }
 
@@ -63,7 +70,7 @@ public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
             evaluator,
             task,
             () -> {
-              evaluator.catchUp(lab.view().order());
+              checks.awaitResults();
               String line = evaluator.advice(task.id(), false).next();
               return line.endsWith("&") && lab.jobs().running() ? "" : line;
             });
@@ -72,7 +79,7 @@ public record TaskSolver(Lab lab, Lesson lesson, Typist typist) {
         step < MAX_STEPS && !line.isEmpty() && !line.equals(Obstacle.RETRY);
         step++) {
       // A step may be meant to fail, so only the checks judge it.
-      var unused = typist.type(new TypedLine(line, false, 0));
+      var unused = player.play(TypedLine.of(line));
       line = hinted.await(line);
     }
   }

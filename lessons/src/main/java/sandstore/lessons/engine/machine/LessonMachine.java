@@ -433,26 +433,21 @@ public final class LessonMachine {
 
   private void replay() {
     for (int cursor = restore.cursor(); cursor < place; cursor++) {
-      if (needsReplay(cursor)) {
-        restore = new Restore(restore.purpose(), restore.from(), cursor + 1, restore.newCluster());
+      if (restore.replays(steps, cursor)) {
+        restore = restore.at(cursor + 1);
         phase = Phase.REPLAYING;
         outputs.add(new Output(Action.REPLAY, steps.get(cursor), Optional.empty()));
         return;
       }
     }
+    if (restore.cursor() <= place) {
+      restore = restore.at(place + 1);
+      enter(Phase.REPLAYING, Action.END_REPLAY);
+      return;
+    }
     offPlan = false;
     verdicts.removeIf(QuestionVerdict::offPlan);
-    emit(Action.END_REPLAY);
     arrive();
-  }
-
-  /** The checks need their whole screen, and a local file outlasts its cluster. */
-  private boolean needsReplay(int cursor) {
-    LessonStep step = steps.get(cursor);
-    return step.is(Kind.SCREEN, Kind.QUESTION)
-        ? step.screen() >= steps.get(restore.from()).screen()
-        : step.runs("sample")
-            || (cursor >= restore.from() && step.is(Kind.LINE, Kind.TASK, Kind.EXPECT));
   }
 
   private void arrive() {

@@ -3,6 +3,7 @@ package sandstore.lessons.engine.machine;
 
 import java.util.List;
 import java.util.Map;
+import sandstore.lessons.engine.machine.LessonStep.Kind;
 
 /**
  * Everything that decides what a lesson does next. Immutable.
@@ -32,10 +33,22 @@ public record LessonState(
    * The way back to a place.
    *
    * @param from the first step whose effect the cluster lacks
-   * @param cursor the next step to replay
+   * @param cursor the next step to replay; past the target when the replay has ended
    * @param newCluster false if the running cluster is kept
    */
-  public record Restore(Purpose purpose, int from, int cursor, boolean newCluster) {}
+  public record Restore(Purpose purpose, int from, int cursor, boolean newCluster) {
+    Restore at(int next) {
+      return new Restore(purpose, from, next, newCluster);
+    }
+
+    /** The checks need their whole screen, and a local file outlasts its cluster. */
+    boolean replays(LessonSteps steps, int place) {
+      LessonStep step = steps.get(place);
+      return step.is(Kind.SCREEN, Kind.QUESTION)
+          ? step.screen() >= steps.get(from).screen()
+          : step.runs("sample") || (place >= from && step.is(Kind.LINE, Kind.TASK, Kind.EXPECT));
+    }
+  }
 
   /** What follows a restore. */
   public enum Purpose {

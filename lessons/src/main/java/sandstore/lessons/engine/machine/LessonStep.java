@@ -40,6 +40,6 @@ public record LessonStep(
 
   /** Whether it is a line that begins with this command. */
   public boolean runs(String command) {
-    return line.filter(typed -> (typed.text() + " ").startsWith(command + " ")).isPresent();
+    return line.filter(typed -> typed.beginsWith(command)).isPresent();
   }
 }

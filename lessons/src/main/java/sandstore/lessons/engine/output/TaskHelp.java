@@ -18,6 +18,7 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.Placeholders;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * What the lab can say about an open task at one moment: what is in the way, the hints that still
@@ -219,8 +220,8 @@ public final class TaskHelp {
     Predicate<String> isVariant =
         line ->
             !line.equals(usual)
-                && (List.of(line.split("; ")).contains(usual)
-                    || List.of(usual.split("; ")).contains(line));
+                && (TypedLine.of(line).commands().contains(usual)
+                    || TypedLine.of(usual).commands().contains(line));
     return !present.isEmpty() && isVariant.test(present)
         ? List.of(present)
         : lines.stream().filter(isVariant.negate()).toList();

@@ -2,6 +2,7 @@
 package sandstore.lessons.engine.trial;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,11 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.Obstacle;
 import sandstore.lessons.engine.driver.LessonSession;
@@ -26,7 +29,6 @@ import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
-import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays a lesson as a learner who makes one mistake in each task, and then types only what the
@@ -141,7 +143,7 @@ final class Detour implements LearnerScreen {
           task.id() + " has no steps; detours need format 3, with type or step");
     }
     LessonSession session = learner.session();
-    CheckEvaluator checks = session.checks();
+    CheckEvaluator checks = session.checks().evaluator();
     SplittableRandom random =
         new SplittableRandom(seed * 31 + (lesson.id() + task.id()).hashCode());
     int steps = (int) task.guidance().steps().stream().map(Guidance.Step::check).distinct().count();
@@ -152,13 +154,13 @@ final class Detour implements LearnerScreen {
             checks,
             task,
             () -> {
-              session.awaitResults();
+              session.checks().awaitResults();
               return session.help().nextLine();
             });
     for (int step = 0; ; step++) {
       // On a busy machine the checks lag, and a stale hint would repeat the last step.
       lab.cluster().ifPresent(Cluster::settleOwnEvents);
-      checks.catchUp(lab.view().order(), TIMEOUT);
+      session.checks().awaitResults();
       String line = hints.await(hinted.isEmpty() ? "" : hinted.get(hinted.size() - 1));
       boolean asksForRetry = line.equals(Obstacle.RETRY);
       if (checks.done(task.id()) || (asksForRetry && afterMistake && hinted.isEmpty())) {
@@ -178,7 +180,7 @@ final class Detour implements LearnerScreen {
       } else {
         typed.add(line);
         hinted.add(line);
-        CommandResult result = typeWithin(lab, line, TIMEOUT);
+        CommandResult result = typeWithin(lab, line, TIMEOUT).orElse(CommandResult.OK);
         if (result.status() == 2) {
           throw new OffScriptException(
               task.id() + ": the hint's line was refused: " + Style.strip(result.message()));
@@ -189,24 +191,14 @@ final class Detour implements LearnerScreen {
 
   /**
    * Types a line of the lesson, which reaches no local file, and presses Ctrl-C when the time is
-   * over.
+   * over. The result is then empty.
    */
-  static CommandResult typeWithin(Lab lab, String line, Duration patience)
+  static Optional<CommandResult> typeWithin(Lab lab, String line, Duration patience)
       throws InterruptedException {
-    CompletableFuture<CommandResult> result = new CompletableFuture<>();
-    Thread command =
-        new DaemonThreads("detour")
-            .newThread(
-                () ->
-                    result.complete(
-                        lab.runConfined(
-                            line, lab.home().resolve(LessonSession.FOLDER), reply -> {})));
-    command.start();
-    try {
-      command.join(patience.toMillis());
-    } finally {
-      command.interrupt();
-    }
-    return result.join();
+    Path folder = lab.home().resolve(LessonSession.FOLDER);
+    return LinePlayer.runUntil(
+        new CompletableFuture<>()
+            .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS),
+        () -> lab.runConfined(line, folder, reply -> {}));
   }
 }

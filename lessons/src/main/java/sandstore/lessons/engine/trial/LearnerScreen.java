@@ -20,7 +20,7 @@ public interface LearnerScreen {
    */
   default CommandResult typeForLesson(LessonSession session, TypedLine line)
       throws InterruptedException {
-    return session.runConfined(line, reply -> {});
+    return session.player(reply -> {}).play(line);
   }
 
   /** The lesson waits at this card. A task comes twice: open, and done. */

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -47,9 +46,6 @@ public final class LessonTrial {
       return problem.isEmpty();
     }
   }
-
-  private static final Pattern NEEDS_A_PROCESS =
-      Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
 
   private static final int USUAL_NODES = 3;
   private static final String UNDO_ALL = "heal; start all";
@@ -191,12 +187,12 @@ public final class LessonTrial {
    * them for real.
    */
   public static boolean needsIdleProcessors(Lesson lesson) {
-    return lesson.lines().anyMatch(line -> line.text().contains("users start"));
+    return lesson.lines().anyMatch(line -> line.runs("users start"));
   }
 
   /** Whether a line of the lesson pauses a node, cuts its power, or uses its log file. */
   public static boolean needsProcesses(Lesson lesson) {
-    return lesson.lines().anyMatch(line -> NEEDS_A_PROCESS.matcher(line.text()).find());
+    return lesson.lines().anyMatch(line -> line.runs("pause", "powerloss", "logs", "loglevel"));
   }
 
   private Walk walk(Lesson lesson, String name, Steps steps) {

@@ -12,6 +12,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.driver.LessonSession;
@@ -23,6 +24,7 @@ import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * Takes a lesson as a learner does: it reads the state of the session, and types a command. Every
@@ -110,8 +112,8 @@ final class SimulatedLearner {
       return;
     }
     if (state.phase() == Phase.NOT_YET || openTask().isPresent()) {
-      solver().solve(session().steps().task(step), session().checks());
-      session().awaitResults();
+      solver().solve(session().steps().task(step));
+      session().checks().awaitResults();
       screen.read(lab.card());
     }
     if (session().steps().restOfScreen(state.place() - 1).stream()
@@ -132,9 +134,10 @@ final class SimulatedLearner {
     return new TaskSolver(
         lab,
         lesson,
+        session().checks(),
         line -> {
           if (!line.isShown()) {
-            return session().runConfined(line, reply -> {});
+            return session().player(reply -> {}).play(line);
           }
           TimeUnit.MILLISECONDS.sleep(thinking.toMillis());
           return screen.typeForLesson(session(), line);
@@ -143,10 +146,8 @@ final class SimulatedLearner {
 
   /** Types a command that moves the lesson. It must succeed, and so must the lesson's lines. */
   private void command(String line) throws OffScriptException, InterruptedException {
-    CommandResult result = screen.type(line);
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
+    LinePlayer<TypedLine> player = typed -> screen.type(typed.text());
+    CommandResult result = player.play(TypedLine.of(line));
     requireNoSurprise();
     if (result.status() != 0) {
       throw new OffScriptException(line + ": " + Style.strip(result.message()));
@@ -163,7 +164,7 @@ final class SimulatedLearner {
    * A reader is slower than the last events of a screen, which decide its questions and moments.
    */
   private void awaitEndOfScreen() throws OffScriptException, InterruptedException {
-    CheckEvaluator checks = session().checks();
+    CheckEvaluator checks = session().checks().evaluator();
     Duration timeout = lesson.setup().atPace(GRADED);
     Lesson.Screen present =
         lesson.screens().get(session().steps().get(session().state().place()).screen());

@@ -53,7 +53,7 @@ final class Transcript implements LearnerScreen {
   private String firstLeader() {
     var blocks = lesson.screens().get(0).parts(ScreenPart.Typing.class);
     var typed = blocks.flatMap(typing -> typing.lines().stream());
-    return typed.anyMatch(line -> line.text().matches("(transfer|elect) .*"))
+    return typed.anyMatch(line -> line.runs("transfer", "elect"))
         ? "the lesson itself chooses the first leader"
         : leader()
             .map(node -> node + " leads first")
@@ -75,7 +75,7 @@ final class Transcript implements LearnerScreen {
   public CommandResult typeForLesson(LessonSession session, TypedLine line)
       throws InterruptedException {
     prompt(line.text());
-    return ended(session.runConfined(line, this::show));
+    return ended(session.player(this::show).play(line));
   }
 
   private void prompt(String line) {

@@ -3,10 +3,15 @@ package sandstore.lessons.engine.trial;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.Word;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 import sandstore.wire.NodeId;
 
 /** Plausible mistakes of a learner at one step of a task. Pure. */
@@ -38,13 +43,27 @@ final class WrongMoves {
         .filter(line -> !line.equals(next))
         .distinct()
         .forEach(moves::add);
-    String shorter =
-        next.replaceFirst(
-            " --(?!text|timeout|until|quiet)[a-z-]+( [^-&\\s]\\S*)?(?=( --timeout \\S+)?( &)?$)",
-            "");
-    if (!shorter.equals(next)) {
-      moves.add(shorter);
-    }
+    withoutLastOption(next).ifPresent(moves::add);
     return moves.isEmpty() ? "status" : moves.get(random.nextInt(moves.size()));
+  }
+
+  /** Empty unless the line ends with such an option, which only a timeout may follow. */
+  private static Optional<String> withoutLastOption(String line) {
+    List<Statement> statements = new ArrayList<>(TypedLine.of(line).statements());
+    if (statements.isEmpty()) {
+      return Optional.empty();
+    }
+    Statement last = statements.remove(statements.size() - 1);
+    List<Word> words = new ArrayList<>(last.words());
+    int end = last.values().contains("--timeout") ? words.size() - 2 : words.size();
+    for (int option = end - 1; option >= Math.max(1, end - 2); option--) {
+      if (words.get(option).text().matches("--(?!text|until|quiet).+")) {
+        words.subList(option, end).clear();
+        statements.add(last.with(words));
+        return Optional.of(
+            statements.stream().map(Statement::source).collect(Collectors.joining("; ")));
+      }
+    }
+    return Optional.empty();
   }
 }

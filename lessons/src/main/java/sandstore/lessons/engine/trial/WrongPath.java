@@ -14,7 +14,6 @@ import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
-import sandstore.lessons.script.TypedLine;
 
 /**
  * Plays lines that must not complete a task.
@@ -43,11 +42,9 @@ record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
     ScreenPart.Task task =
         lesson.tasks().filter(each -> each.id().equals(way.of())).findFirst().orElseThrow();
     SimulatedLearner learner = reach(task);
-    for (TypedLine line : way.lines()) {
-      learner.solver().type(learner.session().checks().filled(task.id(), line));
-    }
+    learner.solver().type(way);
     onIdle.run();
-    CheckEvaluator checks = learner.session().checks();
+    CheckEvaluator checks = learner.session().checks().evaluator();
     Predicate<TaskWatch.CheckStatus> fails = status -> way.fails().contains(status.check().name());
     BooleanSupplier decided =
         () ->
@@ -74,7 +71,7 @@ record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
   /** Fails if this line alone solves a puzzle. */
   void requireUnsolvedBy(String line) throws OffScriptException, InterruptedException, IOException {
     ScreenPart.Task goal = lesson.tasks().findFirst().orElseThrow();
-    CheckEvaluator checks = reach(goal).session().checks();
+    CheckEvaluator checks = reach(goal).session().checks().evaluator();
     var unused = lab.run(line, reply -> {});
     onIdle.run();
     BooleanSupplier decided =

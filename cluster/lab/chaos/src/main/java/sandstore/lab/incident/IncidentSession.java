@@ -12,6 +12,7 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.syntax.UsageException;
 
 /** The open incident of one cluster, if there is one. Thread-safe. */
@@ -42,7 +43,7 @@ final class IncidentSession implements AutoCloseable {
   private int wrong;
   private int hints;
   private @Nullable IncidentEvidence evidence;
-  private AutoCloseable listener = () -> {};
+  private Subscription listener = () -> {};
 
   private IncidentSession(Lab lab, Cluster cluster) {
     this.lab = lab;
@@ -87,7 +88,7 @@ final class IncidentSession implements AutoCloseable {
     try {
       incident.inject(cluster, place);
     } catch (InterruptedException | RuntimeException | Error e) {
-      stopListening();
+      listener.close();
       cluster.hiddenFaults().reveal(); // a partly injected fault must not stay hidden
       throw e;
     }
@@ -136,14 +137,6 @@ final class IncidentSession implements AutoCloseable {
     return "hint " + hints + " of " + steps.size() + ": " + steps.get(hints - 1);
   }
 
-  private void stopListening() {
-    try {
-      listener.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("failed to remove a listener", e);
-    }
-  }
-
   Open requireOpen() {
     return open().orElseThrow(() -> new UsageException("no incident is open", "incident start"));
   }
@@ -170,7 +163,7 @@ final class IncidentSession implements AutoCloseable {
   public synchronized void close() throws InterruptedException {
     Open now = open;
     open = null;
-    stopListening();
+    listener.close();
     if (now != null) {
       now.incident().stop();
     }

@@ -11,8 +11,9 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.LogPicture;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.LinePlayer;
+import sandstore.lab.syntax.MarkedLine;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
@@ -93,19 +94,18 @@ final class RunningScene implements AutoCloseable {
     played.clear();
     ClusterView view = context.view();
     if (!view.faults().isEmpty() || !view.heldMessages().rules().isEmpty()) {
-      runLine(context, "heal");
+      run(context, "heal");
     }
     for (NodeView node : view.nodes().values()) {
       switch (node.process()) {
-        case PAUSED -> runLine(context, "resume " + node.id());
-        case EXITED -> runLine(context, "start " + node.id());
+        case PAUSED -> run(context, "resume " + node.id());
+        case EXITED -> run(context, "start " + node.id());
         default -> {}
       }
     }
     converge(context);
     if (context.view().leader().filter(n -> n.id().name().equals(FIRST_LEADER)).isEmpty()) {
-      runLine(context, "transfer " + FIRST_LEADER);
-      runLine(context, "wait leader == '" + FIRST_LEADER + "' within 10s");
+      run(context, "transfer " + FIRST_LEADER, "wait leader == '" + FIRST_LEADER + "' within 10s");
       converge(context);
     }
     NodeView leader = context.view().leader().orElseThrow();
@@ -128,7 +128,7 @@ final class RunningScene implements AutoCloseable {
   /** Waits for equal logs. No timer starts an election, so this elects a leader if necessary. */
   private static void converge(CommandContext context) throws InterruptedException {
     for (int i = 0; i < MAX_CAMPAIGNS && context.view().leader().isEmpty(); i++) {
-      runLine(context, "elect " + mostUpToDate(context.view()));
+      run(context, "elect " + mostUpToDate(context.view()));
       context.awaitInClusterTime(v -> v.leader().isPresent(), ELECTION_WAIT);
     }
     if (!context.awaitInClusterTime(view -> new NodeLogs(view).converged(), TIMEOUT)) {
@@ -152,9 +152,7 @@ final class RunningScene implements AutoCloseable {
     ActScript act = new ActScript();
     step.script().accept(new SceneContext(baseIndex, baseTerm, new NodeLogs(context.view())), act);
     context.note(Style.STRONG.of("(" + step.name() + ")") + " " + step.description());
-    for (String line : act.lines) {
-      runLine(context, line);
-    }
+    run(context, act.lines.toArray(String[]::new));
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     List<String> failed = new ArrayList<>();
@@ -184,24 +182,24 @@ final class RunningScene implements AutoCloseable {
     played.add(step.name());
   }
 
-  /** Prints a command, and runs it without showing its replies. */
-  private static void runLine(CommandContext context, String line) throws InterruptedException {
-    // The lines of a scene count on the delivery of every message that they do not hold.
-    while (!context.view().clock().isNormal()) {
-      var unused = context.await(view -> view.clock().isNormal(), TIMEOUT);
-    }
-    boolean mustFail = line.startsWith("! ");
-    String typed = mustFail ? line.substring(2) : line;
-    context.note(Style.DIM.of("  > " + typed));
-    CommandResult result = context.run(typed, reply -> {});
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
-    boolean asExpected =
-        mustFail ? result.status() == 1 || result.status() == 3 : result.status() == 0;
-    if (!asExpected) {
+  /** Prints each {@link MarkedLine}, and runs it without showing its replies. */
+  private static void run(CommandContext context, String... lines) throws InterruptedException {
+    LinePlayer<MarkedLine> player =
+        line -> {
+          // The lines of a scene count on the delivery of every message that they do not hold.
+          while (!context.view().clock().isNormal()) {
+            var unused = context.await(view -> view.clock().isNormal(), TIMEOUT);
+          }
+          context.note(Style.DIM.of("  > " + line.text()));
+          return context.run(line.text(), reply -> {});
+        };
+    LinePlayer.Stop<MarkedLine> stop = player.play(MarkedLine.all(List.of(lines))).orElse(null);
+    if (stop != null) {
       throw new ExpectationFailedException(
-          typed + (mustFail ? " was meant to fail, and did not" : " failed: " + result.message()));
+          stop.line().text()
+              + (stop.line().mustFail()
+                  ? " was meant to fail, and did not"
+                  : " failed: " + stop.result().message()));
     }
   }
 

@@ -17,6 +17,7 @@ import sandstore.lab.StartedJobs;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -160,7 +161,7 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public AutoCloseable addReplyListener(Consumer<Reply> listener) {
+  public Subscription addReplyListener(Consumer<Reply> listener) {
     return remoteView.addReplyListener(listener);
   }
 
@@ -218,7 +219,7 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener) {
+  public Subscription listen(BiConsumer<LabEvent, ClusterView> listener) {
     return remoteView.viewListeners().add(listener);
   }
 

@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.StoreContents;
@@ -24,12 +23,12 @@ import sandstore.wire.transport.PeriodicTask;
  * too slow, it sends a snapshot of the view instead of the missing events.
  */
 final class EventStreamCall {
-  private static final Logger LOG = LoggerFactory.getLogger(EventStreamCall.class);
+
   private static final long POLL_MILLIS = 100;
 
   private final Lab lab;
   private final ServerCallStreamObserver<WatchResponse> terminal;
-  private final List<AutoCloseable> subscriptions = new ArrayList<>();
+  private final List<Subscription> subscriptions = new ArrayList<>();
 
   /** The number of the newest event that the terminal has. */
   private long last;
@@ -126,13 +125,7 @@ final class EventStreamCall {
   }
 
   private synchronized void onDisconnect() {
-    try {
-      for (AutoCloseable subscription : subscriptions) {
-        subscription.close();
-      }
-    } catch (Exception e) {
-      LOG.warn("failed to close a subscription", e);
-    }
+    subscriptions.forEach(Subscription::close);
   }
 
   /**

@@ -13,6 +13,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.event.ViewListeners;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
@@ -66,7 +67,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     return card;
   }
 
-  AutoCloseable addReplyListener(Consumer<Reply> listener) {
+  Subscription addReplyListener(Consumer<Reply> listener) {
     replyListeners.add(listener);
     return () -> replyListeners.remove(listener);
   }

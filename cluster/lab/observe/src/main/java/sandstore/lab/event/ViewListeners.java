@@ -24,11 +24,11 @@ public final class ViewListeners {
 
   private final List<BlockingQueue<Update>> queues = new CopyOnWriteArrayList<>();
 
-  private final Set<AutoCloseable> live = ConcurrentHashMap.newKeySet();
+  private final Set<Subscription> live = ConcurrentHashMap.newKeySet();
 
   /** Adds a listener that needs each event at once. Close the returned handle to remove it. */
-  public AutoCloseable add(BiConsumer<LabEvent, ClusterView> listener) {
-    AutoCloseable handle = addDeferrable(listener);
+  public Subscription add(BiConsumer<LabEvent, ClusterView> listener) {
+    Subscription handle = addDeferrable(listener);
     live.add(handle);
     return () -> {
       live.remove(handle);
@@ -41,7 +41,7 @@ public final class ViewListeners {
   }
 
   /** Like {@link #add}, but the heartbeats of an idle cluster may arrive some seconds late. */
-  public AutoCloseable addDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
+  public Subscription addDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
     BlockingQueue<Update> queue = new ArrayBlockingQueue<>(QUEUE);
     Thread thread = new Thread(() -> deliver(queue, listener), "listener");
     thread.setDaemon(true);

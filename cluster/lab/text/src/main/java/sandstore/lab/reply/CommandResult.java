@@ -15,6 +15,18 @@ import java.util.Map;
 public record CommandResult(int status, String message, String hint) {
   public static final CommandResult OK = new CommandResult(0, "", "");
 
+  /** The message of a line that Ctrl-C has stopped begins with these words. */
+  public static final String INTERRUPTED = "stopped by Ctrl-C";
+
+  /** Whether the line was tried and got no OK. A refused line was never tried. */
+  public boolean hasFailed() {
+    return status == 1 || status == 3;
+  }
+
+  public boolean wasInterrupted() {
+    return message.startsWith(INTERRUPTED);
+  }
+
   /** One word for the status. */
   public String outcome() {
     return switch (status) {

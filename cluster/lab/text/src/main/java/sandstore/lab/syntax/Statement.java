@@ -12,7 +12,8 @@ import sandstore.lab.reply.CommandResult;
  * @param ambiguity describes input that has two possible meanings, for the hint of a usage error;
  *     empty if there is none
  */
-public record Statement(List<Word> words, boolean background, int line, String ambiguity) {
+public record Statement(List<Word> words, boolean background, int line, String ambiguity)
+    implements ScriptLine {
   public Statement {
     words = List.copyOf(words);
   }
@@ -42,6 +43,26 @@ public record Statement(List<Word> words, boolean background, int line, String a
 
   public List<Word> arguments() {
     return words.subList(1, words.size());
+  }
+
+  /** Whether its first words are those of the phrase, such as {@code clock stop}. */
+  public boolean beginsWith(String phrase) {
+    return (name() + " " + String.join(" ", values()) + " ").startsWith(phrase + " ");
+  }
+
+  /** The values of its arguments, without quotes. */
+  public List<String> values() {
+    return arguments().stream().map(Word::text).toList();
+  }
+
+  @Override
+  public String text() {
+    return source();
+  }
+
+  @Override
+  public List<Statement> statements() {
+    return List.of(this);
   }
 
   public boolean asksForJson() {

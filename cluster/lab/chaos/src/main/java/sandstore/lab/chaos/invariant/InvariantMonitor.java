@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
@@ -35,7 +36,7 @@ public final class InvariantMonitor implements AutoCloseable {
   private final List<InvariantTracker> trackers;
   private final EventChecks events;
   private final HistoryChecks history;
-  private final AutoCloseable subscription;
+  private final Subscription subscription;
   private final List<Thread> threads;
   private final AtomicLong lost = new AtomicLong();
   private volatile long writingSince;
@@ -217,10 +218,6 @@ public final class InvariantMonitor implements AutoCloseable {
   public void close() {
     threads.forEach(Thread::interrupt);
     history.close();
-    try {
-      subscription.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("failed to remove the event listener", e);
-    }
+    subscription.close();
   }
 }

@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.syntax.LinePlayer;
+import sandstore.lab.syntax.MarkedLine;
 import sandstore.proto.Event;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -37,6 +40,7 @@ public final class SchedulePlayer implements AutoCloseable {
   private static final int MAX_CHOICES = 8;
 
   private final Lab lab;
+  private final LinePlayer<MarkedLine> player;
   private final Cluster cluster;
   private final Schedule schedule;
   private final StepPlaceholders placeholders;
@@ -44,7 +48,7 @@ public final class SchedulePlayer implements AutoCloseable {
   private final List<ActiveFault> active = new ArrayList<>();
   private final List<StepResult> played = new ArrayList<>();
   private final Thread thread;
-  private final AutoCloseable subscription;
+  private final Subscription subscription;
   private volatile boolean stopping;
 
   // Only the player's thread uses these. They are the times of the last call of elapsed().
@@ -90,6 +94,7 @@ public final class SchedulePlayer implements AutoCloseable {
   public SchedulePlayer(
       Lab lab, Cluster cluster, Schedule schedule, Consumer<StepResult> listener) {
     this.lab = lab;
+    this.player = line -> lab.runToEnd(line.text(), reply -> {});
     this.cluster = cluster;
     this.clusterNanos = cluster.clock().nanos();
     this.schedule = schedule;
@@ -134,7 +139,7 @@ public final class SchedulePlayer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the cluster goes down, so nothing needs healing
     } finally {
-      close(subscription);
+      subscription.close();
     }
   }
 
@@ -232,37 +237,35 @@ public final class SchedulePlayer implements AutoCloseable {
   }
 
   /** Runs the commands that begin a fault. Returns false if the caller should try again. */
-  private boolean inject(ActiveFault fault, boolean mayRetry) {
+  private boolean inject(ActiveFault fault, boolean mayRetry) throws InterruptedException {
     synchronized (this) {
       active.add(fault);
     }
-    List<String> lines = fault.step.begin();
-    for (int i = 0; i < lines.size(); i++) {
-      CommandResult result = lab.runToEnd(lines.get(i), reply -> {});
-      if (result.status() != 0) {
-        boolean preparation = i == 0 && lines.size() > 1;
-        if (mayRetry && !fault.seen && (preparation || result.status() == USAGE_ERROR)) {
-          synchronized (this) {
-            active.remove(fault); // its node or file is gone; the next attempt may find another
-          }
-          return false;
-        }
-        fault.problem = result.message();
-        break;
-      }
+    List<MarkedLine> lines = MarkedLine.all(fault.step.begin());
+    LinePlayer.Stop<MarkedLine> stop = player.play(lines).orElse(null);
+    if (stop == null) {
+      return true;
     }
+    boolean preparation = stop.index() == 0 && lines.size() > 1;
+    if (mayRetry && !fault.seen && (preparation || stop.result().status() == USAGE_ERROR)) {
+      synchronized (this) {
+        active.remove(fault); // its node or file is gone; the next attempt may find another
+      }
+      return false;
+    }
+    fault.problem = stop.result().message();
     return true;
   }
 
   private void end(ActiveFault fault) throws InterruptedException {
-    for (String line : fault.step.end()) {
-      CommandResult result = lab.runToEnd(line, reply -> {});
+    for (MarkedLine line : MarkedLine.all(fault.step.end())) {
+      CommandResult result = player.play(line);
       for (int i = 1; i < TRIES && result.status() != 0 && result.status() != USAGE_ERROR; i++) {
         TimeUnit.SECONDS.sleep(1);
-        result = lab.runToEnd(line, reply -> {});
+        result = player.play(line);
       }
       if (result.status() != 0 && result.status() != USAGE_ERROR) {
-        fault.problem = line + ": " + result.message();
+        fault.problem = line.text() + ": " + result.message();
       }
     }
     StepResult ended;
@@ -304,13 +307,5 @@ public final class SchedulePlayer implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-  }
-
-  private static void close(AutoCloseable subscription) {
-    try {
-      subscription.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("failed to remove the event listener", e);
-    }
   }
 }

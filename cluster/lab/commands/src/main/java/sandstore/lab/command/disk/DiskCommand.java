@@ -17,7 +17,10 @@ import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "disk",
     headerHeading = "Disks",

@@ -18,7 +18,11 @@ import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.PROCESSES,
+    destructive = true)
 @Command(
     name = "powerloss",
     headerHeading = "Disks",

@@ -16,7 +16,10 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "skew",
     headerHeading = "Disks",

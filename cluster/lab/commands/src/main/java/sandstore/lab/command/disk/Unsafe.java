@@ -23,7 +23,10 @@ import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "unsafe",
     headerHeading = "Disks",

@@ -28,7 +28,10 @@ import sandstore.wire.Link;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "heal",
     headerHeading = "Network",

@@ -15,7 +15,10 @@ import sandstore.proto.HoldRule;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "hold",
     headerHeading = "Network",

@@ -24,7 +24,10 @@ import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "partition",
     headerHeading = "Network",

@@ -9,7 +9,10 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "slow",
     headerHeading = "Network",

@@ -11,7 +11,10 @@ import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.PROCESSES)
 @Command(
     name = "kill",
     headerHeading = "Processes",

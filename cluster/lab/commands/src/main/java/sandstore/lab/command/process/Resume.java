@@ -9,7 +9,10 @@ import sandstore.lab.Rights;
 import sandstore.lab.view.NodeView;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.PROCESSES)
 @Command(
     name = "resume",
     headerHeading = "Processes",

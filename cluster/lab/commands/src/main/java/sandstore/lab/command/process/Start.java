@@ -16,7 +16,10 @@ import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.PROCESSES)
 @Command(
     name = "start",
     headerHeading = "Processes",

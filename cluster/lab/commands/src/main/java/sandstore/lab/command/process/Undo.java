@@ -5,9 +5,9 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import sandstore.lab.ClockUse;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.FaultHistory;
 import sandstore.lab.LabCommand;
@@ -37,23 +37,6 @@ import sandstore.lab.syntax.UsageException;
       "Related words: revert, rollback, oops, mistake."
     })
 public final class Undo implements LabCommand {
-  private static final Set<String> PROCESS_COMMANDS =
-      Set.of("kill", "stop", "start", "restart", "pause", "resume", "powerloss");
-  private static final Set<String> RULE_COMMANDS =
-      Set.of(
-          "cut",
-          "isolate",
-          "partition",
-          "slow",
-          "lose",
-          "duplicate",
-          "hold",
-          "heal",
-          "disk",
-          "skew",
-          "unsafe",
-          "inject");
-
   @Override
   public ClockUse clockUse(CommandContext context) {
     Cluster cluster = context.cluster();
@@ -77,9 +60,11 @@ public final class Undo implements LabCommand {
     List<String> text = new ArrayList<>();
     List<String> obstacles = List.of();
     Rollback rollback = new Rollback(context, change);
-    if (RULE_COMMANDS.contains(change.command())) {
+    Rights.Faults faults =
+        CommandCatalog.rights(context.lab().spec(change.command()).orElseThrow()).faults();
+    if (faults == Rights.Faults.RULES) {
       text.addAll(rollback.restoreRules());
-    } else if (PROCESS_COMMANDS.contains(change.command())) {
+    } else if (faults == Rights.Faults.PROCESSES) {
       obstacles = rollback.obstacles();
       text.addAll(rollback.restoreProcesses());
     }

@@ -30,7 +30,10 @@ import sandstore.wire.NodeId;
 
 /** Adds a fault of S3 requests, or lists them. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    faults = Rights.Faults.RULES)
 @Command(
     name = "inject",
     headerHeading = "Network",
