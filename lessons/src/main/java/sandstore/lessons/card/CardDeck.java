@@ -74,26 +74,45 @@ public final class CardDeck {
 
   /** Moves one card back; false at the first card. */
   public boolean back() {
-    if (reading == 0) {
-      return false;
-    }
-    reading--;
-    return true;
+    return moveTo(reading - 1);
   }
 
   /** Moves one card on; false at the last card. */
   public boolean forward() {
-    if (isAtLastCard()) {
+    return moveTo(reading + 1);
+  }
+
+  /** Moves to the last card of the screen before the reader's; false in the first screen. */
+  public boolean toPreviousScreen() {
+    return moveTo(Iterables.indexOf(slots, slot -> slot.screen() == screen()) - 1);
+  }
+
+  /** Moves to the first card of the screen after the reader's; false in the last screen. */
+  public boolean toNextScreen() {
+    return moveTo(Iterables.indexOf(slots, slot -> slot.screen() > screen()));
+  }
+
+  private boolean moveTo(int card) {
+    if (card < 0 || card >= slots.size()) {
       return false;
     }
-    reading++;
+    reading = card;
     furthest = Math.max(furthest, reading);
     return true;
   }
 
-  /** Moves to the first card of an earlier screen. */
-  public void backToScreen(int screen) {
-    reading = Math.max(0, Iterables.indexOf(slots, slot -> slot.screen() >= screen));
+  /** The screen of the reader's card, from 0. */
+  public int screen() {
+    return slots.get(reading).screen();
+  }
+
+  /** All cards of that screen. */
+  public List<Card> cardsOfScreen() {
+    return slots.stream().filter(slot -> slot.screen() == screen()).map(Slot::card).toList();
+  }
+
+  public boolean isInLastScreen() {
+    return screen() == slots.get(slots.size() - 1).screen();
   }
 
   /** Moves to the last card, past any unread ones. */

@@ -83,6 +83,11 @@ public final class CardSplitter {
     return card.kind() == Card.Kind.TEXT && card.text().isEmpty();
   }
 
+  /** One part as a card, whatever its length. */
+  public static Card of(ScreenPart part) {
+    return whole(List.of(part), Card.Practice.NONE);
+  }
+
   /** All parts on one card, whatever its length. */
   static Card whole(List<ScreenPart> parts, Card.Practice practice) {
     Card.Builder card = Card.builder(Card.Kind.TEXT, "").text(text(parts));

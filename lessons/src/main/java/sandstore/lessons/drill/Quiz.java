@@ -21,6 +21,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.CardSequence;
 import sandstore.lessons.engine.input.TypedAnswer;
+import sandstore.lessons.engine.output.CardPrinter;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.ScreenPart;
 
@@ -136,11 +137,7 @@ public abstract class Quiz implements CardSequence {
   /** Puts this quiz in front, and prints its question. */
   final void ask(CommandContext context) {
     lab.extension().setQuiz(this);
-    List<String> text = new ArrayList<>(barred(Style.WARN, open.text()));
-    open.choices()
-        .forEach(
-            (letter, choice) ->
-                text.add(Style.WARN.of("┃ ") + Style.STRONG.of(letter) + "  " + choice));
+    List<String> text = printed(card().toBuilder().text(open.text()).build());
     MarkdownText.lines(instructions(), lab.columns() - 2)
         .forEach(line -> text.add("  " + Style.DIM.of(Style.strip(line))));
     context.result(
@@ -175,9 +172,23 @@ public abstract class Quiz implements CardSequence {
         key.counts() && !audience.isPresent()
             ? "Your score for " + rule + ": " + new RuleScores(lab.home()).count(rule, right) + "."
             : "";
-    List<String> text =
-        new ArrayList<>(
-            barred(right ? Style.GOOD : Style.WARN, String.join("\n\n", headline, reason, score)));
+    Card.Ruling ruling =
+        !key.counts() || letter.isEmpty()
+            ? Card.Ruling.UNGRADED
+            : right ? Card.Ruling.RIGHT : Card.Ruling.WRONG;
+    Card graded =
+        card(Card.Kind.VERDICT, name(), asked)
+            .verdict(
+                new Card.Judgement(
+                    ruling,
+                    headline,
+                    observed ? reason : "",
+                    closed.isEmpty() ? "" : asked.brief(),
+                    votes(key)))
+            .text(observed ? score : reason + "\n\n" + (score + " " + wayOut() + ".").strip())
+            .onward("next")
+            .build();
+    List<String> text = printed(graded);
     text.add("");
     context.result(
         new ScreenResult.LessonProse(true),
@@ -196,27 +207,12 @@ public abstract class Quiz implements CardSequence {
             Card.ON_CARD,
             true),
         text);
-    if (!context.showsCards()) {
+    if (context.showsCards()) {
+      verdict = graded;
+      lab.extension().setQuiz(this);
+    } else {
       proceed(context);
-      return;
     }
-    Card.Ruling ruling =
-        !key.counts() || letter.isEmpty()
-            ? Card.Ruling.UNGRADED
-            : right ? Card.Ruling.RIGHT : Card.Ruling.WRONG;
-    verdict =
-        card(Card.Kind.VERDICT, name(), asked)
-            .verdict(
-                new Card.Judgement(
-                    ruling,
-                    headline,
-                    observed ? reason : "",
-                    closed.isEmpty() ? "" : asked.brief(),
-                    votes(key)))
-            .text(observed ? score : reason + "\n\n" + (score + " " + wayOut() + ".").strip())
-            .onward("next")
-            .build();
-    lab.extension().setQuiz(this);
   }
 
   private String headline(AnswerKey key, String letter) {
@@ -275,11 +271,8 @@ public abstract class Quiz implements CardSequence {
     return "It was **" + open.choice(key.node()) + "**" + otherAnswer(key, key.node());
   }
 
-  private List<String> barred(Style style, String markdown) {
-    return MarkdownText.lines(markdown, lab.columns() - 2).stream()
-        .filter(line -> !Style.strip(line).isBlank())
-        .map(line -> style.of("┃ ") + line)
-        .toList();
+  private List<String> printed(Card card) {
+    return new ArrayList<>(new CardPrinter(lab::columns).lines(card));
   }
 
   @Override

@@ -7,7 +7,7 @@
  *   <li>{@link sandstore.lessons.engine.input} reads what learners type, and does tasks in their
  *       place.
  *   <li>{@link sandstore.lessons.engine.checks} turns the cluster's events into ticks and verdicts.
- *   <li>{@link sandstore.lessons.engine.output} makes the cards, and the text for the prompt.
+ *   <li>{@link sandstore.lessons.engine.output} makes the cards, and prints them at the prompt.
  *   <li>{@link sandstore.lessons.engine.driver} connects all these to the lab.
  *   <li>{@link sandstore.lessons.engine.trial} tests a lesson with a simulated learner.
  * </ul>

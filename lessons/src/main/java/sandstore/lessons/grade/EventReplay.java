@@ -5,39 +5,57 @@ import com.google.common.hash.Hashing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sandstore.lab.card.Card;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.JobState;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.CheckEvent;
+import sandstore.lessons.engine.machine.Input;
+import sandstore.lessons.engine.machine.Input.Verb;
+import sandstore.lessons.engine.machine.LessonMachine;
+import sandstore.lessons.engine.machine.LessonState;
+import sandstore.lessons.engine.machine.LessonSteps;
+import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.machine.QuestionVerdict;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.LearnerAction;
 import sandstore.lessons.work.PassWriter;
 import sandstore.lessons.work.ScreenPass;
 
-/** Runs the checks of a screen again on its recorded events. Pure. */
+/**
+ * Plays a screen again from its recording. The recorded events go to the checks, and their results
+ * and the learner's recorded actions go to the lesson's machine. So a question counts for the
+ * teacher exactly if it counted for the learner. Pure.
+ */
 final class EventReplay {
   private final Lesson.Screen screen;
   private final ScreenPass pass;
   private final Deque<LearnerAction> marks;
   private final Map<Long, JobState> jobs = new HashMap<>();
-  private final Map<String, LearnerAction.Answered> answers = new HashMap<>();
+  private final Set<String> asked = new HashSet<>();
   private final Set<String> done = new LinkedHashSet<>();
   private final Set<String> broken = new LinkedHashSet<>();
   private final Hasher digest = Hashing.sha256().newHasher();
   private final CheckEvaluator evaluator;
+  private final LessonSteps steps;
+  private LessonState state;
   private long events;
 
-  private EventReplay(Lesson.Screen screen, ScreenPass pass) throws ConditionException {
-    this.screen = screen;
+  private EventReplay(Lesson lesson, ScreenPass pass) throws ConditionException {
+    this.screen = lesson.screens().get(pass.screen() - 1);
+    this.steps = new LessonSteps(lesson);
+    this.state = LessonState.initial(steps.placeOf(pass.screen() - 1, -1), Map.of());
     this.pass = pass;
     this.marks = new ArrayDeque<>(pass.marks());
     Recording first = pass.recordings().get(0);
@@ -56,13 +74,14 @@ final class EventReplay {
       throw new IllegalArgumentException("there is no screen " + pass.screen());
     }
     try {
-      return new EventReplay(lesson.screens().get(pass.screen() - 1), pass).evaluate();
-    } catch (ConditionException e) {
+      return new EventReplay(lesson, pass).evaluate();
+    } catch (ConditionException | UsageException e) {
       throw new IllegalArgumentException(e);
     }
   }
 
   private ScreenOutcome evaluate() {
+    command(Verb.START, "");
     for (int number = 1; number <= pass.recordings().size(); number++) {
       Recording recording = pass.recordings().get(number - 1);
       apply(number, recording.first() - 1);
@@ -100,11 +119,40 @@ final class EventReplay {
     if (mark instanceof LearnerAction.JobSeen seen) {
       jobs.put(seen.number(), seen.state());
     } else if (mark instanceof LearnerAction.Answered answered) {
-      answers.putIfAbsent(answered.question(), answered);
-      collect(evaluator.answer(answered.question(), answered.choice()));
+      answer(answered);
     } else if (mark instanceof LearnerAction.Reached reached) {
+      moveTo(part(reached.part()));
       collect(evaluator.reach(part(reached.part()), pass.viewAt(reached)));
     }
+  }
+
+  private void answer(LearnerAction.Answered answered) {
+    if (moveTo(part(answered.question())) && state.phase() == Phase.ASKING) {
+      asked.add(answered.question());
+      command(answered.first().isPresent() ? Verb.ANSWER : Verb.SKIP, answered.first().orElse(""));
+    }
+    collect(evaluator.answer(answered.question(), answered.choice()));
+  }
+
+  /** A recording lacks the tasks that were skipped. Returns false if the part is passed already. */
+  private boolean moveTo(ScreenPart part) {
+    int place = steps.placeOf(pass.screen() - 1, screen.parts().indexOf(part));
+    while (state.place() < place) {
+      command(state.phase() == Phase.TASK_DONE ? Verb.NEXT : Verb.SKIP, "");
+    }
+    return state.place() == place;
+  }
+
+  /** The recording has the effects of the lesson's lines, so each output counts as performed. */
+  private void command(Verb verb, String letter) {
+    send(new Input.Command(verb, Input.Stride.INPUT, Input.Change.NONE, letter));
+    while (state.phase().isBusy()) {
+      send(Input.Signal.SUCCEEDED);
+    }
+  }
+
+  private void send(Input input) {
+    state = LessonMachine.apply(steps, state, input).state();
   }
 
   private ScreenPart part(String id) {
@@ -121,6 +169,18 @@ final class EventReplay {
     for (CheckEvent result : results) {
       if (result instanceof CheckEvent.Done d) {
         done.add(d.task().id());
+        send(new Input.TaskDone(d.task().id()));
+      } else if (result instanceof CheckEvent.Graded g) {
+        send(
+            new Input.Graded(
+                new QuestionVerdict(
+                    pass.screen() - 1,
+                    g.question().id(),
+                    g.answer(),
+                    g.right(),
+                    g.offPlan(),
+                    Card.NONE,
+                    "")));
       } else if (result instanceof CheckEvent.Broken b) {
         broken.add(b.check());
       }
@@ -129,9 +189,9 @@ final class EventReplay {
 
   private ScreenOutcome.Prediction prediction(ScreenPart.Question question) {
     String id = question.id();
-    Optional<LearnerAction.Answered> answer = Optional.ofNullable(answers.get(id));
     Optional<String> said =
-        answer.flatMap(LearnerAction.Answered::first).filter(question.choices()::containsKey);
-    return new ScreenOutcome.Prediction(id, answer.isPresent(), said, evaluator.correctChoice(id));
+        Optional.ofNullable(state.answers().get(id)).filter(question.choices()::containsKey);
+    return new ScreenOutcome.Prediction(
+        id, asked.contains(id), said, Optional.ofNullable(state.grades().get(id)));
   }
 }

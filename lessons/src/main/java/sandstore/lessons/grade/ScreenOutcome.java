@@ -28,7 +28,8 @@ record ScreenOutcome(
    *
    * @param asked false if the learner skipped the question or did not reach it
    * @param said the first answer
-   * @param was the right answer, by the events; empty if it is not known
+   * @param was the right answer, by the events; empty if it is not known, or if a slip may have
+   *     changed it
    */
   record Prediction(String question, boolean asked, Optional<String> said, Optional<String> was) {
     boolean graded() {

@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
@@ -16,12 +15,11 @@ import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.card.CardLines;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.CardSequence;
 import sandstore.lessons.engine.input.TypedAnswer;
-import sandstore.lessons.page.MarkdownText;
+import sandstore.lessons.engine.output.CardPrinter;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.PracticeProgress;
 
@@ -160,11 +158,7 @@ public final class Review implements CardSequence {
 
   private void show(CommandContext context, Card next) {
     card = next.toBuilder().suggestion(context.showsCards() ? "" : next.onward()).build();
-    List<String> text =
-        Stream.concat(
-                CardLines.of(card, lab.columns()).stream().map(CardLines.Row::styled),
-                MarkdownText.lines(card.notice(), lab.columns()).stream())
-            .toList();
+    List<String> text = new CardPrinter(lab::columns).lines(card);
     context.result(
         new ScreenResult.LessonProse(true),
         "review",

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sandstore.lessons.engine.output.LessonText;
+import sandstore.lessons.engine.output.LessonSummary;
 import sandstore.lessons.script.Lesson;
 
 class CoursePathTest {
@@ -43,7 +43,7 @@ class CoursePathTest {
     assertThat(Course.lines(all, progress))
         .contains("this follows up your missed prediction on split brain:");
 
-    assertThat(LessonText.summary(all.get(0), progress))
+    assertThat(LessonSummary.after(all.get(0).screens().size() - 1, all.get(0), progress))
         .contains("next lesson: `lesson start cap` (follows up a wrong answer)");
     progress.finished("cap", 0, LocalDate.EPOCH);
     assertThat(Course.next(all, progress).map(Lesson::id)).contains("elections");

@@ -7,8 +7,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -29,6 +31,8 @@ import sandstore.lessons.engine.machine.LessonSteps;
 import sandstore.lessons.engine.machine.Output;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.engine.machine.QuestionVerdict;
+import sandstore.lessons.engine.output.CardControls;
+import sandstore.lessons.engine.output.CardPrinter;
 import sandstore.lessons.engine.output.GivenHints;
 import sandstore.lessons.engine.output.LessonCards;
 import sandstore.lessons.engine.output.LessonText;
@@ -47,10 +51,13 @@ final class LessonDriver {
   private static final String NO_NODE_RUNS =
       "no node is running. undo takes back your last fault, and retry restores the task";
 
+  private static final String SEEN = "what the lab saw";
+
   final Lab lab;
   final Lesson lesson;
   final LessonSteps steps;
   final LessonText texts;
+  final Audience audience;
   final LessonFolder folder;
   final RunValues values;
   final ScreenChecks checks;
@@ -77,7 +84,8 @@ final class LessonDriver {
     lesson = cluster.lesson();
     progress = cluster.progress();
     steps = new LessonSteps(lesson);
-    texts = new LessonText(lab::columns, audience, lesson.kind());
+    this.audience = audience;
+    texts = new LessonText(new CardPrinter(lab::columns), lesson.kind());
     folder = new LessonFolder(lab, lesson);
     values = new RunValues(lesson, progress);
     checks = new ScreenChecks(lab, lesson, this::firstAnswer, this::onEvent);
@@ -164,11 +172,7 @@ final class LessonDriver {
       case OPEN_CARD -> cards.open(step.part());
       case REQUIRE_TEXT_READ -> succeeded = !cards.hasUnreadTextBefore(step.part());
       case RUN_LINE -> runLine(context, checks.filled(step.line().orElseThrow()));
-      case SHOW_PART -> show(context, step);
-      case ASK -> {
-        show(context, step);
-        report(context, checks.evaluator().reach(steps.part(step), lab.view()));
-      }
+      case SHOW_PART, ASK -> reach(context, step, true);
       case RECORD_ANSWER -> recordAnswer(context, step);
       case BEGIN_TASK -> beginTask(context, step, true);
       case RESUME_TASK -> beginTask(context, step, false);
@@ -180,9 +184,9 @@ final class LessonDriver {
       case SHOW_SUMMARY -> cards.showSummary(progress);
       case END_SCREEN -> {
         progress.at(lesson.id(), step.screen() + 1);
-        texts.printCard(context, texts.more(lesson, step.screen()));
+        texts.printCard(context, LessonText.more(lesson, step.screen()));
       }
-      case FINISH -> finish(context);
+      case FINISH -> finish(context, step.screen());
       case TIDY_AFTER_TASK -> succeeded = removal(context).afterTask(steps.task(step));
       case TIDY_AFTER_TEXT -> succeeded = removal(context).afterText(restingView, step.screen());
       case WARN_OFF_PLAN -> texts.print(context, texts.offPlan());
@@ -220,11 +224,26 @@ final class LessonDriver {
       progress.at(lesson.id(), screen);
     }
     checks.begin(screen, restore.savesWork(), false);
-    texts.printCard(context, texts.heading(lesson, screen));
+    texts.printCard(context, LessonText.heading(lesson, screen));
   }
 
-  private void show(CommandContext context, LessonStep step) {
-    texts.printCard(context, texts.part(cards.reach(step.part()), lab.spec("watch").isPresent()));
+  /** Shows a part, and begins its checks. */
+  private void reach(CommandContext context, LessonStep step, boolean printed) {
+    ScreenPart part = cards.reach(step.part());
+    List<CheckEvent> results =
+        step.is(LessonStep.Kind.TEXT)
+            ? List.of()
+            : checks.evaluator().reach(steps.part(step), lab.view());
+    if (printed) {
+      texts.printCard(context, texts.part(part, this::printable, lab.spec("watch").isPresent()));
+    }
+    report(context, results);
+  }
+
+  /** The card with what the reader can do now, for the prompt. */
+  Card printable(Card card) {
+    return new CardControls(lab, steps, state, hints, audience, true)
+        .addTo(card, false, checks.of(steps.get(state.place()).screen()));
   }
 
   private void runLine(CommandContext context, TypedLine line) throws InterruptedException {
@@ -270,7 +289,12 @@ final class LessonDriver {
     letter.ifPresent(given -> values.keepAnswer(step.screen(), question.id(), given));
     List<CheckEvent> results = checks.evaluator().answer(question.id(), letter);
     if (letter.isPresent() && question.when().isPresent()) {
-      texts.printNoted(context, question, letter.get());
+      List<String> noted = LessonText.noted(question, letter.get(), audience.votes(question));
+      if (audience.isPresent()) { // the card of the verdict shows the votes
+        texts.printCard(context, noted);
+      } else {
+        texts.print(context, noted);
+      }
     }
     report(context, results);
     if (letter.isPresent() && !results.isEmpty()) {
@@ -284,23 +308,16 @@ final class LessonDriver {
     values.keepTask(step.screen(), task.id());
     values.keepSkipped(step.screen(), task.id(), false);
     restore.beginTask();
-    if (printed) {
-      show(context, step);
-    } else {
-      cards.reach(step.part());
+    reach(context, step, printed);
+    if (!printed) {
       cards.toLastCard();
-    }
-    report(context, checks.evaluator().reach(task, lab.view()));
-    if (printed && lesson.isPuzzle()) {
-      texts.printCard(context, texts.statuses(help(step)));
     }
   }
 
   private boolean awaitChecks(CommandContext context, LessonStep step) throws InterruptedException {
     ScreenPart.Task task = steps.task(step);
     CheckEvaluator evaluator = checks.evaluator();
-    show(context, step);
-    report(context, evaluator.reach(task, lab.view()));
+    reach(context, step, true);
     if (!evaluator.done(task.id())) {
       folder.clock().resumeUnlessSubject();
     }
@@ -320,18 +337,14 @@ final class LessonDriver {
   private void showVerdict(CommandContext context, QuestionVerdict verdict) {
     cards.showVerdict(verdict.card());
     if (state.stride() == Input.Stride.CARD) {
-      texts.print(context, verdict.reply());
+      texts.print(context, texts.aside(SEEN, verdict.checked()));
     }
   }
 
-  private void finish(CommandContext context) {
+  private void finish(CommandContext context, int screen) {
     checks.save();
     saveFinished();
-    texts.printCard(
-        context,
-        state.phase() == Phase.FINISHED
-            ? texts.end(lesson, progress)
-            : texts.beforeUnaided(lesson, progress));
+    texts.printCard(context, texts.summary(lesson, screen, progress));
   }
 
   private void saveFinished() {
@@ -373,12 +386,19 @@ final class LessonDriver {
   private List<String> accept(int screen, CheckEvent result) {
     if (result instanceof CheckEvent.Graded graded) {
       ScreenPart.Question question = values.grade(screen, graded.question(), checks::value);
-      QuestionVerdict verdict = new LessonVerdicts(folder, texts).write(screen, question, graded);
+      QuestionVerdict verdict =
+          new LessonVerdicts(folder, audience).write(screen, question, graded);
       if (apply(new Input.Graded(verdict)).isEmpty()) {
         return List.of();
       }
       record(verdict);
-      return verdict.text();
+      String tables = graded.offPlan() ? "" : graded.evidence().tables(question);
+      return Stream.of(
+              texts.printer().lines(verdict.card()),
+              texts.aside(SEEN, tables),
+              texts.aside(SEEN, verdict.checked()))
+          .flatMap(List::stream)
+          .toList();
     }
     if (result instanceof CheckEvent.Done done) {
       apply(new Input.TaskDone(done.task().id()));

@@ -4,6 +4,7 @@ package sandstore.lessons.engine.driver;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.card.CardDeck;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.checks.CheckEvaluator;
@@ -67,15 +69,14 @@ public final class LessonSession implements CardSequence {
   /** Counts the beginnings and the ends of moves, so it is odd during a move. */
   private final AtomicInteger moves = new AtomicInteger();
 
-  private LessonSession(LessonCluster cluster, Audience audience, LessonDriver driver) {
+  private LessonSession(LessonCluster cluster, LessonDriver driver) {
     this.lab = cluster.lab();
     this.lesson = cluster.lesson();
     this.cluster = cluster;
-    this.audience = audience;
+    this.audience = driver.audience;
     this.driver = driver;
     this.steps = driver.steps;
-    this.recap =
-        new LessonRecap(lab, steps, driver.texts, driver.cards, driver.values, cluster.progress());
+    this.recap = new LessonRecap(lesson, driver.texts, driver.cards);
   }
 
   /**
@@ -133,10 +134,11 @@ public final class LessonSession implements CardSequence {
     cluster.refuseOthersClusters();
     int saved = progress.screen(lesson.id());
     int screen = fromTheBeginning || saved >= lesson.screens().size() ? 0 : saved;
-    Audience audience = new Audience(presented);
+
     LessonDriver driver =
-        new LessonDriver(cluster, audience, screen, resumes && lesson.hasSolutions());
-    new LessonSession(cluster, audience, driver).begin(context);
+        new LessonDriver(
+            cluster, new Audience(presented), screen, resumes && lesson.hasSolutions());
+    new LessonSession(cluster, driver).begin(context);
   }
 
   private void begin(CommandContext context) throws InterruptedException, IOException {
@@ -162,7 +164,7 @@ public final class LessonSession implements CardSequence {
       moves.incrementAndGet();
     }
     if (atTask) {
-      driver.texts.printCard(context, driver.texts.heading(lesson, step().screen()));
+      driver.texts.printCard(context, LessonText.heading(lesson, step().screen()));
       context.note("you are back at your task; lesson reset shows this screen from its start");
       task(context);
     }
@@ -219,8 +221,8 @@ public final class LessonSession implements CardSequence {
   /** Goes on, unless a question or task is open. */
   @Override
   public synchronized void next(CommandContext context) throws InterruptedException, IOException {
-    boolean wasRead = driver.cards.isEarlier();
-    if (recap.forward(context, state(), driver::help)) {
+    boolean wasRead = driver.cards.read(CardDeck::isEarlier);
+    if (recap.forward(context, () -> task(context))) {
       if (context.showsCards() && !wasRead) {
         move(context, Verb.TURN_PAGE, "");
       }
@@ -238,7 +240,7 @@ public final class LessonSession implements CardSequence {
     if (context.showsCards() && !lesson.isPuzzle() && isIn(Phase.READING, Phase.SCREEN_END)) {
       next(context);
     } else {
-      recap.returnToPresent();
+
       move(context, Verb.SKIP, "");
     }
   }
@@ -252,39 +254,46 @@ public final class LessonSession implements CardSequence {
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException, IOException {
     Optional<ScreenPart.Question> question = openQuestion();
-    if (question.isPresent() && context.showsCards() && driver.cards.isEarlier()) {
+    if (question.isPresent() && context.showsCards() && driver.cards.read(CardDeck::isEarlier)) {
       throw new UsageException(
           "this is an earlier card, so nothing was answered", "task returns to the open question");
     }
     String letter = question.map(open -> audience.readAnswer(open, typed)).orElse("");
-    question.ifPresent(open -> recap.returnToPresent());
+
     move(context, Verb.ANSWER, letter);
   }
 
   /** Restores the start of the present task. It keeps the answers, and shows no text again. */
   public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
     audience.forgetShownLines();
-    recap.returnToPresent();
+
     move(context, Verb.RETRY, "");
   }
 
   /** Starts this screen again, on a new cluster in the state in which the screen begins. */
   public synchronized void reset(CommandContext context) throws InterruptedException, IOException {
     audience.reset();
-    recap.returnToPresent();
+
     move(context, Verb.RESET, "");
   }
 
   /** Shows the previous card again, or without cards the previous screen. Nothing runs. */
   @Override
   public synchronized void back(CommandContext context) {
-    recap.back(context, state());
+    recap.back(context);
   }
 
   /** Shows the present task or question again. */
   @Override
   public synchronized void task(CommandContext context) {
-    recap.task(context, state(), driver::help);
+    driver.cards.toLastCard();
+    List<Card> pages = new ArrayList<>(driver.cards.read(CardDeck::lastStep));
+    pages.set(pages.size() - 1, driver.printable(driver.cards.card()));
+    driver.texts.printCard(
+        context,
+        isIn(Phase.SCREEN_END)
+            ? LessonText.more(lesson, step().screen())
+            : driver.texts.step(pages));
   }
 
   /** Shows each check, and what an open one sees. */
@@ -369,7 +378,7 @@ public final class LessonSession implements CardSequence {
     while (true) {
       int before = moves.get();
       LessonState now = state();
-      CardControls controls = new CardControls(lab, steps, now, driver.hints, audience);
+      CardControls controls = new CardControls(lab, steps, now, driver.hints, audience, false);
       Optional<CheckEvaluator> evaluator = driver.checks.of(steps.get(now.place()).screen());
       Card card = controls.addTo(driver.cards.card(), before % 2 == 1, evaluator);
       if (before % 2 == 1 || before == moves.get()) {

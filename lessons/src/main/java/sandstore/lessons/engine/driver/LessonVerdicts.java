@@ -3,23 +3,21 @@ package sandstore.lessons.engine.driver;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.card.VerdictCards;
 import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.engine.checks.PredictionEvidence;
-import sandstore.lessons.engine.input.RaisedHands;
+import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.machine.QuestionVerdict;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
 /** Writes the verdicts of a lesson. */
-record LessonVerdicts(LessonFolder folder, LessonText texts) {
+record LessonVerdicts(LessonFolder folder, Audience audience) {
   private static final String OFF_PLAN =
       "This run differed from the question, so it does not test your prediction; `retry` tests it again. In the planned run:";
 
@@ -30,38 +28,17 @@ record LessonVerdicts(LessonFolder folder, LessonText texts) {
    */
   QuestionVerdict write(int screen, ScreenPart.Question question, CheckEvent.Graded graded) {
     Card card = VerdictCards.ungraded(question, OFF_PLAN);
-    List<String> text = texts.aside("your prediction", OFF_PLAN + " " + question.because());
-    List<String> checked = List.of();
     if (!graded.offPlan()) {
       String seen = graded.evidence().sentence(question, folder.lab());
-      Map<String, Integer> votes =
-          texts.audience().votes(question).map(RaisedHands::byChoice).orElse(Map.of());
       card =
-          texts.audience().isPresent()
-              ? VerdictCards.ofClass(question, graded.answer(), votes, graded.right(), seen)
+          audience.isPresent()
+              ? VerdictCards.ofClass(
+                  question, graded.answer(), audience.votes(question), graded.right(), seen)
               : VerdictCards.ofLearner(question, graded.answer(), graded.right(), seen);
-      checked = aside(checkerPicture(question));
-      text =
-          Stream.of(
-                  texts.graded(question, graded.answer(), graded.right(), seen),
-                  aside(graded.evidence().tables(question)),
-                  checked)
-              .flatMap(List::stream)
-              .toList();
     }
+    String checked = graded.offPlan() ? "" : checkerPicture(question);
     return new QuestionVerdict(
-        screen,
-        question.id(),
-        graded.answer(),
-        graded.right(),
-        graded.offPlan(),
-        card,
-        text,
-        checked);
-  }
-
-  private List<String> aside(String markdown) {
-    return markdown.isEmpty() ? List.of() : texts.aside("what the lab saw", markdown);
+        screen, question.id(), graded.answer(), graded.right(), graded.offPlan(), card, checked);
   }
 
   /**

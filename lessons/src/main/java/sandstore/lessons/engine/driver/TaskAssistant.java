@@ -84,7 +84,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
   void show() throws InterruptedException {
     ScreenPart.Task task =
         driver.steps.task(openTask("there is no task here", LessonStep.Kind.TASK));
-    Audience audience = driver.texts.audience();
+    Audience audience = driver.audience;
     TypedLine line;
     do { // a line that only waits is no step for the class
       line = audience.nextSolutionLine(driver.lesson, task);

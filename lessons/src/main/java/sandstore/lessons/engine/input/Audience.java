@@ -1,6 +1,7 @@
 package sandstore.lessons.engine.input;
 
 import com.google.common.collect.Streams;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import sandstore.lessons.script.TypedLine;
 public final class Audience {
   private final boolean present;
   private final Map<String, ClassPoll> polls = new ConcurrentHashMap<>();
-  private final Map<String, RaisedHands> votes = new ConcurrentHashMap<>();
+
   private final Map<String, Integer> linesShown = new ConcurrentHashMap<>();
 
   /**
@@ -57,8 +58,8 @@ public final class Audience {
           present ? "no browser has answered yet" : "the letter is missing",
           "answer " + String.join(", ", question.choices().keySet()));
     }
-    RaisedHands votesNow = words.isEmpty() ? new RaisedHands(Map.of()) : RaisedHands.read(words);
-    for (String choice : votesNow.byChoice().keySet()) {
+    Map<String, Integer> hands = words.isEmpty() ? Map.of() : RaisedHands.read(words);
+    for (String choice : hands.keySet()) {
       if (!question.choices().containsKey(choice)) {
         throw new UsageException(
             "there is no choice " + choice,
@@ -66,12 +67,10 @@ public final class Audience {
       }
     }
     // A letter alone is the teacher's decision, and no vote.
-    RaisedHands all =
-        new RaisedHands(poll.close(words.size() == 1 ? Map.of() : votesNow.byChoice()));
-    if (all.all() > 1) {
-      votes.put(question.id(), all);
-    }
-    return (words.size() == 1 ? votesNow : all).mostVoted();
+    Map<String, Integer> all = poll.close(words.size() == 1 ? Map.of() : hands);
+    return Collections.max(
+            (words.size() == 1 ? hands : all).entrySet(), Map.Entry.comparingByValue())
+        .getKey();
   }
 
   /**
@@ -112,9 +111,12 @@ public final class Audience {
         .filter(poll -> !poll.result().orElse(Map.of()).isEmpty());
   }
 
-  /** The votes for this question; empty if only a letter was typed. */
-  public Optional<RaisedHands> votes(ScreenPart.Question question) {
-    return Optional.ofNullable(votes.get(question.id()));
+  /** The votes for this question, by letter; empty unless there are several. */
+  public Map<String, Integer> votes(ScreenPart.Question question) {
+    return closedPoll(question)
+        .flatMap(ClassPoll::result)
+        .filter(votes -> votes.values().stream().mapToInt(Integer::intValue).sum() > 1)
+        .orElse(Map.of());
   }
 
   /**
@@ -153,7 +155,7 @@ public final class Audience {
 
   /** Forgets all votes and shown lines, because the screen starts again. */
   public void reset() {
-    votes.clear();
+
     polls.clear();
     linesShown.clear();
   }

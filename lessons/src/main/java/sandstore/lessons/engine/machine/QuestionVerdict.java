@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.machine;
 
-import java.util.List;
 import java.util.Optional;
 import sandstore.lab.card.Card;
 
@@ -12,8 +11,7 @@ import sandstore.lab.card.Card;
  * @param question its id
  * @param answer the learner's letter; empty if the question was skipped
  * @param offPlan whether a slip may have changed the outcome; it then counts as no grade
- * @param text the lines for the prompt
- * @param reply the lines to print beside the card; mostly empty
+ * @param checked the picture of the linearizability checker, in Markdown; mostly empty
  */
 public record QuestionVerdict(
     int screen,
@@ -22,5 +20,4 @@ public record QuestionVerdict(
     String right,
     boolean offPlan,
     Card card,
-    List<String> text,
-    List<String> reply) {}
+    String checked) {}

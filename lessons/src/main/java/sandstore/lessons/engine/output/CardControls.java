@@ -24,9 +24,16 @@ import sandstore.lessons.script.TypedLine;
 /**
  * Adds to the reader's card what the reader can do now: go on, type a suggested line, or ask for
  * help.
+ *
+ * @param printed whether the card is for the prompt, where its height has no limit
  */
 public record CardControls(
-    Lab lab, LessonSteps steps, LessonState state, GivenHints hints, Audience audience) {
+    Lab lab,
+    LessonSteps steps,
+    LessonState state,
+    GivenHints hints,
+    Audience audience,
+    boolean printed) {
   /** {@code elections 2/4}, with a mark if a question is open or the cluster is being prepared. */
   public static String position(LessonSteps steps, LessonState state) {
     Lesson lesson = steps.lesson();
@@ -125,7 +132,7 @@ public record CardControls(
     card.actions(actions(task))
         .suggestion(suggestion(task, statuses, help))
         .checklist(checklist(statuses, help::label));
-    if (!CardLines.fits(card.build())) {
+    if (!printed && !CardLines.fits(card.build())) {
       card.checklist(read.checklist()); // without what each check needs
     }
     CardPicture picture = read.picture();

@@ -4,6 +4,7 @@ package sandstore.lessons.engine.output;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
@@ -161,10 +162,7 @@ public final class LessonCards {
   /** Shows the summary that follows the guided screens, or the last screen. */
   public synchronized void showSummary(LearnerProgress progress) {
     boolean last = screen + 1 == lesson.screens().size();
-    String markdown =
-        last
-            ? LessonText.endCard(lesson, progress)
-            : LessonText.beforeUnaidedCard(lesson, progress);
+    String markdown = LessonSummary.after(screen, lesson, progress);
     List<Card> pages =
         CardSplitter.split(List.of(new ScreenPart.Prose(markdown, 0)), Card.Practice.NONE);
     CardPicture before = deck.lastStep().get(0).picture();
@@ -235,7 +233,7 @@ public final class LessonCards {
         && !card.checklist().isEmpty()
         && card.practice() == Card.Practice.NONE) {
       now.checklist(
-          CardControls.checklist(evaluator.statuses(draft.task().get().id()), LessonText::label));
+          CardControls.checklist(evaluator.statuses(draft.task().get().id()), TaskHelp::name));
     }
     if (lesson.screens().get(screen).parts().get(draft.span().end() - 1)
         instanceof ScreenPart.Question question) {
@@ -281,20 +279,9 @@ public final class LessonCards {
                 : new CardPicture(picture.view(), picture.parts(), picture.focus(), List.of(), 0));
   }
 
-  synchronized boolean back() {
-    return deck.back();
-  }
-
-  synchronized boolean forward() {
-    return deck.forward();
-  }
-
-  public synchronized boolean isEarlier() {
-    return deck.isEarlier();
-  }
-
-  synchronized void backToScreen(int number) {
-    deck.backToScreen(number);
+  /** Moves the reader among the cards, or reads the place. */
+  public synchronized <T> T read(Function<CardDeck, T> action) {
+    return action.apply(deck);
   }
 
   public synchronized void toLastCard() {

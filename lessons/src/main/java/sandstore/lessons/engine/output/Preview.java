@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Style;
-import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /** A whole lesson as its learners read it, for the author. Nothing runs. */
 public final class Preview {
@@ -22,11 +22,16 @@ public final class Preview {
   /** All screens, including hints, reasons and checks. */
   public static List<String> lines(Lesson source, IntSupplier columns) {
     Lesson lesson = LessonTexts.withoutRun(source);
-    LessonText texts = new LessonText(columns, new Audience(false));
+    LessonText texts = new LessonText(new CardPrinter(columns), "lesson");
     List<String> lines = new ArrayList<>(LessonText.title(lesson));
-    lines.addAll(texts.started(lesson.setup()));
+    lesson.setup().up().ifPresent(up -> lines.addAll(texts.typed(TypedLine.of(up))));
+    if (lesson.setup().up().isPresent() && lesson.setup().pace().equals("slow")) {
+      lines.add(
+          Style.DIM.of(
+              "  --pace slow: the nodes wait three times as long, so you can follow them"));
+    }
     for (int i = 0; i < lesson.screens().size(); i++) {
-      lines.addAll(texts.heading(lesson, i));
+      lines.addAll(LessonText.heading(lesson, i));
       Lesson.Screen screen = lesson.screens().get(i);
       for (CardSpan card : screen.cards()) {
         lines.add(Style.DIM.of(describe(card)));
@@ -64,7 +69,7 @@ public final class Preview {
       lines.add("");
       return;
     }
-    lines.addAll(texts.part(part, true));
+    lines.addAll(texts.part(part, card -> card.toBuilder().checklist(List.of()).build(), true));
     if (part instanceof ScreenPart.Question question) {
       lines.addAll(texts.aside("afterwards", question.because()));
       lines.add("");

@@ -112,10 +112,16 @@ public final class TaskHelp {
     return runs ? "" : line;
   }
 
-  /** The name of a check; for the first open one, also what it lacks. */
+  /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
+  static String name(TaskWatch.CheckStatus status) {
+    boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
+    return (avoided ? "avoided so far: " : "") + NamedCondition.words(status.check().name());
+  }
+
+  /** The same; for the first open check, also what it lacks. */
   String label(TaskWatch.CheckStatus status) {
     String name = status.check().name();
-    return LessonText.label(status)
+    return name(status)
         + (name.equals(advice.check()) || (isPuzzle && !status.met())
             ? needs(name).map(text -> ": needs " + text).orElse("")
             : "");
@@ -202,7 +208,7 @@ public final class TaskHelp {
         }
         lines.forEach(line -> steps.add("`" + line + "`"));
         if (lines.isEmpty()) {
-          steps.add("wait for *" + LessonText.label(status) + "*");
+          steps.add("wait for *" + name(status) + "*");
         }
       }
     }

@@ -159,8 +159,7 @@ final class LessonMachineTest {
               "b",
               random.nextBoolean(),
               Card.NONE,
-              List.of(),
-              List.of()));
+              ""));
     }
     List<Verb> verbs =
         draw < 14

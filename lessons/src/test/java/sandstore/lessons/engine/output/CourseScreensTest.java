@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
-import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
@@ -24,7 +23,7 @@ class CourseScreensTest {
   /** The prompt and the status line take two rows. */
   private static final int ROWS = 22;
 
-  private final LessonText texts = new LessonText(() -> 80, new Audience(false));
+  private final LessonText texts = new LessonText(new CardPrinter(() -> 80), "lesson");
 
   /** The prompt pages a long screen. Its last page must hold the whole question or task. */
   @Test
@@ -32,7 +31,7 @@ class CourseScreensTest {
     for (Lesson lesson : LessonCatalog.graded()) {
       for (Lesson.Screen screen : LessonTexts.withoutRun(lesson).screens()) {
         for (ScreenPart part : screen.parts()) {
-          List<String> lines = LessonText.plain(texts.part(part, true));
+          List<String> lines = LessonText.plain(texts.part(part, card -> card, true));
           assertThat(lines)
               .as("%s:%s", lesson.file(), part.line())
               .allMatch(line -> line.length() < 80 && !line.contains("<in-"));

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
+import sandstore.lessons.card.CardSplitter;
 import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.catalog.LessonCatalog;
-import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.TypedAnswer;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
@@ -101,7 +101,7 @@ final class CourseWordingTest {
   @Test
   void aLastTaskNeedsOnlyOptionsThatTheCourseHasShown() {
     Set<String> shown = new HashSet<>();
-    LessonText texts = new LessonText(() -> 10_000, new Audience(false));
+
     for (Lesson lesson : course) {
       ScreenPart.Task last = Iterables.getLast(lesson.tasks().toList());
       List<ScreenPart> before =
@@ -109,7 +109,10 @@ final class CourseWordingTest {
               .flatMap(screen -> screen.parts().stream())
               .takeWhile(part -> !part.equals(last))
               .toList();
-      shown.addAll(all(OPTION, String.join(" ", texts.again(lesson, 0, before))));
+      for (ScreenPart part : before) {
+        String because = part instanceof ScreenPart.Question question ? question.because() : "";
+        shown.addAll(all(OPTION, CardSplitter.of(part).text() + " " + because));
+      }
       last.guidance()
           .steps()
           .forEach(
