@@ -34,10 +34,10 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
   private static final int MOST_BYTES = 1 << 20;
 
   /** Read once: the prompt asks for the next lesson at each key. */
-  private static final Supplier<LessonCatalog> OWN = Suppliers.memoize(LessonCatalog::readOwn);
+  private static final Supplier<LessonCatalog> OWN = Suppliers.memoize(() -> readOwn("."));
 
   private static final Supplier<LessonCatalog> PUZZLES =
-      Suppliers.memoize(LessonCatalog::readPuzzles);
+      Suppliers.memoize(() -> readOwn("puzzles"));
 
   /** The lessons of the lab. */
   public static LessonCatalog own() {
@@ -47,14 +47,6 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
   /** The lab's own puzzles. */
   public static LessonCatalog puzzles() {
     return PUZZLES.get();
-  }
-
-  private static LessonCatalog readPuzzles() {
-    try {
-      return of(LessonFiles.ownPuzzles());
-    } catch (IOException | LessonException e) {
-      throw new IllegalStateException("the puzzles that come with the lab", e);
-    }
   }
 
   /** The lab's own lessons and puzzles. One submission can hold both. */
@@ -67,9 +59,9 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
     return all.stream().allMatch(Lesson::isPuzzle) ? "puzzle" : "lesson";
   }
 
-  private static LessonCatalog readOwn() {
+  private static LessonCatalog readOwn(String folder) {
     try {
-      return of(LessonFiles.own());
+      return of(LessonFiles.own(folder));
     } catch (IOException | LessonException e) {
       throw new IllegalStateException("the lessons that come with the lab", e);
     }

@@ -1,5 +1,6 @@
 package sandstore.lessons.catalog;
 
+import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -39,29 +40,13 @@ final class LessonFiles {
 
   private LessonFiles() {}
 
-  /** The lessons of the lab. */
-  static Map<String, String> own() throws IOException {
-    return inFolderOf(mark());
+  /** The lessons that come with the lab, in a folder such as {@code .} or {@code puzzles}. */
+  static Map<String, String> own(String folder) throws IOException {
+    return beside(Resources.getResource(LessonFiles.class, MARK), folder);
   }
 
-  static Map<String, String> ownPuzzles() throws IOException {
-    return beside(mark(), "puzzles");
-  }
-
-  private static URL mark() throws IOException {
-    URL mark = LessonFiles.class.getResource(MARK);
-    if (mark == null) {
-      throw new IOException("no lessons on the class path");
-    }
-    return mark;
-  }
-
-  /** The lessons in the folder of this file, which may be in a jar. */
-  static Map<String, String> inFolderOf(URL mark) throws IOException {
-    return beside(mark, ".");
-  }
-
-  private static Map<String, String> beside(URL mark, String folder) throws IOException {
+  /** The lessons in a folder beside this file, which may be in a jar. */
+  static Map<String, String> beside(URL mark, String folder) throws IOException {
     try {
       if (!(mark.openConnection() instanceof JarURLConnection inJar)) {
         return folder(Path.of(mark.toURI()).resolveSibling(folder));

@@ -31,7 +31,7 @@ final class LessonFilesTest {
 
     try (FileSystem open = FileSystems.newFileSystem(mark, Map.of())) {
       assertThat(open.isOpen()).isTrue();
-      assertThat(LessonFiles.inFolderOf(mark.toURL()))
+      assertThat(LessonFiles.beside(mark.toURL(), "."))
           .containsExactly(Map.entry("10-first.md", "# First\n"));
     }
   }

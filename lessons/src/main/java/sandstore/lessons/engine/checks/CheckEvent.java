@@ -15,10 +15,7 @@ public sealed interface CheckEvent {
    */
   record Broken(ScreenPart.Task task, String check, long order) implements CheckEvent {}
 
-  /** The learner has made the mistake of this name, and should start the screen again. */
-  record Stuck(ScreenPart.Task task, String mistake) implements CheckEvent {}
-
-  /** The cluster has left the plan of the task. */
+  /** The cluster has left the plan of the task, or the learner has made a mistake that it names. */
   record Hindered(ScreenPart.Task task, Obstacle obstacle) implements CheckEvent {}
 
   /** All checks of the task are met. */

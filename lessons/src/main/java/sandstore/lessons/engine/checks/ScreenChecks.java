@@ -187,15 +187,27 @@ public final class ScreenChecks {
    * @throws UsageException if there are none
    */
   public CheckEvaluator evaluator() {
-    return running
-        .orElseThrow(
-            () -> new UsageException("the lesson's screen has not begun", "retry starts it again"))
-        .evaluator();
+    return running.orElseThrow(ScreenChecks::notBegun).evaluator();
   }
 
-  /** The checks of this screen, from 0; empty unless they run. */
-  public Optional<CheckEvaluator> of(int screen) {
-    return running.filter(now -> now.screen() == screen).map(Running::evaluator);
+  /** What the lab can say about a task now; empty unless its checks run. */
+  public Optional<TaskHelp> findHelp(ScreenPart.Task task) {
+    return running
+        .filter(now -> lesson.screens().get(now.screen()).parts().contains(task))
+        .map(now -> new TaskHelp(lab, lesson, now.screen(), task, now.evaluator()));
+  }
+
+  /**
+   * The same for a command of the learner.
+   *
+   * @throws UsageException unless the checks of the task run
+   */
+  public TaskHelp help(ScreenPart.Task task) {
+    return findHelp(task).orElseThrow(ScreenChecks::notBegun);
+  }
+
+  private static UsageException notBegun() {
+    return new UsageException("the lesson's screen has not begun", "retry starts it again");
   }
 
   /** A line that the lesson types, with the present values. */

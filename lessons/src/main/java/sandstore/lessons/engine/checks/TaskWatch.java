@@ -153,7 +153,8 @@ public final class TaskWatch {
               .filter(l -> l.watch.evaluate(view, jobs).isTrue())
               .map(l -> l.clause.name())
               .findFirst();
-      stuck.ifPresent(mistake -> results.add(new CheckEvent.Stuck(task, mistake)));
+      stuck.ifPresent(
+          mistake -> results.add(new CheckEvent.Hindered(task, Obstacle.deadEnd(mistake))));
       // An unaided task has many ways, so another way is no mistake.
       obstacle
           .filter(o -> stuck.isEmpty() && !task.guidance().unaided())

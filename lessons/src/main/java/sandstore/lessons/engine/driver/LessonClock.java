@@ -133,7 +133,7 @@ final class LessonClock {
     if (!isSubject()) {
       resume();
     } else if (isInTheWay(clock)) {
-      change("clock run " + ClockView.rateText(clock.lastRate()), "again");
+      change("clock run " + ClockView.rateText(clock.lastRate()), "lets the clock run again");
     }
   }
 
@@ -141,13 +141,20 @@ final class LessonClock {
   void resume() {
     controlled = false;
     if (isAltered()) {
-      change("clock until off; clock run", "at normal speed");
+      change("clock until off; clock run", "lets the clock run at normal speed");
     }
   }
 
-  private void change(String line, String how) {
+  /** Stops a running clock, so that the learner can practise starting it. */
+  void stop() {
+    if (!lab.view().clock().isStopped()) {
+      change("clock stop", "stops the clock");
+    }
+  }
+
+  private void change(String line, String what) {
     if (lab.runToEnd(line, reply -> {}).status() == 0) {
-      lab.broadcast(new Reply.Note("the " + lesson.kind() + " lets the clock run " + how));
+      lab.broadcast(new Reply.Note("the " + lesson.kind() + " " + what));
     }
   }
 

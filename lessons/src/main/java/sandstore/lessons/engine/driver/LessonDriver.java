@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
@@ -37,7 +38,6 @@ import sandstore.lessons.engine.output.GivenHints;
 import sandstore.lessons.engine.output.LessonCards;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.engine.output.RunValues;
-import sandstore.lessons.engine.output.TaskHelp;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
@@ -177,7 +177,8 @@ final class LessonDriver {
       case BEGIN_TASK -> beginTask(context, step, true);
       case RESUME_TASK -> beginTask(context, step, false);
       case AWAIT_CHECKS -> succeeded = awaitChecks(context, step);
-      case REFUSE_OPEN_TASK -> throw help(step).notDone(folder.clock().isSubject());
+      case REFUSE_OPEN_TASK ->
+          throw checks.help(steps.task(step)).notDone(folder.clock().isSubject());
       case AWAIT_VERDICTS -> checks.evaluator().awaitPredictions(steps.task(step));
       case RECORD_VERDICT -> record(output.verdict().orElseThrow());
       case SHOW_VERDICT -> showVerdict(context, output.verdict().orElseThrow());
@@ -235,15 +236,15 @@ final class LessonDriver {
             ? List.of()
             : checks.evaluator().reach(steps.part(step), lab.view());
     if (printed) {
-      texts.printCard(context, texts.part(part, this::printable, lab.spec("watch").isPresent()));
+      UnaryOperator<Card> controls = card -> controls(true).addTo(card, false);
+      texts.printCard(context, texts.part(part, controls, lab.spec("watch").isPresent()));
     }
     report(context, results);
   }
 
-  /** The card with what the reader can do now, for the prompt. */
-  Card printable(Card card) {
-    return new CardControls(lab, steps, state, hints, audience, true)
-        .addTo(card, false, checks.of(steps.get(state.place()).screen()));
+  /** What the reader can do now, on a card that is drawn or printed. */
+  CardControls controls(boolean printed) {
+    return new CardControls(lab, steps, state, checks, hints, audience, printed);
   }
 
   private void runLine(CommandContext context, TypedLine line) throws InterruptedException {
@@ -349,10 +350,6 @@ final class LessonDriver {
 
   private void saveFinished() {
     progress.finished(lesson.id(), hints.hints(), LocalDate.now(ZoneId.systemDefault()));
-  }
-
-  TaskHelp help(LessonStep task) {
-    return new TaskHelp(lab, lesson, task.screen(), steps.task(task), checks.evaluator());
   }
 
   private Optional<String> firstAnswer(String question) {

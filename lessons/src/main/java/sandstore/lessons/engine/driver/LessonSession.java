@@ -25,8 +25,8 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.card.CardDeck;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.LearnerProgress;
-import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.ScreenChecks;
+import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.CardSequence;
 import sandstore.lessons.engine.input.CommandVetoes;
@@ -43,7 +43,6 @@ import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.engine.output.CardControls;
 import sandstore.lessons.engine.output.LessonRecap;
 import sandstore.lessons.engine.output.LessonText;
-import sandstore.lessons.engine.output.TaskHelp;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
@@ -232,6 +231,9 @@ public final class LessonSession implements CardSequence {
       driver.folder.clock().resumeUnlessSubject();
     }
     move(context, Verb.NEXT, "");
+    if (context.showsCards() && driver.cards.card().practice() == Card.Practice.CLOCK_RUN) {
+      driver.folder.clock().stop(); // the learner may have passed the card that asks for it
+    }
   }
 
   /** Goes on without an answer, or lets the lab do the task. */
@@ -288,7 +290,7 @@ public final class LessonSession implements CardSequence {
   public synchronized void task(CommandContext context) {
     driver.cards.toLastCard();
     List<Card> pages = new ArrayList<>(driver.cards.read(CardDeck::lastStep));
-    pages.set(pages.size() - 1, driver.printable(driver.cards.card()));
+    pages.set(pages.size() - 1, driver.controls(true).addTo(driver.cards.card(), false));
     driver.texts.printCard(
         context,
         isIn(Phase.SCREEN_END)
@@ -342,11 +344,6 @@ public final class LessonSession implements CardSequence {
     return driver.checks;
   }
 
-  /** What the lab can say about the open task. */
-  public TaskHelp help() {
-    return driver.help(step());
-  }
-
   /** Plays lines with the rights of the lesson, which reach no file of the learner. */
   public LinePlayer<TypedLine> player(Consumer<Reply> replies) {
     return driver.folder.player(replies);
@@ -377,10 +374,7 @@ public final class LessonSession implements CardSequence {
   public Card card() {
     while (true) {
       int before = moves.get();
-      LessonState now = state();
-      CardControls controls = new CardControls(lab, steps, now, driver.hints, audience, false);
-      Optional<CheckEvaluator> evaluator = driver.checks.of(steps.get(now.place()).screen());
-      Card card = controls.addTo(driver.cards.card(), before % 2 == 1, evaluator);
+      Card card = driver.controls(false).addTo(driver.cards.card(), before % 2 == 1);
       if (before % 2 == 1 || before == moves.get()) {
         return card;
       } // otherwise a command has changed the card meanwhile
@@ -423,8 +417,8 @@ public final class LessonSession implements CardSequence {
             && CommandCatalog.rights(command).effect() == Rights.Effect.WRITES_FILES
         ? driver
             .checks
-            .of(step.screen())
-            .map(evaluator -> evaluator.advice(steps.task(step).id(), false).line())
+            .findHelp(steps.task(step))
+            .map(TaskHelp::stepLine)
             .flatMap(planned -> forgottenOption.check(statement, planned))
         : Optional.empty();
   }

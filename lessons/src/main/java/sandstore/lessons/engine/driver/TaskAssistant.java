@@ -8,13 +8,13 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.PuzzleText;
 import sandstore.lessons.engine.checks.CheckEvent;
+import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.engine.checks.TaskWatch;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.machine.LessonState;
 import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.engine.output.LessonText;
-import sandstore.lessons.engine.output.TaskHelp;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
@@ -25,9 +25,9 @@ import sandstore.lessons.script.TypedLine;
  */
 record TaskAssistant(LessonDriver driver, CommandContext context) {
   void check() {
-    LessonStep step =
-        openTask("nothing is checked here", LessonStep.Kind.TASK, LessonStep.Kind.EXPECT);
-    TaskHelp help = driver.help(step);
+    TaskHelp help =
+        driver.checks.help(
+            openTask("nothing is checked here", LessonStep.Kind.TASK, LessonStep.Kind.EXPECT));
     List<String> text = driver.texts.checked(help.statuses());
     context.result("standing", Map.of("text", LessonText.plain(text)), text);
     if (help.statuses().stream().anyMatch(TaskWatch.CheckStatus::broken)) {
@@ -45,10 +45,10 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
    * @throws UsageException if no hint is left that helps
    */
   void hint() throws InterruptedException {
-    LessonStep step = learnersTask("a question has no hints: choose an answer");
-    ScreenPart.Task task = driver.steps.task(step);
+    ScreenPart.Task task = learnersTask("a question has no hints: choose an answer");
+
     LessonText texts = driver.texts;
-    TaskHelp help = driver.help(step);
+    TaskHelp help = driver.checks.help(task);
     if (help.isDone()) {
       texts.print(context, texts.result(new CheckEvent.Done(task)));
     } else if (help.obstacle().isPresent()) {
@@ -62,9 +62,9 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
   }
 
   void solution() throws InterruptedException {
-    LessonStep step = learnersTask("a question has no solution: choose an answer");
-    ScreenPart.Task task = driver.steps.task(step);
-    TaskHelp help = driver.help(step);
+    ScreenPart.Task task = learnersTask("a question has no solution: choose an answer");
+
+    TaskHelp help = driver.checks.help(task);
     if (!task.guidance().unaided() || help.isDone()) {
       hint();
       return;
@@ -82,8 +82,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
   }
 
   void show() throws InterruptedException {
-    ScreenPart.Task task =
-        driver.steps.task(openTask("there is no task here", LessonStep.Kind.TASK));
+    ScreenPart.Task task = openTask("there is no task here", LessonStep.Kind.TASK);
     Audience audience = driver.audience;
     TypedLine line;
     do { // a line that only waits is no step for the class
@@ -92,7 +91,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
     } while (context.showsCards() && !line.isShown() && audience.canShowLine(driver.lesson, task));
   }
 
-  private LessonStep learnersTask(String atQuestion) throws InterruptedException {
+  private ScreenPart.Task learnersTask(String atQuestion) throws InterruptedException {
     driver.checks.awaitResults();
     LessonState state = driver.state();
     if (state.phase() == Phase.ASKING) {
@@ -102,12 +101,12 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
     return openTask("there is no task here", LessonStep.Kind.TASK);
   }
 
-  private LessonStep openTask(String otherwise, LessonStep.Kind... kinds) {
+  private ScreenPart.Task openTask(String otherwise, LessonStep.Kind... kinds) {
     LessonState state = driver.state();
     LessonStep step = driver.steps.get(state.place());
     if (state.phase() == Phase.READING || !step.is(kinds)) {
       throw new UsageException(otherwise, "task shows what to do");
     }
-    return step;
+    return driver.steps.task(step);
   }
 }

@@ -2,10 +2,13 @@
 package sandstore.lessons.engine.input;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.Obstacle;
@@ -23,6 +26,13 @@ public record TaskSolver(
   public static final int SLACK = 3;
 
   private static final int MAX_STEPS = 20;
+  private static final Duration HINT_TIMEOUT = Duration.ofSeconds(30);
+
+  /** The time to read a reply, in which the checks may tick. */
+  private static final Duration READING = Duration.ofMillis(400);
+
+  /** The time after which a learner types the same line again. */
+  private static final Duration REPEAT = Duration.ofSeconds(6);
 
   /** Completes a task that was just reached. A lesson pack has no solutions, but it has steps. */
   public void solve(ScreenPart.Task task) throws OffScriptException, InterruptedException {
@@ -32,7 +42,7 @@ public record TaskSolver(
       requireUnsolved(task, evaluator);
       type(solution.get());
     } else if (task.byLearner() && !task.guidance().steps().isEmpty()) {
-      followSteps(task, evaluator);
+      var unused = followHints(task, (typed, next) -> typed.size() < MAX_STEPS);
     } else if (task.byLearner()) {
       throw new OffScriptException(task.id() + " has no solution");
     }
@@ -62,26 +72,38 @@ public record TaskSolver(
     }
   }
 
-  /** Types the lines that the hints name, until they name none. */
-  private void followSteps(ScreenPart.Task task, CheckEvaluator evaluator)
+  /**
+   * Types the lines that the hints name, at the pace of a learner. A step may be meant to fail, so
+   * only the checks judge it.
+   *
+   * @param goesOn gets the lines so far, and the next one
+   * @return the line that was not typed, such as {@code retry}; empty if the task is done, or the
+   *     hints name no line in time
+   */
+  public String followHints(ScreenPart.Task task, BiPredicate<List<String>, String> goesOn)
       throws InterruptedException {
-    HintedLines hinted =
-        new HintedLines(
-            evaluator,
-            task,
-            () -> {
-              checks.awaitResults();
-              String line = evaluator.advice(task.id(), false).next();
-              return line.endsWith("&") && lab.jobs().running() ? "" : line;
-            });
-    String line = hinted.await("");
-    for (int step = 0;
-        step < MAX_STEPS && !line.isEmpty() && !line.equals(Obstacle.RETRY);
-        step++) {
-      // A step may be meant to fail, so only the checks judge it.
+    List<String> typed = new ArrayList<>();
+    String line = awaitHint(task, "");
+    while (!line.isEmpty() && !line.equals(Obstacle.RETRY) && goesOn.test(typed, line)) {
       var unused = player.play(TypedLine.of(line));
-      line = hinted.await(line);
+      typed.add(line);
+      line = awaitHint(task, line);
     }
+    return line;
+  }
+
+  private String awaitHint(ScreenPart.Task task, String last) throws InterruptedException {
+    long start = System.nanoTime();
+    lab.cluster().ifPresent(Cluster::settleOwnEvents); // a stale hint would repeat the last step
+    while (!checks.evaluator().awaitDone(task, READING)) {
+      checks.awaitResults();
+      String line = checks.help(task).nextLine();
+      Duration wait = line.isEmpty() ? HINT_TIMEOUT : line.equals(last) ? REPEAT : Duration.ZERO;
+      if (System.nanoTime() - start >= wait.toNanos()) {
+        return line;
+      }
+    }
+    return "";
   }
 
   private void awaitDone(ScreenPart.Task task, CheckEvaluator evaluator)

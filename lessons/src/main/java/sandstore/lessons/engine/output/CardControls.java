@@ -3,13 +3,13 @@ package sandstore.lessons.engine.output;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lessons.card.CardLines;
-import sandstore.lessons.engine.checks.CheckEvaluator;
+import sandstore.lessons.engine.checks.ScreenChecks;
+import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.engine.checks.TaskWatch.CheckStatus;
 import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.machine.LessonState;
@@ -31,6 +31,7 @@ public record CardControls(
     Lab lab,
     LessonSteps steps,
     LessonState state,
+    ScreenChecks checks,
     GivenHints hints,
     Audience audience,
     boolean printed) {
@@ -68,9 +69,8 @@ public record CardControls(
    * Returns the card with its position and its controls.
    *
    * @param busy whether a command is moving the lesson
-   * @param checks those of the present screen; empty if they do not run
    */
-  public Card addTo(Card read, boolean busy, Optional<CheckEvaluator> checks) {
+  public Card addTo(Card read, boolean busy) {
     String where = position(steps, state);
     Card.Builder card = read.toBuilder().position(where).presented(audience.isPresent());
     if (state.phase() == Phase.STOPPED) {
@@ -97,7 +97,10 @@ public record CardControls(
       case LINE_FAILED ->
           blocked(card, "A line of the lesson did not succeed. `next` tries it again");
       case NOT_YET -> blocked(card, "This has not happened yet. `next` waits again");
-      case WORKING -> checks.ifPresent(evaluator -> openTask(card, read, evaluator));
+      case WORKING -> {
+        ScreenPart.Task task = steps.task(steps.get(state.place()));
+        checks.findHelp(task).ifPresent(help -> openTask(card, read, task, help));
+      }
       default -> practice(card.onward("next").suggestion("next"), read);
     }
     return card.build();
@@ -124,10 +127,7 @@ public record CardControls(
     }
   }
 
-  private void openTask(Card.Builder card, Card read, CheckEvaluator evaluator) {
-    LessonStep step = steps.get(state.place());
-    ScreenPart.Task task = steps.task(step);
-    TaskHelp help = new TaskHelp(lab, steps.lesson(), step.screen(), task, evaluator);
+  private void openTask(Card.Builder card, Card read, ScreenPart.Task task, TaskHelp help) {
     List<CheckStatus> statuses = help.statuses();
     card.actions(actions(task))
         .suggestion(suggestion(task, statuses, help))

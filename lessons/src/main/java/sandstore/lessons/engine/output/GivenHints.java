@@ -4,38 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.checks.TaskWatch.CheckStatus;
-import sandstore.lessons.script.NamedCondition;
-import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.engine.checks.TaskHelp;
 
 /** The hints that a learner has read. */
 public final class GivenHints {
   private final Map<String, Set<Integer>> read = new ConcurrentHashMap<>();
-
-  /**
-   * The numbers of the hints that still help, from 0. A hint that is only the command of a met
-   * check does not: the learner would repeat that step.
-   */
-  static List<Integer> useful(
-      ScreenPart.Task task, List<String> steps, List<CheckStatus> statuses) {
-    Set<String> met =
-        statuses.stream()
-            .filter(CheckStatus::met)
-            .map(s -> s.check().name())
-            .collect(Collectors.toSet());
-    Set<String> typed =
-        task.offers().stream()
-            .filter(o -> met.contains(o.name()))
-            .map(NamedCondition::condition)
-            .collect(Collectors.toSet());
-    return IntStream.range(0, steps.size())
-        .filter(n -> !typed.contains(steps.get(n)))
-        .boxed()
-        .toList();
-  }
 
   /**
    * Returns the first of these hints that is new, or else the last one again.

@@ -19,6 +19,7 @@ import sandstore.lessons.card.VerdictCards;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.ScreenChecks;
+import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;

@@ -15,6 +15,7 @@ import sandstore.lessons.card.CardSplitter;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.engine.checks.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
@@ -153,9 +154,7 @@ public record LessonText(CardPrinter printer, String kind) {
           Style.BAD.of("  ✗ " + NamedCondition.words(broken.check()))
               + why.formatted(broken.order()));
     }
-    if (event instanceof CheckEvent.Stuck stuck) {
-      return obstacle(Obstacle.deadEnd(stuck.mistake()));
-    }
+
     if (event instanceof CheckEvent.Hindered hindered) {
       Obstacle found = hindered.obstacle();
       // The command that caused it may not have ended, so the remedy can still change.

@@ -15,20 +15,20 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.LinePlayer;
-import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.Obstacle;
+import sandstore.lessons.engine.checks.ScreenChecks;
 import sandstore.lessons.engine.driver.LessonSession;
-import sandstore.lessons.engine.input.HintedLines;
 import sandstore.lessons.engine.input.OffScriptException;
+import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
 /**
  * Plays a lesson as a learner who makes one mistake in each task, and then types only what the
@@ -49,6 +49,10 @@ final class Detour implements LearnerScreen {
   private final Set<String> tried = new HashSet<>();
   private final List<String> typed = new ArrayList<>();
   private boolean afterMistake;
+
+  /** Why the lab has refused a line that the hints named; empty if it has refused none. */
+  private String refusal = "";
+
   private int slips;
   private int newClusters;
 
@@ -142,51 +146,55 @@ final class Detour implements LearnerScreen {
       throw new OffScriptException(
           task.id() + " has no steps; detours need format 3, with type or step");
     }
-    LessonSession session = learner.session();
-    CheckEvaluator checks = session.checks().evaluator();
+    ScreenChecks checks = learner.session().checks();
+    TaskSolver solver = new TaskSolver(lab, lesson, checks, this::typeHint);
+    refusal = "";
+    if (tried.add(task.id())) {
+      slip(task, solver);
+    }
+    int before = typed.size();
+    String left =
+        solver.followHints(
+            task,
+            (lines, next) -> refusal.isEmpty() && Collections.frequency(lines, next) < MAX_REPEATS);
+    if (!refusal.isEmpty()) {
+      throw new OffScriptException(task.id() + ": the hint's line was refused: " + refusal);
+    }
+    boolean done = checks.evaluator().done(task.id());
+    boolean asksForRetry = left.equals(Obstacle.RETRY);
+    if (done || (asksForRetry && afterMistake && typed.size() == before)) {
+      return done;
+    }
+    throw new OffScriptException(
+        task.id() + (asksForRetry ? " asks for a retry too late" : " stays open"));
+  }
+
+  /** Follows the hints up to some step, and makes a wrong move in its place. */
+  private void slip(ScreenPart.Task task, TaskSolver solver)
+      throws OffScriptException, InterruptedException {
     SplittableRandom random =
         new SplittableRandom(seed * 31 + (lesson.id() + task.id()).hashCode());
     int steps = (int) task.guidance().steps().stream().map(Guidance.Step::check).distinct().count();
-    int mistakeAt = tried.add(task.id()) ? random.nextInt(steps) : -1;
-    List<String> hinted = new ArrayList<>();
-    HintedLines hints =
-        new HintedLines(
-            checks,
-            task,
-            () -> {
-              session.checks().awaitResults();
-              return session.help().nextLine();
-            });
-    for (int step = 0; ; step++) {
-      // On a busy machine the checks lag, and a stale hint would repeat the last step.
-      lab.cluster().ifPresent(Cluster::settleOwnEvents);
-      session.checks().awaitResults();
-      String line = hints.await(hinted.isEmpty() ? "" : hinted.get(hinted.size() - 1));
-      boolean asksForRetry = line.equals(Obstacle.RETRY);
-      if (checks.done(task.id()) || (asksForRetry && afterMistake && hinted.isEmpty())) {
-        return checks.done(task.id());
-      }
-      if (line.isEmpty() || asksForRetry || Collections.frequency(hinted, line) == MAX_REPEATS) {
-        throw new OffScriptException(
-            task.id() + (asksForRetry ? " asks for a retry too late" : " stays open"));
-      }
-      if (step == mistakeAt) {
-        String move = WrongMoves.draw(task, line, lab.view(), random);
-        typed.add("(wrong) " + move);
-        var unused = typeWithin(lab, move, PATIENCE);
-        afterMistake = true;
-        slips++;
-        hinted.clear();
-      } else {
-        typed.add(line);
-        hinted.add(line);
-        CommandResult result = typeWithin(lab, line, TIMEOUT).orElse(CommandResult.OK);
-        if (result.status() == 2) {
-          throw new OffScriptException(
-              task.id() + ": the hint's line was refused: " + Style.strip(result.message()));
-        }
-      }
+    int mistakeAt = random.nextInt(steps);
+    int before = typed.size();
+    String next = solver.followHints(task, (lines, line) -> lines.size() < mistakeAt);
+    if (next.equals(Obstacle.RETRY) && typed.size() > before) {
+      throw new OffScriptException(task.id() + " asks for a retry too late");
     }
+    if (!next.isEmpty() && !next.equals(Obstacle.RETRY)) {
+      String move = WrongMoves.draw(task, next, lab.view(), random);
+      typed.add("(wrong) " + move);
+      var unused = typeWithin(lab, move, PATIENCE);
+      afterMistake = true;
+      slips++;
+    }
+  }
+
+  private CommandResult typeHint(TypedLine line) throws InterruptedException {
+    typed.add(line.text());
+    CommandResult result = typeWithin(lab, line.text(), TIMEOUT).orElse(CommandResult.OK);
+    refusal = result.status() == 2 ? Style.strip(result.message()) : refusal;
+    return result;
   }
 
   /**

@@ -150,7 +150,7 @@ class CheckEvaluatorTest {
     assertThat(story.said)
         .containsExactly(
             "ticked leader-killed",
-            "stuck too-many-nodes-died",
+            "In this run, too many nodes died. Type `retry` to start this task again.",
             "ticked another-leads",
             "ticked file-read",
             "done survive");

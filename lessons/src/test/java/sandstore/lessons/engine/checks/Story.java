@@ -176,9 +176,7 @@ final class Story {
     if (h instanceof CheckEvent.Hindered hindered) {
       return hindered.obstacle().advice();
     }
-    if (h instanceof CheckEvent.Stuck s) {
-      return "stuck " + s.mistake();
-    }
+
     if (h instanceof CheckEvent.Done d) {
       return "done " + d.task().id();
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sandstore.lessons.engine.output.TaskHelp;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonReader;
 

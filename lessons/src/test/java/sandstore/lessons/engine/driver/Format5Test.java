@@ -56,7 +56,10 @@ final class Format5Test {
       Learner learner = new Learner(lab);
       assertThat(learner.types("lesson lint values.md")).isEqualTo("no mistakes");
       assertThat(learner.types("lesson start values.md --leader node2; b; hint"))
-          .contains("the lesson types  mkdir /led-by-node2", "That is right", "kill node1,node3");
+          .contains(
+              "the lesson types  mkdir /led-by-node2",
+              "Right. You said b) Two",
+              "kill node1,node3");
       assertThat(learner.types("kill node1,node3; hint")).contains("mkdir /a --at node2");
       assertThat(learner.types("skip")).contains("the lesson has done it", "── done");
       assertThat(learner.types("lesson quit; lesson test values.md")).contains("1 of 1 path");

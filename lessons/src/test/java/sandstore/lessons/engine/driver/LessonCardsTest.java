@@ -245,4 +245,25 @@ final class LessonCardsTest {
     after("put --text a /a");
     assertThat(next.join().onward()).isEqualTo("next");
   }
+
+  @Test
+  void theClockIsStoppedForTheCardThatAsksToRunIt() throws Exception {
+    start(
+        4,
+        "basic",
+        """
+        ## One
+        <!-- practice: clock stop -->
+        Stop it.
+        <!-- card -->
+        <!-- practice: clock run -->
+        Start it.
+        <!-- card -->
+        The end.
+        """);
+
+    assertThat(after("next").suggestion()).isEqualTo("clock run");
+    assertThat(after("next").text()).isEqualTo("The end.");
+    assertThat(lab.view().clock().isNormal()).isTrue();
+  }
 }

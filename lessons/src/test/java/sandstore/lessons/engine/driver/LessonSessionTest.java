@@ -125,7 +125,7 @@ class LessonSessionTest {
     assertThat(types("answer c")).isEqualTo("there is no choice c");
     assertThat(types("cc")).isEqualTo("there is no command cc");
     assertThat(types("B."))
-        .contains("You said b. It was a) Two", "So it is.", "Between.", "next: Two");
+        .contains("You said b) Three", "It was a) Two", "So it is.", "Between.", "next: Two");
     assertThat(types("a")).isEqualTo("there is no question here");
     assertThat(lab.position()).isEqualTo("sums 1/2");
     assertThat(types("next")).contains("── 2/2 Two", "Will there be a leader?");
@@ -139,7 +139,7 @@ class LessonSessionTest {
   void anAnswerIsUnderstoodAsItIsCopied(String typed) {
     types("lesson start sums.md");
 
-    assertThat(types(typed)).contains("You said a. That is right: a) Two");
+    assertThat(types(typed)).contains("Right. You said a) Two");
   }
 
   @Test

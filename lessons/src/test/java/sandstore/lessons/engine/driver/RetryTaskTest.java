@@ -98,7 +98,7 @@ final class RetryTaskTest {
             () ->
                 assertThat(learner.output())
                     .containsSubsequence(
-                        "You said b. That is right",
+                        "Right. You said b) No.",
                         "Seen: mkdir /left",
                         "the logs before",
                         "the logs after",
@@ -184,7 +184,7 @@ final class RetryTaskTest {
                     .contains("does not test your prediction")
                     .doesNotContain("You said"));
     learner.types("retry; corrupt node2 /fable; get /fable copy --from node2");
-    await().untilAsserted(() -> assertThat(learner.output()).contains("You said c. That is right"));
+    await().untilAsserted(() -> assertThat(learner.output()).contains("Right. You said c)"));
   }
 
   @Test

@@ -88,7 +88,8 @@ final class WayBackTest {
         if (task != null) {
           List<String> first = traces(lab);
           String move =
-              WrongMoves.draw(task, learner.session().help().nextLine(), lab.view(), random);
+              WrongMoves.draw(
+                  task, learner.session().checks().help(task).nextLine(), lab.view(), random);
           var unused = Detour.typeWithin(lab, move, PATIENCE);
           timed("retry", lab, "retry");
           assertThat(traces(lab)).as("%s, after %s and retry", task.id(), move).isEqualTo(first);

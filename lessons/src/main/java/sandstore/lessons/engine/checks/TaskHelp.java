@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.lessons.engine.output;
+package sandstore.lessons.engine.checks;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sandstore.lab.Lab;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.engine.checks.CheckEvaluator;
-import sandstore.lessons.engine.checks.Obstacle;
-import sandstore.lessons.engine.checks.TaskGuide;
-import sandstore.lessons.engine.checks.TaskWatch;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
@@ -40,8 +36,7 @@ public final class TaskHelp {
   private final List<TaskWatch.CheckStatus> statuses;
   private final TaskGuide.Advice advice;
 
-  public TaskHelp(
-      Lab lab, Lesson lesson, int screen, ScreenPart.Task task, CheckEvaluator evaluator) {
+  TaskHelp(Lab lab, Lesson lesson, int screen, ScreenPart.Task task, CheckEvaluator evaluator) {
     this.lab = lab;
     this.isPuzzle = lesson.isPuzzle();
     this.task = task;
@@ -104,6 +99,11 @@ public final class TaskHelp {
         .filter(o -> !evaluator.done(task.id()) && (brokeARule || !task.guidance().unaided()));
   }
 
+  /** The line of the first open check, whatever is in the way. */
+  public String stepLine() {
+    return advice.line();
+  }
+
   /** The line to type now; empty if the learner must wait. */
   public String nextLine() {
     String line = advice.next();
@@ -113,13 +113,13 @@ public final class TaskHelp {
   }
 
   /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
-  static String name(TaskWatch.CheckStatus status) {
+  public static String name(TaskWatch.CheckStatus status) {
     boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
     return (avoided ? "avoided so far: " : "") + NamedCondition.words(status.check().name());
   }
 
   /** The same; for the first open check, also what it lacks. */
-  String label(TaskWatch.CheckStatus status) {
+  public String label(TaskWatch.CheckStatus status) {
     String name = status.check().name();
     return name(status)
         + (name.equals(advice.check()) || (isPuzzle && !status.met())
@@ -144,8 +144,15 @@ public final class TaskHelp {
    */
   public List<NumberedHint> hints() {
     if (task.guidance().steps().isEmpty() || task.guidance().unaided()) {
-      return GivenHints.useful(task, written, statuses).stream()
-          .map(n -> new NumberedHint(n, written.get(n)))
+      // A hint that is only the command of a met check would make the learner repeat that step.
+      List<String> typed =
+          task.offers().stream()
+              .filter(offer -> isMet(offer.name()))
+              .map(NamedCondition::condition)
+              .toList();
+      return IntStream.range(0, written.size())
+          .filter(n -> !typed.contains(written.get(n)))
+          .mapToObj(n -> new NumberedHint(n, written.get(n)))
           .toList();
     }
     List<NumberedHint> hints = new ArrayList<>();
@@ -169,6 +176,11 @@ public final class TaskHelp {
         written.size() + (int) statuses.stream().takeWhile(TaskWatch.CheckStatus::met).count();
     hints.add(new NumberedHint(number, line.isEmpty() ? waiting() : "Type `" + line + "`."));
     return hints;
+  }
+
+  private boolean isMet(String check) {
+    return statuses.stream()
+        .anyMatch(status -> status.met() && status.check().name().equals(check));
   }
 
   /** Whether the hint ends with the line of a check that is met, or of one that is open. */
