@@ -24,7 +24,6 @@ import sandstore.shell.reply.ScriptPosition;
  * of the command.
  */
 final class Script {
-
   private final BiFunction<String, Consumer<Reply>, CommandResult> lab;
   private final ReplyPrinter printer;
   private final boolean keepGoing;

@@ -1,11 +1,10 @@
 package sandstore.shell.line;
 
-import sandstore.lab.event.Subscription;
-
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
 import sandstore.lab.health.ClockAdvice;
@@ -75,7 +74,6 @@ final class EventNews implements AutoCloseable {
 
   /** Prints a delayed line now, so that it stands above later output. */
   synchronized void flush() {
-
     notifier.flush(nowMillis()).ifPresent(this::print);
   }
 

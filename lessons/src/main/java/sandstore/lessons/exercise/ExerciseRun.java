@@ -29,7 +29,6 @@ import sandstore.lab.syntax.UsageException;
  * its own.
  */
 record ExerciseRun(CommandContext context, Exercise exercise) {
-
   /** Returns why the rule fails; empty if it passes. */
   Optional<String> judge(String source) throws IOException, InterruptedException {
     LabSettings like = context.lab().settings();

@@ -22,7 +22,6 @@ record ScreenOutcome(
     List<Prediction> predictions,
     int claimed,
     String fingerprint) {
-
   /**
    * An answer to a question.
    *

@@ -3,6 +3,7 @@ package sandstore.lessons.review;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class Review implements CardSequence {
     coming.clear();
     addTexts(cards().situation());
     coming.add(
-        builder(Card.Kind.QUESTION).text(question().text()).choices(options).back("back").build());
+        builder(Card.Kind.QUESTION).text(cards().question()).choices(options).back("back").build());
     advance(context);
   }
 
@@ -158,7 +159,8 @@ public final class Review implements CardSequence {
 
   private void show(CommandContext context, Card next) {
     card = next.toBuilder().suggestion(context.showsCards() ? "" : next.onward()).build();
-    List<String> text = new CardPrinter(lab::columns).lines(card);
+    List<String> text = new ArrayList<>(new CardPrinter(lab::columns).lines(card));
+    text.add("");
     context.result(
         new ScreenResult.LessonProse(true),
         "review",

@@ -15,6 +15,7 @@ import sandstore.lessons.card.CardSplitter;
 import sandstore.lessons.engine.checks.PredictionEvidence;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 import sandstore.lessons.work.StoredPasses;
 
 /**
@@ -31,26 +32,69 @@ record ReviewCards(MissedPrediction missed, Path home) {
   }
 
   /**
-   * Markdown for each card before the question: how the lesson began, the text that led to the
-   * question, and the learner's own cluster at that moment.
+   * Markdown for each card before the question: how the lesson began, the screen before, and the
+   * text that led to the question.
    */
   List<String> situation() {
     Lesson lesson = missed.lesson();
+    List<Lesson.Screen> earlier = lesson.screens().subList(0, screenNumber());
+    List<ScreenPart> before =
+        screen().parts().stream().takeWhile(part -> !part.equals(missed.question())).toList();
+    Optional<String> up =
+        Stream.concat(earlier.stream().flatMap(screen -> screen.parts().stream()), before.stream())
+            .flatMap(
+                part ->
+                    part instanceof ScreenPart.Typing block
+                        ? block.lines().stream()
+                        : Stream.empty())
+            .filter(line -> line.beginsWith("up"))
+            .map(TypedLine::text)
+            .reduce((first, later) -> later)
+            .or(() -> lesson.setup().up());
     List<String> texts = new ArrayList<>();
     texts.add(
-        "From the lesson `%s`, part *%s*.%s"
+        "From the lesson `%s`%s."
             .formatted(
-                lesson.id(),
-                Markup.markdown(screen().title()),
-                lesson.setup().up().map(up -> " The lesson began with `" + up + "`.").orElse("")));
-    if (screenNumber() > 0) {
-      prose(lesson.screens().get(0).parts().stream()).limit(1).forEach(texts::add);
+                lesson.id(), up.map(line -> ", on the cluster of `" + line + "`").orElse("")));
+    if (earlier.size() > 1) {
+      prose(earlier.get(0).parts().stream()).limit(1).forEach(texts::add);
     }
-    prose(screen().parts().stream().takeWhile(part -> !part.equals(missed.question())))
-        .forEach(texts::add);
-    List<String> pages = new ArrayList<>(pages(texts.stream()));
-    picture().ifPresent(pages::add);
-    return pages;
+    if (!earlier.isEmpty()) {
+      Lesson.Screen previous = earlier.get(earlier.size() - 1);
+      texts.add(story(previous, previous.parts()));
+    }
+    texts.add(story(screen(), before));
+    return pages(texts.stream());
+  }
+
+  /** The title of a screen, then the text of these parts, and the commands that did their tasks. */
+  private String story(Lesson.Screen screen, List<ScreenPart> parts) {
+    String text =
+        parts.stream()
+            .flatMap(
+                part ->
+                    part instanceof ScreenPart.Task task
+                        ? commands(task).stream()
+                        : prose(Stream.of(part)))
+            .collect(Collectors.joining("\n\n"));
+    return text.isEmpty() ? "" : "**" + Markup.markdown(screen.title()) + ":** " + text;
+  }
+
+  private Optional<String> commands(ScreenPart.Task task) {
+    String lines =
+        missed.lesson().solutionOf(task.id()).stream()
+            .flatMap(way -> way.lines().stream())
+            .filter(line -> line.isShown() && line.expressions().findAny().isEmpty())
+            .map(line -> "`" + line.text() + "`")
+            .collect(Collectors.joining(", "));
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Your task, in commands: " + lines + ".");
+  }
+
+  /** The question, below the learner's own cluster at that moment. */
+  String question() {
+    return picture().map(picture -> picture + "\n").orElse("") + missed.question().text();
   }
 
   /** The text that follows the experiment, up to the next question. */
@@ -82,7 +126,9 @@ record ReviewCards(MissedPrediction missed, Path home) {
   /** Empty if the home has no recording of the question. */
   private Optional<String> picture() {
     int part = screen().parts().indexOf(missed.question());
-    boolean logs = screen().cardOf(part).shown().contains(CardPicture.Part.LOGS);
+    boolean logs =
+        screen().cardOf(part).shown().contains(CardPicture.Part.LOGS)
+            || missed.question().evidence().contains("logs");
     return StoredPasses.in(home)
         .viewAt(missed.lesson(), screenNumber(), missed.question().id())
         .filter(view -> !view.nodes().isEmpty())

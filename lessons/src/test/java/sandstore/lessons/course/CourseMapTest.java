@@ -85,7 +85,10 @@ class CourseMapTest {
       Learner learner = new Learner(lab);
       assertThat(learner.types("review; b"))
           .contains(
-              "From the lesson first-hour", "You said b. It was c)", "In the lesson you said a")
+              "From the lesson first-hour",
+              "put --text hello /hello",
+              "You said b. It was c)",
+              "In the lesson you said a")
           .doesNotContain("{");
       assertThat(item("review").progress()).isEqualTo("1 to review");
       assertThat(learner.types("review; c; next")).contains("Right.", "none to review");

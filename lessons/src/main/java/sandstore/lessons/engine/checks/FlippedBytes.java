@@ -103,7 +103,6 @@ final class FlippedBytes {
    * @param unaided whether the learner chooses the copies; then more damage could destroy the file
    */
   Optional<Obstacle> obstacle(List<String> plan, boolean unaided) {
-
     String remedy =
         restored.entrySet().stream()
             .filter(flip -> unaided || isNeeded(flip.getKey(), flip.getValue(), plan))

@@ -125,7 +125,6 @@ public final class TaskWatch {
   }
 
   void onEvent(Event event, long order) {
-
     guide.onEvent(event, order <= reachedAt);
     Iterables.concat(lines, deadEnds).forEach(l -> l.watch.observe(event));
   }

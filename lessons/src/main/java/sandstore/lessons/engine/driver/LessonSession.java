@@ -133,7 +133,6 @@ public final class LessonSession implements CardSequence {
     cluster.refuseOthersClusters();
     int saved = progress.screen(lesson.id());
     int screen = fromTheBeginning || saved >= lesson.screens().size() ? 0 : saved;
-
     LessonDriver driver =
         new LessonDriver(
             cluster, new Audience(presented), screen, resumes && lesson.hasSolutions());
@@ -242,7 +241,6 @@ public final class LessonSession implements CardSequence {
     if (context.showsCards() && !lesson.isPuzzle() && isIn(Phase.READING, Phase.SCREEN_END)) {
       next(context);
     } else {
-
       move(context, Verb.SKIP, "");
     }
   }
@@ -261,21 +259,18 @@ public final class LessonSession implements CardSequence {
           "this is an earlier card, so nothing was answered", "task returns to the open question");
     }
     String letter = question.map(open -> audience.readAnswer(open, typed)).orElse("");
-
     move(context, Verb.ANSWER, letter);
   }
 
   /** Restores the start of the present task. It keeps the answers, and shows no text again. */
   public synchronized void retry(CommandContext context) throws InterruptedException, IOException {
     audience.forgetShownLines();
-
     move(context, Verb.RETRY, "");
   }
 
   /** Starts this screen again, on a new cluster in the state in which the screen begins. */
   public synchronized void reset(CommandContext context) throws InterruptedException, IOException {
     audience.reset();
-
     move(context, Verb.RESET, "");
   }
 

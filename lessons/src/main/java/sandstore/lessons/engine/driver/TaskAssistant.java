@@ -46,7 +46,6 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
    */
   void hint() throws InterruptedException {
     ScreenPart.Task task = learnersTask("a question has no hints: choose an answer");
-
     LessonText texts = driver.texts;
     TaskHelp help = driver.checks.help(task);
     if (help.isDone()) {
@@ -63,7 +62,6 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
 
   void solution() throws InterruptedException {
     ScreenPart.Task task = learnersTask("a question has no solution: choose an answer");
-
     TaskHelp help = driver.checks.help(task);
     if (!task.guidance().unaided() || help.isDone()) {
       hint();

@@ -155,7 +155,6 @@ public final class Audience {
 
   /** Forgets all votes and shown lines, because the screen starts again. */
   public void reset() {
-
     polls.clear();
     linesShown.clear();
   }

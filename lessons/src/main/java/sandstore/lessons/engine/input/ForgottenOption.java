@@ -13,7 +13,6 @@ import sandstore.lessons.script.TypedLine;
  * another node and spoil the task. Thread-safe.
  */
 public final class ForgottenOption {
-
   private final AtomicReference<String> refused = new AtomicReference<>("");
 
   /**

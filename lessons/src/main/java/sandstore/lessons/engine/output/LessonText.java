@@ -154,7 +154,6 @@ public record LessonText(CardPrinter printer, String kind) {
           Style.BAD.of("  ✗ " + NamedCondition.words(broken.check()))
               + why.formatted(broken.order()));
     }
-
     if (event instanceof CheckEvent.Hindered hindered) {
       Obstacle found = hindered.obstacle();
       // The command that caused it may not have ended, so the remedy can still change.

@@ -11,6 +11,7 @@ import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.TaskWatch;
 import sandstore.lessons.engine.input.OffScriptException;
+import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
@@ -53,8 +54,15 @@ record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
                 || checks.gradedStatuses(task.id()).stream()
                     .filter(s -> s.check().kind() == NamedCondition.Kind.CHECK)
                     .anyMatch(fails.and(TaskWatch.CheckStatus::met));
-    // The loop below judges each check, whether the wait has timed out or not.
-    var unused = checks.await(decided, lesson.setup().atPace(task.within()));
+    BooleanSupplier othersAreMet =
+        () ->
+            checks.gradedStatuses(task.id()).stream()
+                .allMatch(fails.or(TaskWatch.CheckStatus::met));
+    Duration within = lesson.setup().atPace(task.within());
+    // The loop below judges each check, whether the waits have timed out or not.
+    var unused =
+        checks.await(decided, within)
+            || checks.await(othersAreMet, within.multipliedBy(TaskSolver.SLACK));
     for (TaskWatch.CheckStatus status : checks.gradedStatuses(task.id())) {
       if (status.met() == fails.test(status)) {
         String name = status.check().name();

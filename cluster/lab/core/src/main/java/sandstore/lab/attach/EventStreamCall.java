@@ -23,7 +23,6 @@ import sandstore.wire.transport.PeriodicTask;
  * too slow, it sends a snapshot of the view instead of the missing events.
  */
 final class EventStreamCall {
-
   private static final long POLL_MILLIS = 100;
 
   private final Lab lab;

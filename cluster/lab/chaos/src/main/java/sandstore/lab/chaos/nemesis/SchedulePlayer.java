@@ -112,7 +112,6 @@ public final class SchedulePlayer implements AutoCloseable {
   }
 
   private void run() {
-
     List<ScheduleStep> waiting = new ArrayList<>(schedule.steps());
     waiting.sort(Comparator.comparingDouble(ScheduleStep::at));
     try {
