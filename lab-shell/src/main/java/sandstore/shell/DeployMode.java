@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.deploy.Deployment;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.wire.text.English;
 
 /** {@code lab deploy}. */
 @Command(
@@ -134,8 +135,7 @@ final class DeployMode implements MachineMode {
     call.out()
         .println(
             "wrote a cluster of "
-                + count
-                + (count == 1 ? " node" : " nodes")
+                + English.count(count, "node")
                 + " to "
                 + typed
                 + "; keep its keys secret. Next:");

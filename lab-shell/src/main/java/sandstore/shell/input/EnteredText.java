@@ -13,6 +13,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.reply.ReplyPrinter;
+import sandstore.wire.text.English;
 
 /**
  * Runs what was entered at the prompt: one line, or several pasted lines. Pasted lines run one
@@ -105,8 +106,7 @@ public record EnteredText(
       hint.add(outcome.hint());
     }
     if (left > 0) {
-      hint.add(
-          left + (left == 1 ? " command after it was" : " commands after it were") + " not run");
+      hint.add(English.count(left, "command after it was", "commands after it were") + " not run");
       hint.add("the up arrow brings them back");
     }
     return new CommandResult(

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.command.shared.JoinedText;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -34,6 +33,7 @@ import sandstore.shell.input.RemoteFolder;
 import sandstore.shell.input.SyntaxColours;
 import sandstore.shell.keyboard.Keyboard;
 import sandstore.shell.reply.ReplyPrinter;
+import sandstore.wire.text.English;
 
 /** Reads lines at a terminal and runs them, until the user leaves. */
 public final class Prompt {
@@ -278,7 +278,7 @@ public final class Prompt {
         output.bar(
             Style.WARN.of(
                 "── "
-                    + Quantities.count(output.keptLines(), "more line", "more lines")
+                    + English.count(output.keptLines(), "more line")
                     + ": press space or Enter ──"));
         int key = NonBlockingReader.READ_EXPIRED;
         while (key == NonBlockingReader.READ_EXPIRED

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -21,6 +20,7 @@ import sandstore.lab.view.NodeStatus;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.HealthHeadlines;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * The status line: a symbol for each node, the term and commit index, and the problems, worst
@@ -56,7 +56,7 @@ final class StatusText {
 
   private static void count(StringJoiner to, long n, String noun) {
     if (n > 0) {
-      to.add(EventSentence.count(n, noun));
+      to.add(English.count(n, noun));
     }
   }
 

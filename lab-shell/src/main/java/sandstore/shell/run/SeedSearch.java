@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.Statement;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.text.English;
 
 /**
  * Runs a program with one seed, or with many. It takes over SIGINT, SIGTERM and SIGHUP of this
@@ -56,7 +56,7 @@ public final class SeedSearch {
         return status(outcome);
       }
     }
-    report.accept("no failure with " + EventSentence.count(count, "seed"));
+    report.accept("no failure with " + English.count(count, "seed"));
     return 0;
   }
 

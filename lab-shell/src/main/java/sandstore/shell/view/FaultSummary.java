@@ -8,13 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.NodeFault;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** The faults of a cluster in a few words. */
 public final class FaultSummary {
@@ -105,7 +105,7 @@ public final class FaultSummary {
 
   private static void count(StringJoiner to, long n, String noun) {
     if (n > 0) {
-      to.add(EventSentence.count(n, noun));
+      to.add(English.count(n, noun));
     }
   }
 }

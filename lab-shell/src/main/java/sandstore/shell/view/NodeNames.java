@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Names several nodes in a sentence. */
 public final class NodeNames {
@@ -20,11 +21,7 @@ public final class NodeNames {
               ? Integer.toString(node.number())
               : node.name());
     }
-    if (names.size() < 2) {
-      return names.isEmpty() ? "no node" : names.get(0);
-    }
-    String last = names.remove(names.size() - 1);
-    return String.join(", ", names) + " and " + last;
+    return names.isEmpty() ? "no node" : English.and(names);
   }
 
   /** The names, followed by {@code is} or {@code are}. */

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * The sides of a partition. Two nodes are on one side if messages can pass between them in at least
@@ -49,7 +49,7 @@ public final class PartitionSides {
   public static String votes(ClusterView view, List<NodeId> side) {
     List<NodeId> voters = view.voters();
     if (voters.isEmpty()) {
-      return EventSentence.count(side.size(), "node");
+      return English.count(side.size(), "node");
     }
     long alive = runningVoters(view, side);
     String quorum = hasQuorum(view, side) ? "quorum" : "no quorum";

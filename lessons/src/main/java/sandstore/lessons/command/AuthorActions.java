@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -36,6 +35,7 @@ import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LintError;
 import sandstore.lessons.script.Linter;
 import sandstore.lessons.script.Misspellings;
+import sandstore.wire.text.English;
 
 /** The actions of {@code lesson} for authors. */
 record AuthorActions(CommandContext context, LessonCatalog catalog) {
@@ -136,7 +136,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     lines.addAll(all.isEmpty() ? List.of(Style.GOOD.of("no mistakes")) : text);
     context.result("lint", Map.of("mistakes", text, "warnings", warnings), lines);
     if (!all.isEmpty()) {
-      throw new ExpectationFailedException(EventSentence.count(all.size(), "mistake"));
+      throw new ExpectationFailedException(English.count(all.size(), "mistake"));
     }
   }
 
@@ -196,7 +196,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
         context.note(
             results.stream().mapToInt(LessonTrial.Result::newClusters).sum()
                 + " of "
-                + EventSentence.count(slips, "wrong move")
+                + English.count(slips, "wrong move")
                 + " needed a new cluster");
       }
     } finally {
@@ -207,7 +207,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     long failed = results.stream().filter(r -> !r.passed()).count();
     if (failed > 0) {
       throw new ExpectationFailedException(
-          EventSentence.count(failed, "path") + " did not go as the lesson says");
+          English.count(failed, "path") + " did not go as the lesson says");
     }
   }
 
@@ -220,8 +220,8 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
         "%s of %s of %s passed, in %s"
             .formatted(
                 passed,
-                EventSentence.count(results.size(), "path"),
-                EventSentence.count(lessons, catalog.kind()),
+                English.count(results.size(), "path"),
+                English.count(lessons, catalog.kind()),
                 time));
   }
 

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.LocalPatterns;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -21,6 +20,7 @@ import sandstore.lessons.grade.Grading;
 import sandstore.lessons.grade.Submission;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.work.StoredPasses;
+import sandstore.wire.text.English;
 
 /** The actions {@code lesson submit} and {@code lesson grade}. */
 public final class SubmissionActions {
@@ -58,7 +58,7 @@ public final class SubmissionActions {
     }
     List<String> lines = new ArrayList<>();
     lines.add("wrote " + file + " (" + ByteSizes.of(Files.size(file)) + ")");
-    screens.forEach((id, n) -> lines.add("  " + id + ": " + EventSentence.count(n, "screen")));
+    screens.forEach((id, n) -> lines.add("  " + id + ": " + English.count(n, "screen")));
     lines.add(
         Style.DIM.of(
             "  it holds the cluster's events and your answers, and nothing else of this computer"));

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import sandstore.lab.CommandContext;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.ClassPack;
@@ -18,6 +17,7 @@ import sandstore.lessons.catalog.Handout;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.trial.LessonTrial;
 import sandstore.lessons.engine.trial.TrialReport;
+import sandstore.wire.text.English;
 
 /** The actions of {@code lesson} for teachers. */
 final class TeacherActions {
@@ -49,7 +49,7 @@ final class TeacherActions {
   }
 
   private static String count(LessonCatalog catalog) {
-    return EventSentence.count(catalog.all().size(), catalog.kind());
+    return English.count(catalog.all().size(), catalog.kind());
   }
 
   /**

@@ -16,12 +16,12 @@ import sandstore.lab.card.CardSketch;
 import sandstore.lab.card.CardSketch.Actor;
 import sandstore.lab.card.CardSketch.Exchange;
 import sandstore.lab.card.CardSketch.LogStrip;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.rules.LogPosition;
 import sandstore.rules.PeerState;
 import sandstore.rules.RaftReply;
 import sandstore.rules.RaftRequest;
 import sandstore.rules.RequestKind;
+import sandstore.wire.text.English;
 
 /**
  * Turns the state of a node and a message into the picture of a question. It has only what that
@@ -167,7 +167,7 @@ record QuestionSketch(PeerState node, String description) {
           case SNAPSHOT -> "up to " + position;
           case TIMEOUT_NOW -> "";
           case APPEND, HEARTBEAT ->
-              EventSentence.count(request.entryTerms().size(), "entry") + " after " + position;
+              English.count(request.entryTerms().size(), "entry") + " after " + position;
         };
     return new Exchange(incoming, request.kind().rpc() + ", term " + request.term(), detail);
   }

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.syntax.SpellingSuggestion;
+import sandstore.wire.text.English;
 
 /**
  * The lines between {@code ---} at the beginning of a lesson: {@code key: value}, or a list in
@@ -100,9 +101,7 @@ final class FrontMatter {
   String word(String key, String otherwise, String... allowed) {
     String text = text(key, otherwise);
     if (!List.of(allowed).contains(text)) {
-      String last = allowed[allowed.length - 1];
-      String others = String.join(", ", List.of(allowed).subList(0, allowed.length - 1));
-      wrong(key, key + " is " + others + " or " + last);
+      wrong(key, key + " is " + English.or(List.of(allowed)));
     }
     return text;
   }

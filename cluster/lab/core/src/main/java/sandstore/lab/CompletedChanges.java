@@ -7,6 +7,7 @@ import com.google.common.collect.Multiset;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.wire.text.English;
 
 /**
  * The changes that one command has made so far. Status 2 means that nothing changed, so a refusal
@@ -38,9 +39,6 @@ final class CompletedChanges {
 
   private String describe(String action) {
     int more = counts.count(action) - MAX_NAMED;
-    return action
-        + " "
-        + String.join(", ", named.get(action))
-        + (more > 0 ? " and " + more + " more" : "");
+    return action + " " + String.join(", ", named.get(action)) + English.andMore(more);
   }
 }

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.text.English;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -67,7 +68,7 @@ public final class IdleShutdown implements AutoCloseable {
     if (minutes == 0) {
       return time.toMillis() + " ms";
     }
-    return minutes == 1 ? "1 minute" : minutes + " minutes";
+    return English.count(minutes, "minute");
   }
 
   @Override

@@ -28,6 +28,7 @@ import sandstore.shell.view.network.HeartbeatAges;
 import sandstore.shell.view.network.MessageRow;
 import sandstore.shell.view.network.MessageRows;
 import sandstore.shell.view.storage.EntryRow;
+import sandstore.wire.text.English;
 
 /** Draws the details of the selection, its actions, the last command, and the timeline. */
 record ActionPane(PictureContent content) {
@@ -252,7 +253,7 @@ record ActionPane(PictureContent content) {
             node.votedFor().map(vote -> ", voted for " + vote).orElse(""),
             node.lastIndex(),
             node.commitIndex(),
-            EventSentence.count(node.chunks(), "chunk"),
+            English.count(node.chunks(), "chunk"),
             ByteSizes.of(node.chunkBytes()),
             timeout == 0 ? "" : " Its timeout is " + timeout + " ms.",
             content

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardMark;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.storage.ChunkRow;
 import sandstore.shell.view.storage.ChunkRows;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Draws chunks, each run of them in one line through the columns of the nodes. */
 record ChunkLines(PictureContent content, NodeColumns columns) {
@@ -37,7 +37,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
     StringJoiner note = new StringJoiner(", ");
     // The sides of a split brain have different files.
     if (rows.stream().noneMatch(row -> row.owner() == ChunkRow.Owner.DIVERGED)) {
-      content.view().files().ifPresent(count -> note.add(EventSentence.count(count, "file")));
+      content.view().files().ifPresent(count -> note.add(English.count(count, "file")));
     }
     if (content.card().isEmpty()) {
       if (rows.size() > room) {
@@ -58,18 +58,18 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
             .distinct()
             .count();
     if (!content.card().asks() && unreadable > 0) {
-      note.add(EventSentence.count(unreadable, "unreadable chunk"));
+      note.add(English.count(unreadable, "unreadable chunk"));
     }
     int hidden = rows.size() - listed(rows, room);
     if (hidden > 0) {
-      note.add(EventSentence.count(hidden, "more row"));
+      note.add(English.count(hidden, "more row"));
     }
     if (content.card().asks() || marked.stream().map(ChunkRow::summary).distinct().count() != 1) {
       return note.toString();
     }
     return "marked: "
         + marked.get(0).summary()
-        + (hidden > 0 ? "; " + EventSentence.count(hidden, "more row") : "");
+        + (hidden > 0 ? "; " + English.count(hidden, "more row") : "");
   }
 
   /** If the rows beside a card do not fit, the files that share their chunks have one row. */
@@ -126,7 +126,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
       chunk(
           canvas.rows(y++, 1),
           row,
-          folded == 0 ? " #" + row.positions() : " +" + EventSentence.count(folded, "file"),
+          folded == 0 ? " #" + row.positions() : " +" + English.count(folded, "file"),
           chosen >= 0 && row.equals(rows.get(chosen)));
     }
     if (rows.isEmpty()) {

@@ -24,6 +24,7 @@ import sandstore.proto.OperationInvoked;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Follows the newest operation of the lab's client, or the newest S3 write: its chunks, its log
@@ -185,7 +186,7 @@ final class ClientStory {
     if (chunks > 0) {
       steps.add(
           (end.hasOperationOk() || index > 0 ? "" : stored.cardinality() + " of ")
-              + EventSentence.count(chunks, "chunk")
+              + English.count(chunks, "chunk")
               + " stored");
     }
     if (end.hasOperationOk()) {

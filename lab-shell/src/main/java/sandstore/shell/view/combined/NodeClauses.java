@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sandstore.wire.member.NodeCondition;
+import sandstore.wire.text.English;
 
 /** Joins the clauses of a sentence, and merges those that say the same about different nodes. */
 final class NodeClauses {
@@ -40,10 +40,9 @@ final class NodeClauses {
       return ("each node" + predicate).replace("node: its ", "");
     }
     if (predicate.matches(" is \\w+")) {
-      return NodeCondition.enumerate(nodes) + predicate.replace(" is ", " are ");
+      return English.and(nodes) + predicate.replace(" is ", " are ");
     }
     return "%s%s (also %s)"
-        .formatted(
-            nodes.get(0), predicate, NodeCondition.enumerate(nodes.subList(1, nodes.size())));
+        .formatted(nodes.get(0), predicate, English.and(nodes.subList(1, nodes.size())));
   }
 }

@@ -3,11 +3,11 @@ package sandstore.shell.view.combined;
 
 import java.util.StringJoiner;
 import sandstore.lab.eventtext.ClientWrites;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.wire.text.English;
 
 /** Describes an S3 write for the client's box. */
 final class RequestStory {
@@ -31,7 +31,7 @@ final class RequestStory {
     String name = ClientWrites.s3Name(request.getOperation(), request.getKey());
     StringJoiner steps = new StringJoiner(" → ").add(Canvas.fitPath(name, 30));
     if (request.getChunks() > 0) {
-      steps.add(EventSentence.count(request.getChunks(), "chunk") + " stored");
+      steps.add(English.count(request.getChunks(), "chunk") + " stored");
     }
     if (request.getIndex() > 0) {
       steps.add("entry " + request.getIndex() + " committed");

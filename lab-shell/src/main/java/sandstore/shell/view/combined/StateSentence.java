@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
 import sandstore.lab.health.Problems;
@@ -19,6 +18,7 @@ import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.NodeNames;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Says the state of the cluster in one sentence: the harm, then the leader, then the lesser
@@ -78,7 +78,7 @@ public final class StateSentence {
                 clauses.add(
                     "%s: %s of %s done"
                         .formatted(
-                            work.what(), work.done(), EventSentence.count(work.total(), "chunk"))));
+                            work.what(), work.done(), English.count(work.total(), "chunk"))));
     // A lost write lies in the past, so the cluster can be healthy again.
     boolean healthy =
         health.problems().stream().allMatch(problem -> problem.kind() == ProblemKind.LOST_WRITES);

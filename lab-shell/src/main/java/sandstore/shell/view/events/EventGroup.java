@@ -15,6 +15,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.shell.view.NodeNames;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** An event, with the later events that say nearly the same. A list shows them as one line. */
 public final class EventGroup {
@@ -61,7 +62,7 @@ public final class EventGroup {
       case PEER_ALIVE ->
           aboutPeers("hear", event.getPeerAlive().getAgain() ? " again" : " for the first time");
       case FAULT_SET, FAULT_CLEARED ->
-          EventSentence.of(event) + " (and " + EventSentence.count(size - 1, "more link") + ")";
+          EventSentence.of(event) + " (and " + English.count(size - 1, "more link") + ")";
       default ->
           EventSentence.of(event)
               + (reporters.size() == 1

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import sandstore.lab.command.shared.SiteReport;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -26,11 +25,11 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.events.RecentEvents;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Shows the nodes, the links between them, and the latest election. */
 @AutoService(View.class)
 public final class Overview implements View {
-
   @Override
   public Info info() {
     return new Info("overview", 1, "who leads, which nodes run, what they send to each other", "");
@@ -154,7 +153,7 @@ public final class Overview implements View {
     List<String> lines = new ArrayList<>();
     StringJoiner leader = new StringJoiner(", and ").setEmptyValue("no node leads");
     view.leaders().forEach(n -> leader.add(n.id() + " leads in term " + n.term()));
-    String nodes = EventSentence.count(view.nodes().size(), "node");
+    String nodes = English.count(view.nodes().size(), "node");
     lines.add(view.topology() + " with " + nodes + ": " + leader + ".");
 
     HealthHeadlines.at(moment)

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.Event;
@@ -14,6 +13,7 @@ import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** The votes for one candidate: given, refused, or unknown. */
 record VoteTally(
@@ -86,7 +86,7 @@ record VoteTally(
       x = row.text(x, 0, marks("■", tally.has), Ink.GOOD);
       x = row.text(x, 0, marks("✘", tally.no), Ink.BAD);
       x = row.text(x, 0, marks("□", tally.waiting), Ink.DIM);
-      row.text(x + 1, 0, EventSentence.count(tally.has.size(), "vote"), Ink.DIM);
+      row.text(x + 1, 0, English.count(tally.has.size(), "vote"), Ink.DIM);
     }
   }
 

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.puzzle.ProgramGame;
 import sandstore.ownraft.report.FailureText;
@@ -27,6 +26,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.terminal.SteppedSource;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.text.English;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -129,7 +129,7 @@ final class OtherMoves implements SteppedSource {
             width,
             FailureWalk.TEXT_ROWS + 2,
             "Your own run: "
-                + EventSentence.count(moves.size(), "move")
+                + English.count(moves.size(), "move")
                 + " after step "
                 + start.steps().size());
     text.draw(pane, FailureWalk.TEXT_ROWS - 2);

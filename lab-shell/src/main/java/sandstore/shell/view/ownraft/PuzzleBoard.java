@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.ownraft.RaftExercise;
 import sandstore.lessons.work.PracticeProgress;
@@ -19,6 +18,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.terminal.SteppedSource;
+import sandstore.wire.text.English;
 
 /**
  * A puzzle about a missing rule. The player selects a node or a message in the picture, and chooses
@@ -76,7 +76,7 @@ public final class PuzzleBoard implements SteppedSource {
             ROWS,
             rule
                 + ": "
-                + EventSentence.count(game.steps().size(), "step")
+                + English.count(game.steps().size(), "step")
                 + ", par "
                 + rule.solution().size());
     if (game.verdict().isPresent()) {

@@ -7,7 +7,6 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.event.EventTimeline;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
@@ -22,6 +21,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.wire.text.English;
 
 /**
  * Draws the top line. If something is wrong, the other fields become shorter to make room for it.
@@ -98,7 +98,7 @@ final class StatusBar {
                       view.topology()
                           + " "
                           + (verbosity == Verbosity.FULL
-                              ? EventSentence.count(nodes, "node")
+                              ? English.count(nodes, "node")
                               : Integer.toString(nodes)),
                       Ink.BAR_STRONG),
                   leaders(view.leaders()),
@@ -136,9 +136,7 @@ final class StatusBar {
             ? ""
             : " %s of %s, %s needed"
                 .formatted(
-                    quorum.working(),
-                    EventSentence.count(quorum.voters(), "voter"),
-                    quorum.needed());
+                    quorum.working(), English.count(quorum.voters(), "voter"), quorum.needed());
     return quorum.hasMajority()
         ? new BarField("quorum ✔" + numbers, Ink.BAR)
         : new BarField("no quorum ✘" + numbers, Ink.BAR_BAD);

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkState;
@@ -33,6 +32,7 @@ import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeAbility;
 import sandstore.wire.member.NodeCondition;
 import sandstore.wire.member.WriteRule;
+import sandstore.wire.text.English;
 
 /**
  * Groups chunks by file: uploads first, then the least safe files, and among equally safe files the
@@ -216,13 +216,13 @@ public final class ChunkRows {
         code.isCoded()
             ? "%s of %s, %s needed".formatted(live, code.nodes(0), code.needed())
             : (live < total ? live + " of " : "")
-                + EventSentence.count(total, coded ? "fragment" : "copy");
+                + English.count(total, coded ? "fragment" : "copy");
     return new ChunkRow.Copies(
         cells,
         live,
         code.isCoded()
             ? live + " of " + code.describe(0)
-            : coded ? EventSentence.count(live, "fragment") : "",
+            : coded ? English.count(live, "fragment") : "",
         live - code.needed(),
         live < total && (unavailable > 0 || !unknown),
         (unknown ? "at least " : "") + amount,

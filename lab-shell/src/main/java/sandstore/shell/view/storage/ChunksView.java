@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
@@ -24,6 +23,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Shows the copies of each chunk: a column for each node, a row for consecutive chunks with the
@@ -162,10 +162,8 @@ public final class ChunksView implements View {
     StringJoiner counts = new StringJoiner(", ");
     long files = view.files().orElse(-1);
     counts.add(
-        files < 0
-            ? "the leader has not counted the files yet"
-            : EventSentence.count(files, "file"));
-    view.chunks().ifPresent(n -> counts.add(EventSentence.count(n, "chunk")));
+        files < 0 ? "the leader has not counted the files yet" : English.count(files, "file"));
+    view.chunks().ifPresent(n -> counts.add(English.count(n, "chunk")));
     view.underReplicated().ifPresent(n -> counts.add(n + " under-replicated"));
     if (!view.sites().isEmpty()) {
       counts.add(ByteSizes.of(view.siteState().bytes()) + " sent between sites");
@@ -197,7 +195,7 @@ public final class ChunksView implements View {
     ClusterView view = moment.view();
     lines.add(counts(view) + ".");
     for (NodeView n : view.nodes().values()) {
-      String chunks = EventSentence.count(n.chunks(), "chunk");
+      String chunks = English.count(n.chunks(), "chunk");
       String bytes = ByteSizes.of(n.chunkBytes());
       String corrupt = n.corruptChunks() > 0 ? ", " + n.corruptChunks() + " of them corrupt" : "";
       lines.add("%s has %s, %s%s.".formatted(n.id(), chunks, bytes, corrupt));

@@ -9,11 +9,11 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import sandstore.lab.FaultState;
 import sandstore.lab.command.shared.NodeText;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /**
  * Compares the cluster with what the steps of a task have planned so far. Not thread-safe.
@@ -169,7 +169,7 @@ public final class ObstacleWatch {
     List<NodeId> wanted = view.nodeIds(n -> plannedDead.contains(n.id()) || plan.stops(n.id()));
     String needs =
         plan.anyStopped() > 0
-            ? "exactly " + EventSentence.count(wanted.size() + plan.anyStopped(), "dead node")
+            ? "exactly " + English.count(wanted.size() + plan.anyStopped(), "dead node")
             : wanted.isEmpty() ? "all nodes" : "only " + NodeText.joined(wanted) + " dead";
     return Optional.of(
         new Obstacle(

@@ -25,6 +25,7 @@ import sandstore.proto.OperationOk;
 import sandstore.rules.RaftRule;
 import sandstore.rules.RequestKind;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * What the lab observed between a question and its verdict.
@@ -35,7 +36,6 @@ import sandstore.wire.NodeId;
  *     choice, and the latest first
  */
 public record PredictionEvidence(ClusterView before, ClusterView after, List<Event> deciding) {
-
   private static final int WIDTH = 72;
 
   /**
@@ -143,7 +143,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
             .replaceFirst("(?<=be read) \\(node\\d+: .*; node\\d+: .*", "")
         + (ok.getRoundTrips() == 0
             ? ""
-            : " after " + EventSentence.count(ok.getRoundTrips(), "round trip") + " between sites");
+            : " after " + English.count(ok.getRoundTrips(), "round trip") + " between sites");
   }
 
   /**
@@ -230,8 +230,8 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
                     : " that the leader hears, ");
     // A follower may not have applied the latest entries yet.
     return role
-        + (node.leads() ? EventSentence.count(node.files(), "file") + ", " : "")
-        + EventSentence.count(node.chunks(), "chunk")
+        + (node.leads() ? English.count(node.files(), "file") + ", " : "")
+        + English.count(node.chunks(), "chunk")
         + " on its disk";
   }
 

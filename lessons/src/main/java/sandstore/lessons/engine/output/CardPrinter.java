@@ -4,12 +4,12 @@ package sandstore.lessons.engine.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.page.MarkdownText;
+import sandstore.wire.text.English;
 
 /**
  * Writes cards as lines for the plain prompt, scripts and MCP. A card that asks something of the
@@ -36,11 +36,7 @@ public record CardPrinter(IntSupplier columns) {
     if (card.onward().equals("next")) {
       lines.add("type next to go on");
     } else if (card.kind() == Card.Kind.QUESTION) {
-      String letters =
-          card.choices().stream()
-              .map(Card.Option::letter)
-              .collect(Collectors.joining(", "))
-              .replaceFirst(", (.)$", " or $1");
+      String letters = English.or(card.choices().stream().map(Card.Option::letter).toList());
       lines.add((card.presented() ? "votes, as a 12 b 7, or " : "type ") + letters);
       if (card.presented()) {
         lines.add("with serve web, type answer to count the answers from browsers");

@@ -4,12 +4,12 @@ package sandstore.lessons.engine.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.catalog.PuzzleText;
 import sandstore.lessons.catalog.Recommendation;
 import sandstore.lessons.script.Lesson;
+import sandstore.wire.text.English;
 
 /** The text at the end of a lesson, and at the end of its guided screens. Pure. */
 public final class LessonSummary {
@@ -32,7 +32,7 @@ public final class LessonSummary {
   private static Optional<String> score(Lesson lesson, LearnerProgress progress) {
     List<LearnerProgress.Prediction> all = progress.predictions(lesson.id());
     long right = all.stream().filter(LearnerProgress.Prediction::right).count();
-    String score = right + " of " + EventSentence.count(all.size(), "prediction");
+    String score = right + " of " + English.count(all.size(), "prediction");
     return all.isEmpty()
         ? Optional.empty()
         : Optional.of(score + " came true (only first answers count)");

@@ -21,6 +21,7 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
+import sandstore.wire.text.English;
 
 /**
  * The lines of a lesson at the plain prompt: its cards, and the notes between them.
@@ -70,8 +71,7 @@ public record LessonText(CardPrinter printer, String kind) {
     String minutes =
         Style.DIM.of(
             "   about "
-                + lesson.minutes()
-                + (lesson.minutes() == 1 ? " minute" : " minutes")
+                + English.count(lesson.minutes(), "minute")
                 + (lesson.isPuzzle() ? ", seed " + lesson.seed() : ""));
     return List.of("", Style.STRONG.of(lesson.title()) + minutes);
   }

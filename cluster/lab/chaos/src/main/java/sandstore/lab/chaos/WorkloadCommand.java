@@ -19,10 +19,10 @@ import sandstore.lab.Rights;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.command.shared.Quantities;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.text.English;
 
 /** Starts and stops clients that use the store. */
 @AutoService(LabCommand.class)
@@ -141,7 +141,7 @@ public final class WorkloadCommand implements LabCommand {
       String text =
           "%s: %s in /%s, until workload stop"
               .formatted(
-                  Style.STRONG.of(load.name()), EventSentence.count(number, "client"), load.name());
+                  Style.STRONG.of(load.name()), English.count(number, "client"), load.name());
       context.result("workload", fields(load.status()), text);
       return;
     }

@@ -19,10 +19,10 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
+import sandstore.wire.text.English;
 
 /** An on-call exercise: the user must find a hidden fault. */
 @AutoService(LabCommand.class)
@@ -190,8 +190,8 @@ public final class IncidentCommand implements LabCommand {
   }
 
   private static String describe(IncidentScore score) {
-    String commands = EventSentence.count(score.commands(), "command");
-    String wrong = EventSentence.count(score.wrong(), "wrong answer");
+    String commands = English.count(score.commands(), "command");
+    String wrong = English.count(score.wrong(), "wrong answer");
     return Math.round(score.seconds()) + " s, " + commands + ", " + wrong;
   }
 

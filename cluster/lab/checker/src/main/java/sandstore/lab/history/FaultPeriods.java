@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.LinkRule;
+import sandstore.wire.text.English;
 
 /** Collects fault periods from events. */
 final class FaultPeriods {
@@ -104,7 +105,7 @@ final class FaultPeriods {
     rules.forEach(r -> some.add(r.getFrom() + " -> " + r.getTo()));
     return "faulty: "
         + String.join(", ", some.stream().limit(3).toList())
-        + (some.size() > 3 ? " and " + (some.size() - 3) + " more" : "");
+        + English.andMore(some.size() - 3);
   }
 
   List<FaultPeriod> periods() {

@@ -15,6 +15,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.OperationFailed;
 import sandstore.proto.OperationOk;
 import sandstore.proto.OperationUnknown;
+import sandstore.wire.text.English;
 
 /**
  * Converts file operations to register operations. A path holds a content, identified by its
@@ -44,7 +45,7 @@ final class FileOperations {
   }
 
   List<String> remarks() {
-    String count = leftOut + (leftOut == 1 ? " operation" : " operations");
+    String count = English.count(leftOut, "operation");
     String reason = "folder operations, range reads, stale reads or failed calls";
     return leftOut == 0 ? List.of() : List.of("skipped " + count + " (" + reason + ")");
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.lab.history.Operation.Outcome;
+import sandstore.wire.text.English;
 
 /**
  * Pairs each invocation with the next answer of the same process. An invocation without an answer
@@ -206,7 +207,7 @@ final class OperationPairing {
     pending.forEach(this::unknown);
     activeFaults.forEach((what, from) -> faults.add(new FaultPeriod(what, from, Operation.NEVER)));
     operations.sort(Comparator.comparingInt(Operation::number));
-    String reads = wildcards + (wildcards == 1 ? " read" : " reads");
+    String reads = English.count(wildcards, "read");
     String remark = reads + " of nil skipped: in this format, nil matches any value";
     return new History(operations, faults, wildcards == 0 ? List.of() : List.of(remark));
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import sandstore.wire.text.English;
 
 /**
  * A history that was read from a file.
@@ -96,7 +97,7 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
     if (failed == 0) {
       return List.of();
     }
-    String sets = failed == 1 ? "1 failed compare-and-set" : failed + " failed compare-and-sets";
+    String sets = English.count(failed, "failed compare-and-set");
     String assumed =
         meaning == FailedCas.COMPARED
             ? "\"found another value\" (--failed-cas not-done: did not take place)"

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.Operation;
+import sandstore.wire.text.English;
 
 /**
  * A few operations that no order explains.
@@ -35,14 +36,13 @@ public record Counterexample(
     List<String> sentences,
     List<Integer> order,
     List<FaultPeriod> faults) {
-
   /** Names the object: {@code the register}, {@code key x}. */
   String subject() {
     return key.isEmpty() ? "the " + model : key.startsWith("/") ? key : "key " + key;
   }
 
   String earlierText() {
-    return "after " + earlier + (earlier == 1 ? " earlier operation" : " earlier operations");
+    return "after " + English.count(earlier, "earlier operation");
   }
 
   /** The fields for {@code --json}. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.Operation;
 import sandstore.lab.reply.Style;
+import sandstore.wire.text.English;
 
 /**
  * Draws a counterexample as text, with one lane for each client. Time goes from left to right.
@@ -55,7 +56,7 @@ public final class TextPicture {
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     String title = "No order explains these operations on " + Style.sanitize(example.subject());
-    String others = example.leftOut() == 1 ? "1 other does" : example.leftOut() + " others do";
+    String others = English.count(example.leftOut(), "other does", "others do");
     String leftOut = example.leftOut() == 0 ? "" : "  (" + others + " not matter)";
     lines.add(Style.STRONG.of(title) + Style.DIM.of(leftOut));
     lines.add("");

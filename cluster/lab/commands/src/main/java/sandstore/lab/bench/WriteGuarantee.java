@@ -1,13 +1,14 @@
 package sandstore.lab.bench;
 
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.wire.text.English;
 
 /** Describes the guarantee behind an answer. A figure means little without it. */
 final class WriteGuarantee {
   private WriteGuarantee() {}
 
   static String of(BenchmarkLoad.Work work, ClusterSpec spec) {
-    String nodes = spec.replicas() == 1 ? "1 node" : spec.replicas() + " nodes";
+    String nodes = English.count(spec.replicas(), "node");
     String metadata = "metadata fsynced on " + metadata(spec);
     String write =
         "each chunk fsynced with its CRC32C on %s (acknowledged with %s or more), %s"

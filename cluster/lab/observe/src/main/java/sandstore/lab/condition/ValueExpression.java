@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.text.English;
 
 /** An expression in the language of conditions whose value is text, a number, or a list of them. */
 public final class ValueExpression {
@@ -59,11 +60,7 @@ public final class ValueExpression {
   /** {@code node1, node2 and node3}; nothing for {@code ''} and {@code -1}, which mean absent. */
   private static String words(Object value) {
     if (value instanceof List<?> list) {
-      List<String> all = list.stream().map(ValueExpression::words).toList();
-      int last = all.size() - 1;
-      return last < 1
-          ? String.join("", all)
-          : String.join(", ", all.subList(0, last)) + " and " + all.get(last);
+      return English.and(list.stream().map(ValueExpression::words).toList());
     }
     return value.equals(-1L) ? "" : String.valueOf(value);
   }

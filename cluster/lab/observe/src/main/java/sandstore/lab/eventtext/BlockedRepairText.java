@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import sandstore.lab.reply.Style;
 import sandstore.proto.RepairBlocked;
+import sandstore.wire.text.English;
 
 /** Describes the chunks that the leader cannot repair. */
 public final class BlockedRepairText {
@@ -35,7 +36,7 @@ public final class BlockedRepairText {
 
   private static void add(List<String> lines, long chunks, String cause) {
     if (chunks > 0) {
-      lines.add("cannot repair " + EventSentence.count(chunks, "chunk") + ": " + cause);
+      lines.add("cannot repair " + English.count(chunks, "chunk") + ": " + cause);
     }
   }
 }

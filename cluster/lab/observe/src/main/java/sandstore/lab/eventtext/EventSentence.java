@@ -11,6 +11,7 @@ import sandstore.proto.ReplicasReplaced;
 import sandstore.proto.RequestServed;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.Work;
+import sandstore.wire.text.English;
 
 /** Describes an event in one English sentence, without a full stop. */
 public final class EventSentence {
@@ -36,13 +37,6 @@ public final class EventSentence {
   /** {@code 17..18}, or {@code 17}. */
   static String range(long first, long last) {
     return first == last ? String.valueOf(first) : first + ".." + last;
-  }
-
-  /** A number with its noun: {@code 1 file}, {@code 3 files}, {@code 2 copies}. */
-  public static String count(long n, String noun) {
-    boolean ies = noun.endsWith("y") && noun.matches(".*[^aeiou]y");
-    String plural = ies ? noun.substring(0, noun.length() - 1) + "ies" : noun + "s";
-    return n + " " + (n == 1 ? noun : plural);
   }
 
   private String fillTemplate(String template) {
@@ -267,7 +261,8 @@ public final class EventSentence {
       case CLOCK_CHANGED -> ClockSentences.changed(event.getClockChanged());
       case CLOCK_STEPPED -> fillTemplate("one step: {sentence}");
       case TIMERS_LISTED ->
-          "the lab listed " + count(event.getTimersListed().getTimersCount(), "pending timer");
+          "the lab listed "
+              + English.count(event.getTimersListed().getTimersCount(), "pending timer");
       // Observation
       case INVARIANT_JUDGED ->
           event.getInvariantJudged().getBroken()
@@ -286,7 +281,9 @@ public final class EventSentence {
       case NODE_STATE -> fillTemplate("{self} reported its whole state");
       case EVENTS_LOST -> {
         long lost = event.getEventsLost().getLast() - event.getEventsLost().getFirst() + 1;
-        yield "the lab fell behind and missed " + count(lost, "event") + fillTemplate(" of {self}");
+        yield "the lab fell behind and missed "
+            + English.count(lost, "event")
+            + fillTemplate(" of {self}");
       }
       case KIND_NOT_SET -> fillTemplate("{self} reported an event that this lab does not know");
     };

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
+import sandstore.wire.text.English;
 
 /**
  * Puts the fields of an event into a sentence. Fields have their names from {@code events.proto}.
@@ -87,8 +88,6 @@ record EventTemplate(Event event) {
   }
 
   private static String amount(long count, String noun) {
-    return noun.equals("byte") && count >= 1024
-        ? ByteSizes.of(count)
-        : EventSentence.count(count, noun);
+    return noun.equals("byte") && count >= 1024 ? ByteSizes.of(count) : English.count(count, noun);
   }
 }

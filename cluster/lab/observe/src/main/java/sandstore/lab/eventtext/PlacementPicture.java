@@ -16,6 +16,7 @@ import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.text.English;
 
 /**
  * Draws which nodes have a copy of each chunk. A column is a node. A row is a chunk, or a run of
@@ -177,7 +178,7 @@ public final class PlacementPicture {
       words.add(row.compression());
     }
     String range = EventSentence.range(row.first, row.last);
-    return "chunk " + range + ", " + EventSentence.count(row.length, "byte") + ", " + words;
+    return "chunk " + range + ", " + English.count(row.length, "byte") + ", " + words;
   }
 
   private static List<Row> rows(

@@ -6,6 +6,7 @@ import sandstore.proto.EntriesAppended;
 import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
 import sandstore.proto.RuleApplied;
+import sandstore.wire.text.English;
 
 /** Sentences about votes, roles and the log that need more than a template. */
 final class RaftSentences {
@@ -54,7 +55,7 @@ final class RaftSentences {
     List<String> operations = gone.getOperationsList();
     String named =
         operations.stream().limit(NAMED).collect(Collectors.joining(", "))
-            + (operations.size() > NAMED ? " and " + (operations.size() - NAMED) + " more" : "");
+            + English.andMore(operations.size() - NAMED);
     String struck =
         e.getNode() + " removed (struck out) " + entries(gone.getFirst(), gone.getLast());
     return struck + " from its log" + (named.isEmpty() ? "" : ": " + named);

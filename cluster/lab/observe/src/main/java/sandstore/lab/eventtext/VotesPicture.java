@@ -9,6 +9,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Lists the observed elections with their votes, and the current vote of each node. */
 public final class VotesPicture {
@@ -76,6 +77,6 @@ public final class VotesPicture {
         quorum.isEmpty()
             ? ""
             : " (" + quorum.getAsInt() + " of " + election.voters().size() + " needed)";
-    return EventSentence.count(voters.size(), "vote") + needed + ": " + names;
+    return English.count(voters.size(), "vote") + needed + ": " + names;
   }
 }

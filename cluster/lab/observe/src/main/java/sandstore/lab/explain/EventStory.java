@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.Problems;
 import sandstore.lab.view.ClusterView;
@@ -24,6 +23,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Searches a timeline, and collects the events that an answer cites. It ignores events that arrive
@@ -158,7 +158,7 @@ final class EventStory {
             ? List.of()
             : List.of(
                 "not listed below: "
-                    + EventSentence.count(omitted, "more event")
+                    + English.count(omitted, "more event")
                     + "; \"events --all\" shows all"));
   }
 

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.GarbageMarked;
 import sandstore.proto.Origin;
+import sandstore.wire.text.English;
 
 /** Explains which chunks the last change made garbage, and why it left others. */
 @AutoService(Question.class)
@@ -60,13 +60,13 @@ public final class GarbageQuestion implements Question {
     List<String> effects = new ArrayList<>();
     if (marked.getChunks() > 0) {
       effects.add(
-          EventSentence.count(marked.getChunks(), "chunk")
+          English.count(marked.getChunks(), "chunk")
               + " became garbage: no file and no older version has "
               + (marked.getChunks() == 1 ? "it" : "them"));
     }
     if (marked.getKept() > 0) {
       effects.add(
-          EventSentence.count(marked.getKept(), "chunk")
+          English.count(marked.getKept(), "chunk")
               + " did not become garbage: another file or version still has "
               + (marked.getKept() == 1 ? "it" : "them"));
     }

@@ -11,12 +11,12 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.rules.RequestKind;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Explains why a node started a Raft election, and which nodes voted for it. */
 final class RaftLeaderAnswer {
@@ -43,12 +43,10 @@ final class RaftLeaderAnswer {
     int votes = citeVotes(story, winner, term);
     OptionalInt quorum = quorum(story, term, won);
     if (quorum.isPresent() && votes >= quorum.getAsInt()) {
-      return "it got " + EventSentence.count(votes, "vote") + " and needed " + quorum.getAsInt();
+      return "it got " + English.count(votes, "vote") + " and needed " + quorum.getAsInt();
     }
     String needed =
-        quorum.isPresent()
-            ? EventSentence.count(quorum.getAsInt(), "vote")
-            : "a majority of the votes";
+        quorum.isPresent() ? English.count(quorum.getAsInt(), "vote") : "a majority of the votes";
     return "it needed "
         + needed
         + (story.hasDropped(KindCase.VOTE_CAST)
@@ -165,7 +163,7 @@ final class RaftLeaderAnswer {
       return story.answer("the lab did not see " + node + " start an election; " + now);
     }
     long term = tried.get().event().getElectionStarted().getTerm();
-    String votes = EventSentence.count(citeVotes(story, node, term), "vote");
+    String votes = English.count(citeVotes(story, node, term), "vote");
     story.all(e -> isVoteIn(e, term) && !isVoteFor(e, node)).forEach(story::cite);
     var reply = by(node, e -> e.getRpcAnswered().getKind().equals("RequestVote"));
     if (reasons(story, node, term).isEmpty()) {

@@ -25,6 +25,7 @@ import sandstore.proto.HoldRule;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.RequestServed;
+import sandstore.wire.text.English;
 
 /**
  * Explains what a request to the S3 server went through. Without an id: one that still waits, or
@@ -187,7 +188,7 @@ public final class RequestQuestion implements Question {
       text += "; the reason: " + request.getReason();
     }
     if (request.getRetries() > 0) {
-      text += "; the S3 server made " + EventSentence.count(request.getRetries(), "retry");
+      text += "; the S3 server made " + English.count(request.getRetries(), "retry");
     }
     return request.getProblemsCount() == 0
         ? text

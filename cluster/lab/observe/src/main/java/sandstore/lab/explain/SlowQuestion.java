@@ -18,6 +18,7 @@ import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.OperationOk;
 import sandstore.proto.OperationStep;
+import sandstore.wire.text.English;
 
 /**
  * Says where the last slow operation spent its time; if none was slow, the last operation. Each
@@ -92,10 +93,7 @@ public final class SlowQuestion implements Question {
             ? ""
             : "; " + UploadTimeText.of(ok.getChunkMicros(), last.micros());
     if (ok.getStepsCount() > 0) {
-      parts =
-          ", and needed "
-              + EventSentence.count(ok.getRoundTrips(), "round trip")
-              + " between sites";
+      parts = ", and needed " + English.count(ok.getRoundTrips(), "round trip") + " between sites";
       problems.addAll(0, ok.getStepsList().stream().map(SlowQuestion::describe).toList());
     }
     if (last.realMicros() - last.micros() >= UploadTimeText.NOTABLE_LAG_MICROS) {
@@ -126,9 +124,7 @@ public final class SlowQuestion implements Question {
     return "%7s  %-13s  %s"
         .formatted(
             UploadTimeText.time(step.getMicros()),
-            step.getRoundTrips() == 0
-                ? ""
-                : EventSentence.count(step.getRoundTrips(), "round trip"),
+            step.getRoundTrips() == 0 ? "" : English.count(step.getRoundTrips(), "round trip"),
             what);
   }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.BlockedRepairText;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.RepairBlocked;
@@ -18,6 +17,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /** Finds the chunks that are lost or at risk. */
 record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, FaultList faults) {
@@ -84,13 +84,13 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
             .anyMatch(node -> abilities.getOrDefault(node, NodeAbilities.HEALTHY).servesChunks());
     String headline =
         clientReaches
-            ? EventSentence.count(chunks, "chunk") + " may be unreadable"
+            ? English.count(chunks, "chunk") + " may be unreadable"
             : chunksAre(chunks) + " unreadable";
     return Stream.of(
         new Problem(
                 ProblemKind.UNREADABLE_CHUNKS,
                 headline,
-                headline + " without " + NodeCondition.enumerate(NodeId.names(holders)))
+                headline + " without " + English.and(holders))
             .because(
                 lost.sparesCurrentVersions()
                     ? List.of("only older versions are affected")
@@ -217,11 +217,7 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
     }
     List<NodeId> nodes = damaged.stream().map(NodeView::id).toList();
     long copies = damaged.stream().mapToLong(NodeView::corruptChunks).sum();
-    String headline =
-        NodeCondition.enumerate(NodeId.names(nodes))
-            + " found "
-            + copies
-            + (copies == 1 ? " damaged copy" : " damaged copies");
+    String headline = English.and(nodes) + " found " + English.count(copies, "damaged copy");
     return Stream.of(
         Problem.fault(ProblemKind.DAMAGED_COPIES, headline, "reads need another copy")
             .on(nodes)
@@ -233,6 +229,6 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
   }
 
   private static String chunksAre(long chunks) {
-    return chunks + (chunks == 1 ? " chunk is" : " chunks are");
+    return English.count(chunks, "chunk is", "chunks are");
   }
 }

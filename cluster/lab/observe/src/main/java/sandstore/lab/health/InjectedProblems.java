@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
@@ -21,6 +20,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /** Finds the faults that the user has injected into links, disks, clocks and safety mechanisms. */
 record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
@@ -161,12 +161,12 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
     }
     return links.size() == 1
         ? "the link " + links.get(0) + " is cut"
-        : "the links " + NodeCondition.enumerate(links) + " are cut";
+        : "the links " + English.and(links) + " are cut";
   }
 
   private Stream<Problem> badLinks(Predicate<LinkRule> which, String noun) {
     int links = view.badLinks(which);
-    String headline = EventSentence.count(links, noun);
+    String headline = English.count(links, noun);
     return links == 0
         ? Stream.empty()
         : Stream.of(
@@ -219,9 +219,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
       return Stream.empty();
     }
     String headline =
-        held == 0
-            ? "a rule holds messages"
-            : "the lab holds " + EventSentence.count(held, "message");
+        held == 0 ? "a rule holds messages" : "the lab holds " + English.count(held, "message");
     Problem problem =
         Problem.fault(ProblemKind.HELD_MESSAGES, headline, "requests may have to wait");
     return Stream.of(

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
-import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /** Finds out why no node can commit writes, or why several nodes try to. */
 record LeadershipProblems(ClusterView view, FaultList faults) {
@@ -39,7 +39,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
     if (leaders.size() < 2) {
       return Stream.empty();
     }
-    String names = NodeCondition.enumerate(NodeId.names(leaders));
+    String names = English.and(leaders);
     String all = leaders.size() == 2 ? "both" : "all";
     String headline = names + " " + all + " claim to lead";
     String consequence =
@@ -149,7 +149,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
 
   private String shortage(QuorumState quorum) {
     String of = " of " + quorum.voters() + " voters ";
-    String needed = ", " + quorum.needed() + (quorum.needed() == 1 ? " is" : " are") + " needed";
+    String needed = ", " + English.count(quorum.needed(), "is", "are") + " needed";
     if (quorum.running() >= quorum.needed()) {
       return FAILS + "at most " + quorum.working() + of + "can reach each other" + needed;
     }
@@ -234,8 +234,7 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
     if (damaged.isEmpty()) {
       return problem.causedBy(causes, Problem.TO_FIX);
     }
-    String loss =
-        "any write that only " + NodeCondition.enumerate(NodeId.names(damaged)) + " had is lost";
+    String loss = "any write that only " + English.and(damaged) + " had is lost";
     return new Problem(
             ProblemKind.LOST_METADATA, "no primary", FAILS + "no node is primary, and " + loss)
         .causedBy(causes, "to continue without such writes");

@@ -3,7 +3,7 @@ package sandstore.lab.health;
 
 import java.util.List;
 import sandstore.lab.reply.Style;
-import sandstore.wire.member.NodeCondition;
+import sandstore.wire.text.English;
 
 /** Names a few of many things, and says how many it leaves out. */
 final class NamedItems {
@@ -13,7 +13,7 @@ final class NamedItems {
   static String of(List<String> names, long total) {
     return Style.sanitize(
         total <= names.size()
-            ? NodeCondition.enumerate(names)
-            : String.join(", ", names) + " and " + (total - names.size()) + " more");
+            ? English.and(names)
+            : String.join(", ", names) + English.andMore(total - names.size()));
   }
 }

@@ -21,6 +21,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /** Turns the conditions of the nodes into problems, each with the commands that end it. */
 record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
@@ -101,9 +102,9 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
           Stream.of(
               new Problem(
                       ProblemKind.FSYNC_FAILED,
-                      "an fsync failed on " + list(nodes),
+                      "an fsync failed on " + English.and(nodes),
                       "no new chunks are stored on "
-                          + list(nodes)
+                          + English.and(nodes)
                           + ", because an fsync failed there")
                   .on(nodes)
                   .advise(Problem.TO_FIX, restart(nodes)));
@@ -125,10 +126,6 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
   private static Problem problem(
       ProblemKind kind, NodeCondition condition, List<NodeId> nodes, String effect) {
     return Problem.fault(kind, condition.describe(nodes), effect).on(nodes);
-  }
-
-  private static String list(List<NodeId> nodes) {
-    return NodeCondition.enumerate(NodeId.names(nodes));
   }
 
   private List<String> exitCauses(List<NodeId> nodes) {

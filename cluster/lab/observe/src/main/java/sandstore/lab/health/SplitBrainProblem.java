@@ -8,8 +8,8 @@ import sandstore.lab.health.FailoverForecast.LogSuffix;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
-import sandstore.wire.member.NodeCondition;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /**
  * Announces that the nodes of {@code replicated} can discard acknowledged writes when they meet.
@@ -50,9 +50,9 @@ record SplitBrainProblem(ClusterView view, FaultList faults, FailoverForecast fo
     }
     String consequence =
         "acknowledged writes will be lost: %s are %s primary, and the writes of only one will remain"
-            .formatted(list(primaries), primaries.size() == 2 ? "both" : "all");
+            .formatted(English.and(primaries), primaries.size() == 2 ? "both" : "all");
     return Optional.of(
-        new Problem(ProblemKind.SPLIT_BRAIN, list(primaries) + " are primary", consequence)
+        new Problem(ProblemKind.SPLIT_BRAIN, English.and(primaries) + " are primary", consequence)
             .on(primaries));
   }
 
@@ -64,7 +64,10 @@ record SplitBrainProblem(ClusterView view, FaultList faults, FailoverForecast fo
         .filter(primary -> !newer.isEmpty())
         .map(
             primary ->
-                risk("the primary " + primary.id() + " has an older term than " + list(newer))
+                risk("the primary "
+                        + primary.id()
+                        + " has an older term than "
+                        + English.and(newer))
                     .on(newer));
   }
 
@@ -118,7 +121,7 @@ record SplitBrainProblem(ClusterView view, FaultList faults, FailoverForecast fo
                 + holder
                 + "; to accept the loss",
             command)
-        .discarding("the acknowledged " + list(discarded));
+        .discarding("the acknowledged " + English.and(discarded));
   }
 
   private Stream<Reunion> reunions() {
@@ -152,9 +155,5 @@ record SplitBrainProblem(ClusterView view, FaultList faults, FailoverForecast fo
     return primary
         .map(id -> new Reunion(command, false, forecast.discarded(group, id), endangeredBy(id)))
         .orElse(new Reunion(command, true, List.of(), List.of()));
-  }
-
-  private static String list(List<?> items) {
-    return NodeCondition.enumerate(items.stream().map(Object::toString).toList());
   }
 }

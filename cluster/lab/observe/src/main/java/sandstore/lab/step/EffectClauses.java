@@ -18,6 +18,7 @@ import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** What one process did during a step, as clauses that follow its name: {@code commits entry 7}. */
 final class EffectClauses {
@@ -57,7 +58,7 @@ final class EffectClauses {
                 .map(
                     sent ->
                         sent.getKey()
-                            .replace(MessagePhrases.RECEIVER, and(List.copyOf(sent.getValue())))))
+                            .replace(MessagePhrases.RECEIVER, English.and(sent.getValue()))))
         .toList();
   }
 
@@ -187,13 +188,5 @@ final class EffectClauses {
     return process.isNode()
         ? process.name()
         : process.equals(NodeId.S3) ? "the S3 server" : "the " + process;
-  }
-
-  /** {@code a}, {@code a and b}, or {@code a, b and c}. */
-  static String and(List<String> parts) {
-    int last = parts.size() - 1;
-    return last < 1
-        ? String.join("", parts)
-        : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
   }
 }

@@ -16,6 +16,7 @@ import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Says in one sentence, without a full stop, what a step did and why. Each clause comes from an
@@ -45,7 +46,7 @@ public final class StepSummary {
             + described(request)
             + (clauses.isEmpty()
                 ? ""
-                : ", so " + EffectClauses.name(request.from()) + " " + EffectClauses.and(clauses)));
+                : ", so " + EffectClauses.name(request.from()) + " " + English.and(clauses)));
   }
 
   private static String described(Held held) {
@@ -85,7 +86,7 @@ public final class StepSummary {
     reply.ifPresent(answer -> clauses.add(MessagePhrases.answering(answer.message()) + failure));
     String error = isReply ? failure : "";
     if (!clauses.isEmpty()) {
-      return error + ", so it " + EffectClauses.and(clauses);
+      return error + ", so it " + English.and(clauses);
     }
     if (effects.awaitsPeers(held.to())) {
       return error + ", and must hear from other nodes first";
@@ -130,7 +131,7 @@ public final class StepSummary {
             () ->
                 EffectClauses.name(process)
                     + " "
-                    + EffectClauses.and(EffectClauses.of(effects, process, Optional.empty()))
+                    + English.and(EffectClauses.of(effects, process, Optional.empty()))
                     + cause(process, fired, effects));
   }
 

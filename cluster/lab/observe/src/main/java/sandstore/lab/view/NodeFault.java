@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import sandstore.proto.NodeRule;
+import sandstore.wire.text.English;
 
 /** Describes and edits the rule that holds a node's disk, clock and safety settings. */
 public final class NodeFault {
@@ -70,9 +71,7 @@ public final class NodeFault {
     }
     if (rule.getDiskLimit() > 0) {
       words.add(
-          "its disk has a limit of "
-              + rule.getDiskLimit()
-              + (rule.getDiskLimit() == 1 ? " chunk/s" : " chunks/s"));
+          "its disk has a limit of " + English.count(rule.getDiskLimit(), "chunk/s", "chunks/s"));
     }
     if (rule.getDiskSlowMillis() > 0) {
       words.add("its disk is slow by " + rule.getDiskSlowMillis() + " ms");

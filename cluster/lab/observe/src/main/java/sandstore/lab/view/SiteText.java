@@ -11,6 +11,7 @@ import sandstore.proto.Lag;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.text.English;
 
 /** Puts sites and their lag into words, for all screens. Pure. */
 public final class SiteText {
@@ -31,10 +32,9 @@ public final class SiteText {
   public static String lag(Lag lag) {
     return lag.getChunks() == 0
         ? "lag: none"
-        : "lag: %s %s, %s, %s s behind"
+        : "lag: %s, %s, %s s behind"
             .formatted(
-                lag.getChunks(),
-                lag.getChunks() == 1 ? "chunk" : "chunks",
+                English.count(lag.getChunks(), "chunk"),
                 ByteSizes.of(lag.getBytes()),
                 lag.getSeconds());
   }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.text.English;
 
 /** Puts a {@link Survival} into words. It names zones only if a zone has several nodes. */
 public final class SurvivalText {
@@ -108,7 +109,7 @@ public final class SurvivalText {
   }
 
   private static String fail(int count, String unit) {
-    return count + " " + unit + (count == 1 ? " fails" : "s fail");
+    return English.count(count, unit + " fails", unit + "s fail");
   }
 
   private static String failures(int count, String unit) {

@@ -30,7 +30,6 @@ import sandstore.gateway.s3.VersionPage;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.file.LocalSource;
 import sandstore.lab.command.file.LocalTarget;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -39,6 +38,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.text.English;
 import sandstore.wire.transport.DaemonThreads;
 
 /** Sends the requests of one {@code s3} command, and prints the answers. */
@@ -235,9 +235,7 @@ record TypedRequests(
     HttpURLConnection request = connect("POST", upload, headers);
     var unused = send(request, ClientDocuments.completion(etags));
     reply(
-        request,
-        "stored " + ByteSizes.of(sent) + " in " + Quantities.count(etags.size(), "part", "parts"),
-        "");
+        request, "stored " + ByteSizes.of(sent) + " in " + English.count(etags.size(), "part"), "");
   }
 
   private byte[] send(HttpURLConnection request, byte[] body) throws InterruptedException {

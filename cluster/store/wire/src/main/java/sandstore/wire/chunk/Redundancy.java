@@ -4,6 +4,7 @@ package sandstore.wire.chunk;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.text.English;
 
 /**
  * How a chunk survives failures: it is stored on {@code data + parity} nodes, and any {@code data}
@@ -100,6 +101,6 @@ public record Redundancy(int data, int parity) {
   /** Returns {@code 3+2} or {@code 3 copies}. */
   public String describe(int defaultCopies) {
     int copies = nodes(defaultCopies);
-    return isCoded() ? data + "+" + parity : copies + (copies == 1 ? " copy" : " copies");
+    return isCoded() ? data + "+" + parity : English.count(copies, "copy");
   }
 }

@@ -8,6 +8,7 @@ import static sandstore.wire.member.NodeAbility.VOTE;
 
 import java.util.List;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * One way in which a node differs from a healthy voter, worst first. A node can have several.
@@ -100,12 +101,6 @@ public enum NodeCondition {
           case WITNESS -> one ? "is a witness" : "are witnesses";
           case LEARNER -> one ? "is a learner" : "are learners";
         };
-    return enumerate(NodeId.names(nodes)) + " " + predicate;
-  }
-
-  /** Returns {@code a, b and c} for one or more names. */
-  public static String enumerate(List<String> names) {
-    int last = names.size() - 1;
-    return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
+    return English.and(nodes) + " " + predicate;
   }
 }

@@ -9,6 +9,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.text.English;
 
 /**
  * Says whether enough nodes accept chunks for a write. The upload planner, drain, removal and the
@@ -72,9 +73,7 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
       return Optional.of(
           "%s needs %s, but %s"
               .formatted(
-                  write(redundancy),
-                  needed == 1 ? "1 node" : needed + " nodes",
-                  only(NodeId.names(accepting))));
+                  write(redundancy), English.count(needed, "node"), only(NodeId.names(accepting))));
     }
     if (sites.isEmpty() || async) {
       return Optional.empty();
@@ -112,7 +111,7 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
   }
 
   private static String only(List<String> accepting) {
-    return (accepting.isEmpty() ? "no node" : "only " + NodeCondition.enumerate(accepting))
+    return (accepting.isEmpty() ? "no node" : "only " + English.and(accepting))
         + (accepting.size() > 1 ? " accept chunks" : " accepts chunks");
   }
 }

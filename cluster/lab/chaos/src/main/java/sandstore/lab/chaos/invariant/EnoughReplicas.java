@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.RepairState;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.text.English;
 
 /**
  * I6: a minute after the last fault is healed, each chunk has all its replicas intact, as far as
@@ -51,8 +51,7 @@ public final class EnoughReplicas extends Invariant {
       missing = count;
       missingSince = now;
     } else if (count > 0 && now - missingSince > limit.toNanos()) {
-      findings.broken(
-          EventSentence.count(count, "chunk") + " under-replicated, a minute after heal");
+      findings.broken(English.count(count, "chunk") + " under-replicated, a minute after heal");
     }
   }
 
@@ -77,7 +76,7 @@ public final class EnoughReplicas extends Invariant {
         context.brokenIfAllRun(
             findings,
             "a minute after the last fault ended: "
-                + EventSentence.count(count.getAsLong(), "chunk")
+                + English.count(count.getAsLong(), "chunk")
                 + " under-replicated");
       }
       return;
@@ -90,7 +89,7 @@ public final class EnoughReplicas extends Invariant {
     if (!few.isEmpty()) {
       context.brokenIfAllRun(
           findings,
-          EventSentence.count(few.size(), "chunk")
+          English.count(few.size(), "chunk")
               + " with too few intact copies on disk; the first: "
               + few.get(0).describe());
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.text.English;
 
 /** I7: garbage collection deletes all orphaned chunks, and no chunk that a file refers to. */
 @AutoService(Invariant.class)
@@ -40,7 +40,7 @@ public final class OnlyGarbageDeleted extends Invariant {
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(context.cluster());
     List<ReplicaInspection.Chunk> none = chunks.stream().filter(c -> !c.isReadable()).toList();
     if (!none.isEmpty()) {
-      String count = EventSentence.count(none.size(), "chunk");
+      String count = English.count(none.size(), "chunk");
       context.brokenIfAllRun(
           findings,
           "files refer to " + count + " that no node has; the first: " + none.get(0).describe());

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.text.English;
 
 /**
  * I11: after the faults, each chunk that can be read survives as much as the running nodes allow.
@@ -44,7 +44,7 @@ public final class RepairConverges extends Invariant {
       context.brokenIfAllRun(
           findings,
           "repair has left "
-              + EventSentence.count(weak.size(), "readable chunk")
+              + English.count(weak.size(), "readable chunk")
               + " with less redundancy than possible; the first: "
               + weak.get(0));
     }

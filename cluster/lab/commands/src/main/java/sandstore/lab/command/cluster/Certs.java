@@ -27,6 +27,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.REFUSED)
@@ -134,9 +135,7 @@ public final class Certs implements ImmediateCommand {
         Map.of(
             "folder", path.toString(), "made", List.of(), "renewed", names, "authority", "found"),
         "renewed %s, valid for %s"
-            .formatted(
-                Quantities.count(names.size(), "certificate", "certificates"),
-                Quantities.count(days, "day", "days")),
+            .formatted(English.count(names.size(), "certificate"), English.count(days, "day")),
         Style.DIM.of("a node loads its certificate at restart, and the lab at up"));
   }
 

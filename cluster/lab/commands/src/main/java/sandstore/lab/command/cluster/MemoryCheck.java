@@ -1,8 +1,8 @@
 package sandstore.lab.command.cluster;
 
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.process.MachineMemory;
 import sandstore.lab.reply.Style;
+import sandstore.wire.text.English;
 
 /** Compares the memory that nodes need with the free memory of this machine. */
 final class MemoryCheck {
@@ -14,7 +14,7 @@ final class MemoryCheck {
   static String words(int nodes, MachineMemory memory) {
     long needed = (long) nodes * NODE_MIB;
     String text =
-        Quantities.count(nodes, "node takes", "nodes take") + " about " + needed + " MiB of memory";
+        English.count(nodes, "node takes", "nodes take") + " about " + needed + " MiB of memory";
     if (memory.availableBytes().isEmpty()) {
       return text;
     }

@@ -19,10 +19,10 @@ import sandstore.lab.cluster.ForcedRecovery;
 import sandstore.lab.cluster.members.RecoveryPlan;
 import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.lab.command.shared.NodeText;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Shows a {@link RecoveryPlan}, and carries it out. */
 @AutoService(LabCommand.class)
@@ -153,7 +153,7 @@ public final class Recover implements LabCommand {
                 .formatted(
                     plan.source(),
                     plan.log().getLastIndex(),
-                    Quantities.count(plan.log().getFiles(), "file", "files")));
+                    English.count(plan.log().getFiles(), "file")));
     if (!plan.quarantined().isEmpty()) {
       text.add(
           Style.GOOD.of("kept: ")
@@ -170,7 +170,7 @@ public final class Recover implements LabCommand {
     if (plan.lostEntries() > 0) {
       text.add(
           Style.BAD.of("lost: ")
-              + Quantities.count(plan.lostEntries(), "committed entry", "committed entries")
+              + English.count(plan.lostEntries(), "committed entry")
               + " that the lab saw"
               + (plan.lostPaths().isEmpty()
                   ? ""
@@ -184,7 +184,7 @@ public final class Recover implements LabCommand {
 
   private static String named(List<String> paths, long all) {
     return Style.sanitize(paths.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")))
-        + (all > MAX_NAMED ? " and " + (all - MAX_NAMED) + " more" : "");
+        + English.andMore(all - MAX_NAMED);
   }
 
   private static Map<String, Object> fields(RecoveryPlan plan) {

@@ -33,6 +33,7 @@ import sandstore.proto.Consistency;
 import sandstore.proto.ExposedResponse;
 import sandstore.proto.Sites;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Shows and changes the sites of a cluster. */
 @AutoService(LabCommand.class)
@@ -155,9 +156,6 @@ public final class SitesCommand implements LabCommand {
     long more = found.getLaggingFiles() - paths.size();
     return paths.isEmpty()
         ? List.of()
-        : List.of(
-            "not yet in a second site: "
-                + String.join(", ", paths)
-                + (more > 0 ? " and " + more + " more" : ""));
+        : List.of("not yet in a second site: " + String.join(", ", paths) + English.andMore(more));
   }
 }

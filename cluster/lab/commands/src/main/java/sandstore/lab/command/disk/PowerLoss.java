@@ -10,11 +10,11 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.process.NodeTargets;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 import sandstore.wire.unsynced.PowerFailure;
 
 @AutoService(LabCommand.class)
@@ -69,11 +69,11 @@ public final class PowerLoss implements LabCommand {
     if (loss.files() > 0) {
       lost.add(
           "writes to "
-              + Quantities.count(loss.files(), "file", "files")
+              + English.count(loss.files(), "file")
               + (loss.bytes() == 0 ? "" : " (" + ByteSizes.of(loss.bytes()) + ")"));
     }
     if (loss.names() > 0) {
-      lost.add(Quantities.count(loss.names(), "directory change", "directory changes"));
+      lost.add(English.count(loss.names(), "directory change"));
     }
     return lost.isEmpty()
         ? "nothing was lost, because all its writes were fsynced"

@@ -10,7 +10,6 @@ import java.util.Set;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -18,6 +17,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.text.English;
 
 /**
  * Transfers several files, one after the other, and lists those that failed. It stops at a failure
@@ -75,8 +75,7 @@ final class BatchTransfer {
 
   /** Runs all steps. It also reports what was done after Ctrl-C or a failure. */
   void run(String destination) throws InterruptedException {
-    TransferReport report =
-        new TransferReport(context, verb + " " + Quantities.count(files, "file", "files"));
+    TransferReport report = new TransferReport(context, verb + " " + English.count(files, "file"));
     long total = items.stream().mapToLong(Item::bytes).sum();
     try {
       for (Item item : items) {
@@ -94,7 +93,7 @@ final class BatchTransfer {
     }
     if (!failures.isEmpty()) {
       throw new ExpectationFailedException(
-          Quantities.count(failures.size(), "entry was", "entries were")
+          English.count(failures.size(), "entry was", "entries were")
               + " not copied ("
               + Style.sanitize(failures.get(0).getOrDefault("name", ""))
               + (failures.size() > 1 ? " and more" : "")
@@ -141,7 +140,7 @@ final class BatchTransfer {
             Locale.ROOT,
             "%d of %s -> %s (%s in %.1f s)%s",
             done,
-            Quantities.count(files, "file", "files"),
+            English.count(files, "file"),
             Style.sanitize(destination),
             ByteSizes.of(doneBytes),
             seconds,

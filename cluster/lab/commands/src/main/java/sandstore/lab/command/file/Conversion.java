@@ -16,7 +16,6 @@ import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallOptions;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
@@ -26,6 +25,7 @@ import sandstore.proto.ListResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.text.English;
 
 /**
  * Stores the files below a folder again, each by the policy of its own folder. It stores no state:
@@ -112,16 +112,15 @@ final class Conversion {
       throw new DefiniteFailure(
           failure == null ? Failure.Code.ETAG_MISMATCH : failure.code(),
           "%s not converted (%s); the policy is set, and running --convert again continues the conversion"
-              .formatted(Quantities.count(tasks.size() + unshared, "file is", "files are"), why));
+              .formatted(English.count(tasks.size() + unshared, "file is", "files are"), why));
     }
   }
 
   private String summary(int left) {
-    String converted =
-        "converted " + Quantities.count(files, "file", "files") + ", " + ByteSizes.of(bytes);
+    String converted = "converted " + English.count(files, "file") + ", " + ByteSizes.of(bytes);
     if (shared > 0) {
       return (files == 0 ? "" : converted + "; ")
-          + Quantities.count(shared, "file now shares", "files now share")
+          + English.count(shared, "file now shares", "files now share")
           + " the chunks of an identical file";
     }
     return files == 0 && left == 0 ? "all files already match their policy" : converted;

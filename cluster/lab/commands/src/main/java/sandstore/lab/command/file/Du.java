@@ -14,7 +14,6 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
@@ -23,6 +22,7 @@ import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY)
@@ -39,7 +39,6 @@ import sandstore.wire.chunk.StoragePolicy;
       "  du -s /images"
     })
 public final class Du implements LabCommand {
-
   @Parameters(
       paramLabel = "REMOTE",
       arity = "0..1",
@@ -93,9 +92,7 @@ public final class Du implements LabCommand {
 
   private static String line(FileInfo info) {
     String files =
-        info.getFolder()
-            ? Style.DIM.of("  " + Quantities.count(info.getFilesBelow(), "file", "files"))
-            : "";
+        info.getFolder() ? Style.DIM.of("  " + English.count(info.getFilesBelow(), "file")) : "";
     return "%10s  %s%s".formatted(ByteSizes.of(bytes(info)), Style.sanitize(info.getPath()), files);
   }
 }

@@ -26,6 +26,7 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY)
@@ -145,8 +146,8 @@ public final class Ls implements LabCommand {
             : TIME.format(Instant.ofEpochMilli(info.getModifiedMillis()));
     String parts =
         info.getFolder()
-            ? Quantities.count(info.getEntries(), "entry", "entries")
-            : Quantities.count(info.getChunkCount(), "chunk", "chunks");
+            ? English.count(info.getEntries(), "entry")
+            : English.count(info.getChunkCount(), "chunk");
     return "%-16s  %-4s %-11s"
         .formatted(time, info.getFolder() ? "" : "v" + info.getVersion(), parts);
   }

@@ -21,7 +21,6 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.CallOptions;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.command.shared.StorageText;
@@ -41,6 +40,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.member.NodeAbility;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
@@ -320,10 +320,7 @@ public final class PolicyCommand implements LabCommand {
               "a site failure can lose the newest writes: they are acknowledged before a second site has them"));
     }
     if ((detailed || convert) && usage.getFiles() + usage.getOlderVersions() > 0) {
-      text.add(
-          Quantities.count(usage.getFiles(), "file", "files")
-              + ": "
-              + StorageText.cost(usage, spec));
+      text.add(English.count(usage.getFiles(), "file") + ": " + StorageText.cost(usage, spec));
     }
     if (changed && usage.getFileBytes() > 0) {
       text.add(

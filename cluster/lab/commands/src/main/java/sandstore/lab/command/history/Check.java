@@ -24,7 +24,6 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.LocalFiles;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.history.FailedCas;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryException;
@@ -42,6 +41,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.text.English;
 
 /** Judges a saved history. */
 @Command(
@@ -301,8 +301,8 @@ public final class Check implements ImmediateCommand {
       String failure,
       int width) {
     List<String> text = new ArrayList<>();
-    String operations = Quantities.count(result.operations(), "operation", "operations");
-    String clients = Quantities.count(history.clients(), "client", "clients");
+    String operations = English.count(result.operations(), "operation");
+    String clients = English.count(history.clients(), "client");
     String size =
         operations + " by " + clients + (result.keys() > 1 ? " on " + result.keys() + " keys" : "");
     String time = ", checked in " + Math.round(seconds * 10) / 10.0 + " s";
@@ -315,7 +315,7 @@ public final class Check implements ImmediateCommand {
     List<String> others = result.wrongKeys().stream().skip(1).toList();
     if (!others.isEmpty()) {
       String keys = others.stream().limit(MAX_KEYS_SHOWN).collect(Collectors.joining(", "));
-      String count = Quantities.count(others.size(), "other key", "other keys");
+      String count = English.count(others.size(), "other key");
       String more = others.size() > MAX_KEYS_SHOWN ? " .." : "";
       text.add("also not linearizable: " + count + ": " + Style.sanitize(keys) + more);
     }

@@ -26,6 +26,7 @@ import sandstore.proto.RpcHeld;
 import sandstore.wire.HoldRules;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(
@@ -105,7 +106,7 @@ public final class Heal implements LinkCommand {
     if (faults > 0) {
       long healed = view.badLinks(r -> links.test(FaultRules.link(r))) + nodesHealed + holdsHealed;
       String part = healed == faults ? "" : healed + " of ";
-      text.add("healed: " + part + Quantities.count(faults, "fault", "faults") + " removed");
+      text.add("healed: " + part + English.count(faults, "fault") + " removed");
     }
     off.forEach(setting -> text.add(setting.word() + " is on again"));
     new FaultReply(context, "heal")
@@ -150,7 +151,7 @@ public final class Heal implements LinkCommand {
     }
     int count = before - context.view().heldMessages().held().size();
     if (count > 0) {
-      context.note(Quantities.count(count, "held message is", "held messages are") + " sent");
+      context.note(English.count(count, "held message is", "held messages are") + " sent");
     }
   }
 

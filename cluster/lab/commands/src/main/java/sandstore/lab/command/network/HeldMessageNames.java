@@ -17,6 +17,7 @@ import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.wire.Link;
 import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.text.English;
 
 /** Selects held messages by id, {@code first}, {@code all}, kind or link, and describes them. */
 public final class HeldMessageNames {
@@ -129,7 +130,7 @@ public final class HeldMessageNames {
     }
     int left = context.view().heldMessages().held().size();
     if (left > 0) {
-      text.add(Style.DIM.of(Quantities.count(left, "message is", "messages are") + " held"));
+      text.add(Style.DIM.of(English.count(left, "message is", "messages are") + " held"));
     }
 
     context.result(verb, Map.of("messages", messages, "waiting", left), text);

@@ -19,7 +19,6 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.MetadataLookup;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.ReplicaStates;
@@ -45,6 +44,7 @@ import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -59,7 +59,6 @@ import sandstore.wire.chunk.StoragePolicy;
       "Related words: where, whereis, locate, find, replicas, placement, blocks, shards."
     })
 public final class Chunks implements LabCommand {
-
   private static final int NAMED_OWNERS = 12;
 
   @Parameters(paramLabel = "REMOTE", arity = "0..1", description = "a file in the store")
@@ -87,7 +86,7 @@ public final class Chunks implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> nodes = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
-      String chunks = Quantities.count(n.chunks(), "chunk ", "chunks");
+      String chunks = English.count(n.chunks(), "chunk ", "chunks");
       String bytes = ByteSizes.of(n.chunkBytes());
       text.add("%s  %-6s  %13s  %10s".formatted(Style.NODE.of(n.id()), n.zone(), chunks, bytes));
       nodes.add(
@@ -199,18 +198,17 @@ public final class Chunks implements LabCommand {
               + (owner.getOlderVersion() == 0 ? "" : " version " + owner.getOlderVersion())
               + (owner.getChunks() == chunks
                   ? ""
-                  : " (" + Quantities.count(owner.getChunks(), "chunk", "chunks") + ")"));
+                  : " (" + English.count(owner.getChunks(), "chunk") + ")"));
     }
     long more = owners.getFiles() + owners.getOlderVersions() - NAMED_OWNERS;
     return "shared by "
-        + Quantities.count(owners.getFiles(), "file", "files")
+        + English.count(owners.getFiles(), "file")
         + (owners.getOlderVersions() == 0
             ? ""
-            : " and "
-                + Quantities.count(owners.getOlderVersions(), "older version", "older versions"))
+            : " and " + English.count(owners.getOlderVersions(), "older version"))
         + ": "
         + names
-        + (more > 0 ? " and " + more + " more" : "");
+        + English.andMore(more);
   }
 
   private static Map<String, Object> placement(

@@ -27,7 +27,6 @@ import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.NodeText;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
@@ -54,6 +53,7 @@ import sandstore.proto.UsageResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -179,7 +179,7 @@ public final class Status implements LabCommand {
             - lines.size();
     if (waiting > 0 && view.clock().isStopped()) {
       lines.add(
-          Quantities.count(waiting, "message waits", "messages wait")
+          English.count(waiting, "message waits", "messages wait")
               + " for the clock; \"clock\" shows what can happen next");
     }
     return lines;
@@ -263,7 +263,7 @@ public final class Status implements LabCommand {
 
   private static String headline(ClusterView view) {
     List<NodeId> leaders = view.leaders().stream().map(NodeView::id).toList();
-    String nodes = Quantities.count(view.nodes().size(), "node", "nodes");
+    String nodes = English.count(view.nodes().size(), "node");
     String leader =
         leaders.isEmpty()
             ? Style.BAD.of("no leader")

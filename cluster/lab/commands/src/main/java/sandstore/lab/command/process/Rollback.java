@@ -11,7 +11,6 @@ import sandstore.lab.FaultState;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.control.FutureMembers;
 import sandstore.lab.cluster.hosts.ProcessControl;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
@@ -19,6 +18,7 @@ import sandstore.lab.view.SafetySetting;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Puts the faults back that one command has changed, also on members that were added since. What
@@ -76,7 +76,7 @@ final class Rollback {
           text.add(
               faulty == 0
                   ? "no link has a fault now"
-                  : Quantities.count(faulty, "link has", "links have") + " a fault now");
+                  : English.count(faulty, "link has", "links have") + " a fault now");
         }
         case NODE_RULES -> describeNodeRules(text);
         case HOLDS ->

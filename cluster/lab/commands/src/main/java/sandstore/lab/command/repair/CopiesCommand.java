@@ -14,10 +14,10 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.CopiesText;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -77,7 +77,7 @@ public final class CopiesCommand implements LabCommand {
     if (copies < cluster.copies()) {
       throw new UsageException(
           "the cluster has "
-              + Quantities.count(cluster.copies(), "copy", "copies")
+              + English.count(cluster.copies(), "copy")
               + " of each chunk, and that number can only rise",
           "policy FOLDER --copies N gives the new files of a folder fewer");
     }

@@ -16,6 +16,7 @@ import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.Collect;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -59,7 +60,7 @@ public final class Gc implements LabCommand {
     Collect collect = Collect.newBuilder().setOlderMillis(older.toMillis()).build();
     long marked =
         RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();
-    String orphans = Quantities.count(marked, "orphan", "orphans");
+    String orphans = English.count(marked, "orphan");
     List<String> text =
         new ArrayList<>(
             List.of(marked == 0 ? "no orphans found" : orphans + " marked for deletion"));

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.hosts.ProgressWait;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
@@ -13,6 +12,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.UnsavedChunks;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /**
  * Waits until repair has saved the chunks of a quarantined node. Repair does that unasked, so the
@@ -51,8 +51,7 @@ final class QuarantineDrain {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,
           "%s was not drained: %s on it, and repair makes no progress; \"why\" shows the cause"
-              .formatted(
-                  node, Quantities.count(left, "chunk still depends", "chunks still depend")));
+              .formatted(node, English.count(left, "chunk still depends", "chunks still depend")));
     }
   }
 

@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
@@ -20,6 +19,7 @@ import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.Failure;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -65,7 +65,7 @@ public final class Rebalance implements LabCommand {
       failed = work == null ? 0 : work.problems();
     }
     long moved = moves.getChunks() - failed;
-    String copies = Quantities.count(moved, "copy", "copies");
+    String copies = English.count(moved, "copy");
     List<String> text = new ArrayList<>();
     if (moves.getChunks() == 0) {
       text.add("nothing was moved: no safe move would improve the balance");

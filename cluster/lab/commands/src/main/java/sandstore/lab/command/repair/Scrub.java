@@ -13,7 +13,6 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
@@ -27,6 +26,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -96,8 +96,8 @@ public final class Scrub implements LabCommand {
             .sum();
     String copies =
         context.cluster().format().has(StoragePolicy.FORMAT)
-            ? Quantities.count(chunks, "copy or fragment", "copies or fragments")
-            : Quantities.count(chunks, "copy", "copies");
+            ? English.count(chunks, "copy or fragment", "copies or fragments")
+            : English.count(chunks, "copy");
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";
     List<String> text =
         new ArrayList<>(List.of(copies + " (" + ByteSizes.of(bytes) + ") read: " + found));

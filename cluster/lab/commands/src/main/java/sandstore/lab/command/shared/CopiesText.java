@@ -3,6 +3,7 @@ package sandstore.lab.command.shared;
 
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Style;
+import sandstore.wire.text.English;
 
 /** Puts the cluster's number of copies into words. */
 public final class CopiesText {
@@ -12,12 +13,11 @@ public final class CopiesText {
   public static String of(Cluster cluster) {
     int copies = cluster.copies();
     int nodes = storingNodes(cluster);
-    String line =
-        "the cluster keeps " + Quantities.count(copies, "copy", "copies") + " of each chunk";
+    String line = "the cluster keeps " + English.count(copies, "copy") + " of each chunk";
     if (nodes < copies) {
       return line
           + Style.WARN.of(
-              ", but only " + Quantities.count(nodes, "node stores", "nodes store") + " chunks");
+              ", but only " + English.count(nodes, "node stores", "nodes store") + " chunks");
     }
     int usual = Math.min(3, nodes);
     return copies < usual ? line + Style.DIM.of(" (copies " + usual + " raises that)") : line;

@@ -1,12 +1,12 @@
 package sandstore.lab.command.shared;
 
 import java.util.stream.Collectors;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Operation;
 import sandstore.proto.ReplaceReplicas;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.text.English;
 
 /** Describes operations of the Raft log. */
 public final class OperationText {
@@ -28,10 +28,9 @@ public final class OperationText {
           case JOIN_FILES ->
               o.getJoinFiles().getPath()
                   + " ("
-                  + EventSentence.count(o.getJoinFiles().getSourcesCount(), "source")
+                  + English.count(o.getJoinFiles().getSourcesCount(), "source")
                   + ")";
-          case REMOVE_OBJECTS ->
-              EventSentence.count(o.getRemoveObjects().getRemovalsCount(), "key");
+          case REMOVE_OBJECTS -> English.count(o.getRemoveObjects().getRemovalsCount(), "key");
           case SET_BUCKET_ATTRIBUTE ->
               o.getSetBucketAttribute().getPath()
                   + " "
@@ -51,7 +50,7 @@ public final class OperationText {
                   .collect(Collectors.joining(", "));
           case ADMIT_NODE -> peer(o.getAdmitNode().getNode(), o.getAdmitNode().getGeneration());
           case RETIRE_NODE -> peer(o.getRetireNode().getNode(), o.getRetireNode().getGeneration());
-          case MARK_GARBAGE -> EventSentence.count(o.getMarkGarbage().getIdsCount(), "chunk");
+          case MARK_GARBAGE -> English.count(o.getMarkGarbage().getIdsCount(), "chunk");
           case REPLACE_REPLICAS -> replicas(o.getReplaceReplicas());
           case SET_DRAINING ->
               o.getSetDraining().getNode() + (o.getSetDraining().getOn() ? "" : " off");

@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 import sandstore.lab.syntax.UsageException;
 
-/** Reads durations, sizes and percentages as users type them, and writes counts with a noun. */
+/** Reads durations, sizes and percentages as users type them. */
 public final class Quantities {
   private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ms|s|m|h)");
   private static final Pattern SIZE =
@@ -108,11 +108,6 @@ public final class Quantities {
     if (!words.isEmpty()) {
       throw new UsageException("\"" + String.join(" ", words) + "\" does not belong here", usage);
     }
-  }
-
-  /** {@code 1 name}, {@code 2 names}. */
-  public static String count(long n, String one, String many) {
-    return n + " " + (n == 1 ? one : many);
   }
 
   /**

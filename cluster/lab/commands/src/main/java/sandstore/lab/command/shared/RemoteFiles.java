@@ -14,6 +14,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.proto.Quota;
 import sandstore.proto.ReadStamp;
+import sandstore.wire.text.English;
 
 /** Paths in the store, and descriptions of its files. */
 public final class RemoteFiles {
@@ -92,7 +93,7 @@ public final class RemoteFiles {
   public static String describe(FileInfo info) {
     String path = Style.STRONG.of(Style.sanitize(info.getPath()));
     if (!info.getFolder()) {
-      String chunks = Quantities.count(info.getChunkCount(), "chunk", "chunks");
+      String chunks = English.count(info.getChunkCount(), "chunk");
       String length = ByteSizes.of(info.getLength());
       return path + ": " + length + " in " + chunks + ", version " + info.getVersion();
     }
@@ -100,8 +101,8 @@ public final class RemoteFiles {
     return "%s: a folder with %s; in total %s%s, %s%s"
         .formatted(
             path,
-            Quantities.count(info.getEntries(), "entry", "entries"),
-            Quantities.count(info.getFilesBelow(), "file", "files"),
+            English.count(info.getEntries(), "entry"),
+            English.count(info.getFilesBelow(), "file"),
             quota.hasFiles() ? " (quota " + quota.getFiles() + ")" : "",
             ByteSizes.of(info.getBytesBelow())
                 + (info.getOlderBytes() == 0

@@ -24,6 +24,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.RepairBlocked;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.text.English;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -114,7 +115,7 @@ public final class RepairText {
         .formatted(
             NodeText.joined(awaited.nodes()),
             awaited.secondsLeft(nowNanos),
-            Quantities.count(awaited.chunks(), "chunk", "chunks"));
+            English.count(awaited.chunks(), "chunk"));
   }
 
   /**

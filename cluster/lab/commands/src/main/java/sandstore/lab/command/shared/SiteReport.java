@@ -25,6 +25,7 @@ import sandstore.proto.ExposedResponse;
 import sandstore.proto.Lag;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.text.English;
 
 /** Says where the nodes are, how far a site lags, and which files a dead site has taken with it. */
 public final class SiteReport {
@@ -90,8 +91,7 @@ public final class SiteReport {
     List<String> text = new ArrayList<>();
     text.add(
         Style.BAD.of(
-            Quantities.count(answer.getUnavailableFiles(), "file is", "files are")
-                + " unavailable:"));
+            English.count(answer.getUnavailableFiles(), "file is", "files are") + " unavailable:"));
     answer.getFilesList().stream()
         .filter(ExposedFile::getUnavailable)
         .sorted(Comparator.comparing(file -> file.getSafeVersion() == 0))

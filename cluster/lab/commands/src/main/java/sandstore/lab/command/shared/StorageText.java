@@ -11,6 +11,7 @@ import sandstore.proto.UsageResponse;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.text.English;
 
 /** Describes how files are stored, and what that costs. */
 public final class StorageText {
@@ -26,7 +27,7 @@ public final class StorageText {
         + (policy.dedup() ? ", deduplicated" : "")
         + (policy.versions() == 0
             ? ""
-            : ", keeps " + Quantities.count(policy.versions(), "older version", "older versions"));
+            : ", keeps " + English.count(policy.versions(), "older version"));
   }
 
   /** Like {@link #describe}, but says where the chunks were too small to code or did not shrink. */
@@ -70,7 +71,7 @@ public final class StorageText {
 
   /** The same for a folder, with its older versions. */
   public static String cost(UsageResponse usage, ClusterSpec spec) {
-    String older = Quantities.count(usage.getOlderVersions(), "older version", "older versions");
+    String older = English.count(usage.getOlderVersions(), "older version");
     return cost(usage.getFileBytes() + usage.getOlderBytes(), usage.getStoredBytes(), spec)
         + (usage.getOlderVersions() == 0
             ? ""

@@ -30,6 +30,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.member.JoinProtocol;
+import sandstore.wire.text.English;
 
 /**
  * The steps of a membership change: calls to the leader, changes in the home, and waits for the
@@ -191,8 +192,7 @@ record MembershipSteps(
 
   String quorumText() {
     int voters = feed.view().voters().size();
-    return "%s of %s %s must agree"
-        .formatted(voters / 2 + 1, voters, voters == 1 ? "voter" : "voters");
+    return (voters / 2 + 1) + " of " + English.count(voters, "voter") + " must agree";
   }
 
   void archiveFolder(NodeId node) {

@@ -27,6 +27,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeAbility;
 import sandstore.wire.member.WriteRule;
+import sandstore.wire.text.English;
 
 /** Removes a node permanently: its vote, then its process, then its entry in the table. */
 record NodeRemoval(
@@ -162,7 +163,7 @@ record NodeRemoval(
     if (left < copies) {
       throw new UsageException(
           "%s was not removed: a write needs %s, and %s would be left"
-              .formatted(node, copies == 1 ? "1 node" : copies + " nodes", left),
+              .formatted(node, English.count(copies, "node"), left),
           "run \"member add\" first");
     }
     ClusterView view = feed.view();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import sandstore.proto.RemovalResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.text.English;
 
 /**
  * What the removal of a node would cost, as the leader has checked it.
@@ -54,8 +55,8 @@ record RemovalCost(
     String causes = absences;
     if (damaged > 0) {
       causes =
-          damaged
-              + (damaged == 1 ? " other copy " : " other copies ")
+          English.count(damaged, "other copy")
+              + " "
               + (absences.isEmpty()
                   ? (damaged == 1 ? "is" : "are") + " damaged or missing"
                   : "could not be verified; " + absences);
@@ -64,7 +65,7 @@ record RemovalCost(
   }
 
   private static String chunks(long count) {
-    return count + (count == 1 ? " chunk" : " chunks");
+    return English.count(count, "chunk");
   }
 
   /**

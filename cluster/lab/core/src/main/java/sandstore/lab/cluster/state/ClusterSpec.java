@@ -8,6 +8,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.text.English;
 
 /**
  * The parameters of {@code up}.
@@ -225,6 +226,6 @@ public record ClusterSpec(
 
   /** In a few words: {@code raft of 5 nodes}. */
   public String describe() {
-    return topology + " of " + nodes + (nodes == 1 ? " node" : " nodes");
+    return topology + " of " + English.count(nodes, "node");
   }
 }

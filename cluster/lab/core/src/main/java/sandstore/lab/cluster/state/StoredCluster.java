@@ -25,6 +25,7 @@ import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.text.English;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -142,8 +143,8 @@ public record StoredCluster(
     boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
         (home + " holds the data of another cluster: " + spec.describe())
-            + (" in " + spec.zones() + (spec.zones() == 1 ? " zone, " : " zones, "))
-            + (spec.replicas() + (spec.replicas() == 1 ? " replica" : " replicas"))
+            + (" in " + English.count(spec.zones(), "zone") + ", ")
+            + (English.count(spec.replicas(), "replica"))
             + (usual ? "" : ", " + spec.placement() + " placement"),
         ("up " + spec.topology() + " --nodes " + spec.nodes())
             + (" --zones " + spec.zones() + " --replicas " + spec.replicas())

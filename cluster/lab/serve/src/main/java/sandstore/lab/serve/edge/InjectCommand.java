@@ -27,6 +27,7 @@ import sandstore.lab.view.RequestRuleText;
 import sandstore.proto.NodeRule;
 import sandstore.proto.RequestRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Adds a fault of S3 requests, or lists them. */
 @AutoService(LabCommand.class)
@@ -279,7 +280,7 @@ public final class InjectCommand implements LabCommand {
     List<Map<String, Object>> rules = new ArrayList<>();
     for (RequestRule rule : all.getRequestRulesList()) {
       long hits = RuleCounters.of(context.cluster()).hitsSoFar(rule);
-      text.add(RequestRuleText.of(rule) + ": " + Quantities.count(hits, "hit", "hits"));
+      text.add(RequestRuleText.of(rule) + ": " + English.count(hits, "hit"));
       rules.add(Map.of("rule", RequestRuleText.of(rule), "hits", hits));
     }
     NodeRule settings = all.toBuilder().clearRequestRules().build();

@@ -16,6 +16,7 @@ import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
+import sandstore.wire.text.English;
 
 /** Writes a line for each S3 request of a tested program, and sums the requests up. Thread-safe. */
 final class RequestLog implements Consumer<RequestServed>, AutoCloseable {
@@ -79,14 +80,14 @@ final class RequestLog implements Consumer<RequestServed>, AutoCloseable {
     lines.add(
         "%s: %s met an injected fault, %s failed, %s"
             .formatted(
-                EventSentence.count(requests, "request"),
+                English.count(requests, "request"),
                 faulted,
                 failed,
-                EventSentence.count(total.retries(), "retry")));
+                English.count(total.retries(), "retry")));
     if (total.newCalls() > 0) {
       lines.add(
           "apart from the SDK's retries, "
-              + EventSentence.count(total.newCalls(), "new call")
+              + English.count(total.newCalls(), "new call")
               + " repeated a failed request");
     }
     if (requests == 0) {
@@ -127,7 +128,7 @@ final class RequestLog implements Consumer<RequestServed>, AutoCloseable {
     void addTo(List<String> lines) {
       if (count > 0) {
         lines.add(
-            EventSentence.count(count, "write")
+            English.count(count, "write")
                 + " "
                 + outcome
                 + (count > MAX_NAMED ? "; the first are:" : ":"));
