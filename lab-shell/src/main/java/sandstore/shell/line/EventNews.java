@@ -2,7 +2,7 @@ package sandstore.shell.line;
 
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
-import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.eventtext.EventImportance;
@@ -99,9 +99,10 @@ final class EventNews implements AutoCloseable {
    * task.
    */
   private boolean distractsFromLesson(Event event) {
-    String position = EventImportance.of(event) == EventImportance.NOTE ? lab.position() : "";
-    return position.endsWith(Card.PREPARING)
-        || (!position.isEmpty()
+    CardPosition where =
+        EventImportance.of(event) == EventImportance.NOTE ? lab.where() : CardPosition.NONE;
+    return where.status() == CardPosition.Status.PREPARING
+        || (!where.equals(CardPosition.NONE)
             && switch (event.getKindCase()) {
               case PEER_SUSPECTED,
                   PEER_DEAD,

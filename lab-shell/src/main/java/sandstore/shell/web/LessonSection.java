@@ -67,7 +67,7 @@ final class LessonSection {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("card", new CardFields(card, pollOf(card, polls), quiz, moment).toMap());
     fields.put("polls", polls.stream().map(LessonSection::fields).toList());
-    fields.put("position", card.position().replace(" ?", "")); // the sign of an open question
+    fields.put("position", card.where().withoutQuestion().toString());
     fields.put("asks", card.asks());
     fields.put("suggestion", card.suggestion());
     fields.put("focus", card.picture().focus().map(CardPicture.Part::word).orElse("none"));

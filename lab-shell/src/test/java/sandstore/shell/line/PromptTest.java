@@ -19,6 +19,7 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -181,13 +182,13 @@ class PromptTest {
     private volatile String line = "";
 
     @Override
-    public String position() {
-      return "with you";
+    public CardPosition where() {
+      return new CardPosition("with you", "");
     }
 
     @Override
     public Card card() {
-      return Card.builder(Card.Kind.TEXT, position()).suggestion(line).build();
+      return Card.builder(Card.Kind.TEXT).where(where()).suggestion(line).build();
     }
 
     @Override

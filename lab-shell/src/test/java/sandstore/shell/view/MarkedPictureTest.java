@@ -19,6 +19,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.card.CardSketch;
 import sandstore.lessons.card.CardLines;
 import sandstore.proto.HeldFate;
@@ -38,7 +39,8 @@ final class MarkedPictureTest {
   private record Setting(Scene scene, String parts, String marks) {
     Card card() {
       Splitter commas = Splitter.on(", ").omitEmptyStrings();
-      return Card.builder(Card.Kind.TEXT, "test 1/1")
+      return Card.builder(Card.Kind.TEXT)
+          .where(CardPosition.parse("test 1/1"))
           .picture(
               new CardPicture(
                   "",
@@ -164,7 +166,8 @@ final class MarkedPictureTest {
     Card text = new Setting(scene, "messages", "message node1 node2").card();
     for (Card.TickState state : List.of(Card.TickState.OPEN, Card.TickState.TICKED)) {
       Card task =
-          Card.builder(Card.Kind.TASK, "test 1/1")
+          Card.builder(Card.Kind.TASK)
+              .where(CardPosition.parse("test 1/1"))
               .picture(text.picture())
               .checklist(List.of(new Card.Tick(state, "node2 has the entry")))
               .build();
@@ -207,7 +210,11 @@ final class MarkedPictureTest {
                 List.of("node1", "node2"), List.of("node3", "node4", "node5", "node6", "node7"));
     Card statement = new Setting(scene, "nodes, chunks", "file /big").card();
     assertThat(text(draw(scene, statement, 140, 27))).contains("quorum", "needed", "majority");
-    Card question = statement.toBuilder().kind(Card.Kind.QUESTION).position("test 1/1 ?").build();
+    Card question =
+        statement.toBuilder()
+            .kind(Card.Kind.QUESTION)
+            .where(CardPosition.parse("test 1/1 ?"))
+            .build();
     assertThat(text(draw(scene, question, 140, 27)))
         .contains("node1 leads", "║")
         .doesNotContain("quorum", "needed", "majority", "unreadable");

@@ -3,6 +3,7 @@ package sandstore.shell.view;
 import java.util.List;
 import java.util.stream.IntStream;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.proto.HeldFate;
 
 /** What the golden frames show. */
@@ -84,7 +85,8 @@ public final class Stories {
 
   /** A lesson in the middle of a task. */
   public static Card task() {
-    return Card.builder(Card.Kind.TASK, "elections 2/4")
+    return Card.builder(Card.Kind.TASK)
+        .where(CardPosition.parse("elections 2/4"))
         .title("Two nodes fall silent")
         .place(7, 20)
         .back("back")

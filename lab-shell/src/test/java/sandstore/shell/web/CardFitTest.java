@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.ClassPoll;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.card.CardSplitter;
 import sandstore.lessons.card.VerdictCards;
@@ -81,7 +82,7 @@ return JSON.parse(cards).flatMap(card => {
     Card.Builder shown =
         card.toBuilder()
             .presented(true)
-            .position("lesson 1/4 ?")
+            .where(CardPosition.parse("lesson 1/4 ?"))
             .place(12, 34)
             .actions(List.of("hint", "undo", "retry", "solution", "skip"));
     ClassPoll prediction = new ClassPoll("What happens?", Map.of("a", "This.", "b", "That."));

@@ -90,7 +90,7 @@ public final class CardSplitter {
 
   /** All parts on one card, whatever its length. */
   static Card whole(List<ScreenPart> parts, Card.Practice practice) {
-    Card.Builder card = Card.builder(Card.Kind.TEXT, "").text(text(parts));
+    Card.Builder card = Card.builder(Card.Kind.TEXT).text(text(parts));
     ScreenPart last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
     if (last instanceof ScreenPart.Question question) {
       return card.kind(Card.Kind.QUESTION)
@@ -146,7 +146,7 @@ public final class CardSplitter {
 
   private static List<Card> prose(List<String> pieces) {
     return pieces.stream()
-        .map(piece -> Card.builder(Card.Kind.TEXT, "").text(piece).build())
+        .map(piece -> Card.builder(Card.Kind.TEXT).text(piece).build())
         .collect(Collectors.toCollection(ArrayList::new));
   }
 }

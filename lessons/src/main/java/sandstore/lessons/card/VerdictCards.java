@@ -106,7 +106,7 @@ public final class VerdictCards {
   }
 
   private static Card card(ScreenPart.Question question, Card.Judgement verdict) {
-    return Card.builder(Card.Kind.VERDICT, "")
+    return Card.builder(Card.Kind.VERDICT)
         .title(question.when().isPresent() ? "Your prediction" : "Your answer")
         .verdict(verdict)
         .text(question.because())

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.syntax.UsageException;
 
 /** Asks one invented question after the other, until the learner ends it. */
@@ -45,8 +46,8 @@ final class Drill extends Quiz {
   }
 
   @Override
-  String name() {
-    return "drill " + number.get();
+  CardPosition position() {
+    return new CardPosition("drill", String.valueOf(number.get()));
   }
 
   @Override

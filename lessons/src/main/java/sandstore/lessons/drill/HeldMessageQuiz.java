@@ -8,6 +8,7 @@ import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.Rights;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
@@ -95,8 +96,8 @@ final class HeldMessageQuiz extends Quiz {
   }
 
   @Override
-  String name() {
-    return "as " + held.to();
+  CardPosition position() {
+    return new CardPosition("as " + held.to(), "");
   }
 
   /** A command that can change the situation dismisses the question. */

@@ -14,6 +14,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
@@ -71,7 +72,7 @@ public abstract class Quiz implements CardSequence {
   abstract void proceed(CommandContext context);
 
   /** The position, without the sign of an open question. */
-  abstract String name();
+  abstract CardPosition position();
 
   /** What the user can type instead of an answer, as Markdown. */
   abstract String wayOut();
@@ -177,7 +178,7 @@ public abstract class Quiz implements CardSequence {
             ? Card.Ruling.UNGRADED
             : right ? Card.Ruling.RIGHT : Card.Ruling.WRONG;
     Card graded =
-        card(Card.Kind.VERDICT, name(), asked)
+        card(Card.Kind.VERDICT, position(), asked)
             .verdict(
                 new Card.Judgement(
                     ruling,
@@ -276,8 +277,8 @@ public abstract class Quiz implements CardSequence {
   }
 
   @Override
-  public String position() {
-    return name() + (showsVerdict() ? "" : " ?");
+  public CardPosition where() {
+    return showsVerdict() ? position() : position().asking();
   }
 
   @Override
@@ -287,7 +288,7 @@ public abstract class Quiz implements CardSequence {
       return graded;
     }
     NodeQuestion question = asked;
-    return card(Card.Kind.QUESTION, name() + " ?", question)
+    return card(Card.Kind.QUESTION, position().asking(), question)
         .text(question.brief())
         .choices(
             question.byLetter().entrySet().stream()
@@ -296,8 +297,9 @@ public abstract class Quiz implements CardSequence {
         .build();
   }
 
-  private Card.Builder card(Card.Kind kind, String position, NodeQuestion question) {
-    return Card.builder(kind, position)
+  private Card.Builder card(Card.Kind kind, CardPosition position, NodeQuestion question) {
+    return Card.builder(kind)
+        .where(position)
         .title("Play a node")
         .presented(audience.isPresent())
         .actions(List.of("drill quit"))

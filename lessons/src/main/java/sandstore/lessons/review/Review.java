@@ -12,6 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
@@ -145,13 +146,9 @@ public final class Review implements CardSequence {
   }
 
   private Card.Builder builder(Card.Kind kind) {
-    return Card.builder(
-            kind,
-            "review "
-                + (index + 1)
-                + "/"
-                + missed.size()
-                + (kind == Card.Kind.QUESTION ? " ?" : ""))
+    CardPosition where = new CardPosition("review", (index + 1) + "/" + missed.size());
+    return Card.builder(kind)
+        .where(kind == Card.Kind.QUESTION ? where.asking() : where)
         .title("Review: " + missed.get(index).lesson().title())
         .place(index + 1, missed.size())
         .actions(List.of("review quit"));
@@ -174,8 +171,8 @@ public final class Review implements CardSequence {
   }
 
   @Override
-  public String position() {
-    return card.position();
+  public CardPosition where() {
+    return card.where();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
@@ -73,7 +74,12 @@ public interface LabSession extends AutoCloseable {
 
   /** The position in the active lesson, for the prompt; empty without a lesson. */
   default String position() {
-    return card().position();
+    return where().toString();
+  }
+
+  /** The same as a value. */
+  default CardPosition where() {
+    return card().where();
   }
 
   /** The card of the lesson, puzzle or quiz in front; {@link Card#NONE} if there is none. */

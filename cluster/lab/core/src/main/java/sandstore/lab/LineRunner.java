@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -156,7 +157,7 @@ final class LineRunner {
       }
       CommandResult unknown = unknownCommand(statement);
       return Prepared.ended(
-          lab.position().endsWith("?")
+          lab.where().status() == CardPosition.Status.ASKING
               ? new CommandResult(
                   unknown.status(),
                   unknown.message(),

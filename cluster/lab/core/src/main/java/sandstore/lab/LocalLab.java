@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -144,8 +145,8 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public String position() {
-    return extension.front().map(SessionExtension::position).orElse("");
+  public CardPosition where() {
+    return extension.front().map(SessionExtension::where).orElse(CardPosition.NONE);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 
@@ -13,8 +14,8 @@ import sandstore.lab.syntax.UsageException;
  * commands, and can refuse commands. A lab has at most one.
  */
 public interface SessionExtension extends AutoCloseable {
-  /** The position, for the prompt: {@code elections 2/4}. */
-  String position();
+  /** The place of its card. It is cheaper than the whole {@link #card}. */
+  CardPosition where();
 
   /** Rewrites a line whose first word is not a command; empty if it has no meaning here. */
   Optional<String> rewrite(String typed);

@@ -1,33 +1,57 @@
 package sandstore.shell.view.draw;
 
+import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The colours of each {@link Ink}. The user chooses a theme with {@code $SANDSTORE_LAB_THEME}, or
  * with {@code T} in a view.
  */
 public enum Theme {
-  DARK(
-      "- -;244 -;- -b;80 -;114 -;221 -;210 -b;87 -b;240 -;81 -b;252 236;231 236b;222 236b;210 236b;16 252;16 226b"),
-  LIGHT(
-      "- -;242 -;- -b;25 -;28 -;130 -;124 -b;19 -b;250 -;25 -b;236 254;16 254b;130 254b;124 254b;231 238;16 226b"),
+  DARK,
+  LIGHT,
   /** The colours of Okabe and Ito, which differ for every common kind of colour vision. */
-  COLOUR_BLIND(
-      "- -;244 -;- -b;117 -;75 -;214 -;208 -b;227 -b;240 -;117 -b;252 236;231 236b;214 236b;208 236b;16 252;16 226b"),
+  COLOUR_BLIND,
   /** Medium tones, for a terminal whose background is not known. */
-  NEUTRAL(
-      "- -;244 -;- -b;32 -;64 -;166 -;196 -b;33 -b;244 -;32 -b;252 236;231 236b;222 236b;210 236b;- -r;16 226b"),
+  NEUTRAL,
   /**
    * For terminals with 8 or 16 colours. Yellow and cyan are hard to read on white, and blue on
    * black.
    */
-  BASIC("- -;- -d;- -b;- -b;2 -;5 -;1 -b;- -b;- -d;- -b;- -r;- -rb;- -rb;7 1b;- -r;0 3"),
-  MONO("- -;- -d;- -b;- -;- -;- -b;- -b;- -b;- -d;- -b;- -r;- -rb;- -rb;- -rb;- -r;- -rb");
+  BASIC,
+  MONO;
+
+  /**
+   * The look of each ink but those of the terms. A cell has a colour from 0 to 255, perhaps a slash
+   * and the background, and its styles. A dash keeps the terminal's own colours.
+   */
+  private static final String TABLE =
+      """
+      ink        DARK         LIGHT        COLOUR_BLIND NEUTRAL      BASIC        MONO
+      PLAIN      -            -            -            -            -            -
+      DIM        244          242          244          244          dim          dim
+      STRONG     bold         bold         bold         bold         bold         bold
+      ACCENT     80           25           117          32           bold         -
+      GOOD       114          28           75           64           2            -
+      WARN       221          130          214          166          5            bold
+      BAD        210+bold     124+bold     208+bold     196+bold     1+bold       bold
+      LEADER     87+bold      19+bold      227+bold     33+bold      bold         bold
+      FRAME      240          250          240          244          dim          dim
+      TITLE      81+bold      25+bold      117+bold     32+bold      bold         bold
+      BAR        252/236      236/254      252/236      252/236      reverse      reverse
+      BAR_STRONG 231/236+bold 16/254+bold  231/236+bold 231/236+bold reverse+bold reverse+bold
+      BAR_WARN   222/236+bold 130/254+bold 214/236+bold 222/236+bold reverse+bold reverse+bold
+      BAR_BAD    210/236+bold 124/254+bold 208/236+bold 210/236+bold 7/1+bold     reverse+bold
+      CURSOR     16/252       231/238      16/252       reverse      reverse      reverse
+      MARK       16/226+bold  16/226+bold  16/226+bold  16/226+bold  0/3          reverse+bold
+      """;
 
   /** No term is red, because its entries would look like errors. */
   private static final Map<Theme, int[]> TERMS =
@@ -63,17 +87,7 @@ public enum Theme {
     }
   }
 
-  /**
-   * A look for each ink before those of the terms, with semicolons between them: foreground,
-   * background ({@code -} = the terminal's), and b for bold, d for dim, r for reverse.
-   */
-  private final String base;
-
   private final Map<Ink, Look> looks = new EnumMap<>(Ink.class);
-
-  Theme(String base) {
-    this.base = base;
-  }
 
   public Look look(Ink ink) {
     synchronized (looks) {
@@ -83,7 +97,7 @@ public enum Theme {
 
   private Look make(Ink ink) {
     if (ink.compareTo(Ink.TERM_A) < 0) {
-      return parse(base.split(";", -1)[ink.ordinal()]);
+      return parse(row(ink.name()).get(row("ink").indexOf(name())));
     }
     int[] terms = TERMS.getOrDefault(this, new int[0]);
     if (terms.length == 0) {
@@ -96,17 +110,25 @@ public enum Theme {
         : new Look(colour, -1, false, false, false);
   }
 
-  private static Look parse(String words) {
-    int space = words.indexOf(' ');
-    String back = words.substring(space + 1);
-    int foreground = number(words.substring(0, space));
-    int background = number(back.replaceAll("[bdr]", ""));
-    return new Look(
-        foreground, background, back.contains("b"), back.contains("d"), back.contains("r"));
+  private static List<String> row(String name) {
+    return TABLE
+        .lines()
+        .map(line -> List.of(line.split(" +")))
+        .filter(cells -> cells.get(0).equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
-  private static int number(String word) {
-    return word.equals("-") ? -1 : Integer.parseInt(word);
+  private static Look parse(String cell) {
+    List<String> words = List.of(cell.split("[+/]"));
+    List<Integer> colours =
+        words.stream().flatMap(word -> Stream.ofNullable(Ints.tryParse(word))).toList();
+    return new Look(
+        colours.isEmpty() ? -1 : colours.get(0),
+        colours.size() < 2 ? -1 : colours.get(1),
+        words.contains("bold"),
+        words.contains("dim"),
+        words.contains("reverse"));
   }
 
   /** Finds a theme by the name that users type. */

@@ -64,7 +64,7 @@ final class CardBox {
 
   private void drawHeading(Canvas box) {
     String title = " " + Style.sanitize(card.title()) + (waitsForLearner() ? " · your turn " : " ");
-    String name = card.position().replaceFirst(" ([0-9?.]|done|goal|final).*", "");
+    String name = card.where().name();
     String number =
         card.number() > 0 && card.count() > 0 ? card.number() + " of " + card.count() : "";
     int room = box.width() - CardLayout.BORDER_COLUMNS;

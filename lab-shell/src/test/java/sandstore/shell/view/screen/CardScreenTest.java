@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.Stories;
@@ -143,7 +144,9 @@ final class CardScreenTest {
   @Test
   void theTopLineDoesNotJudgeTheClusterDuringAQuestion() {
     assertThat(draw("80x24")).contains("quorum");
-    options = options.showing("", Card.builder(Card.Kind.QUESTION, "sums 1/2 ?").build());
+    options =
+        options.showing(
+            "", Card.builder(Card.Kind.QUESTION).where(CardPosition.parse("sums 1/2 ?")).build());
     assertThat(draw("80x24")).doesNotContain("quorum");
   }
 }

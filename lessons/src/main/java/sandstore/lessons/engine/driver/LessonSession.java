@@ -17,6 +17,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.Rights;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.LinePlayer;
@@ -361,7 +362,7 @@ public final class LessonSession implements CardSequence {
   }
 
   @Override
-  public String position() {
+  public CardPosition where() {
     return CardControls.position(steps, state());
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPosition;
 import sandstore.lessons.card.CardLines;
 import sandstore.lessons.engine.checks.ScreenChecks;
 import sandstore.lessons.engine.checks.TaskHelp;
@@ -35,21 +36,24 @@ public record CardControls(
     GivenHints hints,
     Audience audience,
     boolean printed) {
-  /** {@code elections 2/4}, with a mark if a question is open or the cluster is being prepared. */
-  public static String position(LessonSteps steps, LessonState state) {
+  /** The lesson's screen, and whether a question is open or the cluster is being prepared. */
+  public static CardPosition position(LessonSteps steps, LessonState state) {
     Lesson lesson = steps.lesson();
     LessonStep step = steps.get(state.place());
-    String mark =
+    CardPosition.Status status =
         switch (state.phase()) {
-          case ASKING -> " ?";
-          case RESTORING, REPLAYING -> Card.PREPARING;
-          case PLAYING -> step.line().filter(TypedLine::quiet).isPresent() ? Card.PREPARING : "";
-          default -> "";
+          case ASKING -> CardPosition.Status.ASKING;
+          case RESTORING, REPLAYING -> CardPosition.Status.PREPARING;
+          case PLAYING ->
+              step.line().filter(TypedLine::quiet).isPresent()
+                  ? CardPosition.Status.PREPARING
+                  : CardPosition.Status.SHOWN;
+          default -> CardPosition.Status.SHOWN;
         };
-    return lesson.id()
-        + " "
-        + (state.phase() == Phase.FINISHED ? "done" : lesson.number(step.screen()))
-        + mark;
+    return new CardPosition(
+        lesson.id(),
+        state.phase() == Phase.FINISHED ? "done" : lesson.number(step.screen()),
+        status);
   }
 
   static List<Card.Tick> checklist(
@@ -71,11 +75,12 @@ public record CardControls(
    * @param busy whether a command is moving the lesson
    */
   public Card addTo(Card read, boolean busy) {
-    String where = position(steps, state);
-    Card.Builder card = read.toBuilder().position(where).presented(audience.isPresent());
+    CardPosition where = position(steps, state);
+    Card.Builder card = read.toBuilder().where(where).presented(audience.isPresent());
     if (state.phase() == Phase.STOPPED) {
       String reset = steps.lesson().kind() + " reset";
-      return Card.builder(Card.Kind.TEXT, where)
+      return Card.builder(Card.Kind.TEXT)
+          .where(where)
           .title(read.title())
           .text("The lab stopped the idle cluster. `" + reset + "` starts this screen again.")
           .suggestion(reset)

@@ -54,7 +54,7 @@ public record CardPrinter(IntSupplier columns) {
 
   /** Lines of a checklist that belong to no card. */
   List<String> ticks(List<Card.Tick> checklist) {
-    Card card = Card.builder(Card.Kind.TEXT, "").checklist(checklist).build();
+    Card card = Card.builder(Card.Kind.TEXT).checklist(checklist).build();
     return rows(card, 2).stream().map(row -> "  " + row).toList();
   }
 

@@ -73,7 +73,7 @@ public final class LessonCards {
   }
 
   private Card waiting() {
-    return Card.builder(Card.Kind.TEXT, "").title(lesson.title()).text(CardDraft.WAITING).build();
+    return Card.builder(Card.Kind.TEXT).title(lesson.title()).text(CardDraft.WAITING).build();
   }
 
   /** A learner who returns to a lesson can read its earlier cards, too. */

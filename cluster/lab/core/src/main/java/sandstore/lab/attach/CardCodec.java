@@ -8,6 +8,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.card.CardPiece;
+import sandstore.lab.card.CardPosition;
 import sandstore.proto.SheetCard;
 import sandstore.proto.SheetPicture;
 import sandstore.proto.SheetPiece;
@@ -70,7 +71,8 @@ final class CardCodec {
   static Card card(SheetPicture sheet) {
     SheetCard sent = sheet.hasCard() ? sheet.getCard() : ofOlderLab(sheet);
     Card.Builder card =
-        Card.builder(named(sent.getKind(), Card.Kind.TEXT), sheet.getWhere())
+        Card.builder(named(sent.getKind(), Card.Kind.TEXT))
+            .where(CardPosition.parse(sheet.getWhere()))
             .title(sheet.getTitle())
             .place(sent.getNumber(), sent.getCount())
             .text(sent.getText())

@@ -10,7 +10,7 @@ import sandstore.lab.reply.ScreenResult;
  * One step of a lesson, a puzzle or a quiz. An interface draws, from top to bottom: the verdict,
  * the text, the choices, the checklist and the notice.
  *
- * @param position for the prompt, such as {@code elections 2/4 ?}; empty if there is no card
+ * @param where the place in the lesson or quiz
  * @param title plain text
  * @param number of this card, from 1; 0 if it has none
  * @param count the number of cards in the lesson
@@ -26,7 +26,7 @@ import sandstore.lab.reply.ScreenResult;
  */
 public record Card(
     Kind kind,
-    String position,
+    CardPosition where,
     String title,
     int number,
     int count,
@@ -49,14 +49,11 @@ public record Card(
   /** The columns that a card has in a terminal of 80x24. */
   public static final int COLUMNS = 76;
 
-  /** The end of a position while a lesson prepares its cluster. */
-  public static final String PREPARING = " ..";
-
   /** The field that is true in a result whose text a card shows, too. */
   public static final String ON_CARD = "onCard";
 
   /** No lesson, puzzle or quiz is active. */
-  public static final Card NONE = builder(Kind.TEXT, "").build();
+  public static final Card NONE = builder(Kind.TEXT).build();
 
   /** What the reader does with a card. */
   public enum Kind {
@@ -134,13 +131,18 @@ public record Card(
     return ScreenResult.of(reply) instanceof ScreenResult.LessonProse prose && prose.onCard();
   }
 
+  /** For the prompt, such as {@code elections 2/4 ?}; empty if there is no card. */
+  public String position() {
+    return where.toString();
+  }
+
   public boolean isEmpty() {
-    return position.isEmpty();
+    return where.name().isEmpty();
   }
 
   /** Whether this card waits for an answer. */
   public boolean asks() {
-    return kind == Kind.QUESTION && !earlier && position.endsWith(" ?");
+    return kind == Kind.QUESTION && !earlier && where.status() == CardPosition.Status.ASKING;
   }
 
   /** This card after the reader has selected a node. That completes {@link Practice#SELECT}. */
@@ -154,13 +156,13 @@ public record Card(
   }
 
   /** Begins a card whose other components are empty. */
-  public static Builder builder(Kind kind, String position) {
-    return new Builder(kind, position);
+  public static Builder builder(Kind kind) {
+    return new Builder(kind);
   }
 
   /** Begins a changed copy. */
   public Builder toBuilder() {
-    Builder copy = builder(kind, position).place(number, count);
+    Builder copy = builder(kind).where(where).place(number, count);
     verdict.ifPresent(copy::verdict);
     return copy.title(title)
         .text(text)
@@ -180,7 +182,7 @@ public record Card(
   /** Each method sets the component of its name. */
   public static final class Builder {
     private Kind kind;
-    private String position;
+    private CardPosition where = CardPosition.NONE;
     private String title = "";
     private int number;
     private int count;
@@ -198,9 +200,8 @@ public record Card(
     private List<String> actions = List.of();
     private boolean presented;
 
-    private Builder(Kind kind, String position) {
+    private Builder(Kind kind) {
       this.kind = kind;
-      this.position = position;
     }
 
     public Builder kind(Kind value) {
@@ -208,8 +209,8 @@ public record Card(
       return this;
     }
 
-    public Builder position(String value) {
-      position = value;
+    public Builder where(CardPosition value) {
+      where = value;
       return this;
     }
 
@@ -292,7 +293,7 @@ public record Card(
     public Card build() {
       return new Card(
           kind,
-          position,
+          where,
           title,
           number,
           count,

@@ -10,11 +10,13 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
+import sandstore.lab.card.CardPosition;
 import sandstore.lab.card.CardSketch;
 
 final class CardCodecTest {
   private static final Card TASK =
-      Card.builder(Card.Kind.TASK, "a 1/2")
+      Card.builder(Card.Kind.TASK)
+          .where(CardPosition.parse("a 1/2"))
           .title("One")
           .text("Do it.")
           .checklist(List.of(new Card.Tick(Card.TickState.OPEN, "done")))
