@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.exercise;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +13,7 @@ import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
-import sandstore.lab.LocalLab;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.TrialFolder;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -33,27 +30,20 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
   Optional<String> judge(String source) throws IOException, InterruptedException {
     LabSettings like = context.lab().settings();
     RuleCompiler compiler = RuleCompiler.beside(like.java());
-    Path folder =
-        Files.createTempDirectory(Files.createDirectories(LabHome.trials(like.home())), "exercise")
-            .toAbsolutePath();
-    try {
-      if (folder.toString().contains(File.pathSeparator)) {
+    try (TrialFolder folder = TrialFolder.create(like, "exercise")) {
+      if (folder.path().toString().contains(File.pathSeparator)) {
         throw new UsageException(
             "Java loads no class from a path with a colon; nothing was run",
             "use another home: lab --home DIR");
       }
-      Path classes = Files.createDirectory(folder.resolve("classes"));
+      Path classes = Files.createDirectory(folder.path().resolve("classes"));
       List<String> errors = compiler.compile(exercise, source, classes);
       if (!errors.isEmpty()) {
         context.result("compile", Map.of("errors", errors), errors);
         return Optional.of(exercise.fileName() + " does not compile; no cluster was started");
       }
       for (Exercise.Scenario scenario : exercise.scenarios()) {
-        Path home = Files.createTempDirectory(folder, "home");
-        try (Lab lab =
-            new LocalLab(
-                like.withFolders(home, folder)
-                    .withNodeFlags(withRule(like.nodeFlags(), classes)))) {
+        try (Lab lab = folder.startLab(withRule(like.nodeFlags(), classes))) {
           Optional<String> problem = play(lab, scenario);
           if (problem.isPresent()) {
             return problem;
@@ -61,8 +51,6 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
         }
       }
       return Optional.empty();
-    } finally {
-      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +12,11 @@ import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
-import sandstore.lab.LabSettings;
-import sandstore.lab.LocalLab;
+import sandstore.lab.TrialFolder;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
-import sandstore.lab.process.LabHome;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.ProgramException;
@@ -57,11 +53,8 @@ final class ProcessReplay implements RaftProgram {
   /** Returns the failure that the nodes' own states show; empty if they show none. */
   static Optional<FailedRun> play(CommandContext context, RunScript script, OwnRaftSettings program)
       throws IOException, InterruptedException {
-    LabSettings like = context.lab().settings();
-    Path home =
-        Files.createTempDirectory(Files.createDirectories(LabHome.trials(like.home())), "raft")
-            .toAbsolutePath();
-    try (Lab lab = new LocalLab(like.withFolders(home, home))) {
+    try (TrialFolder folder = TrialFolder.create(context.lab().settings(), "raft");
+        Lab lab = folder.startLab()) {
       context.progress("replay", 0, 0, "steps", "starting " + script.nodes() + " nodes");
       Cluster cluster =
           lab.lifecycle()
@@ -76,9 +69,7 @@ final class ProcessReplay implements RaftProgram {
           cluster.view().running().stream()
               .map(node -> node.id() + " is process " + node.pid())
               .collect(Collectors.joining(", ")));
-      return script.play(new ProcessReplay(context, cluster, home));
-    } finally {
-      MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
+      return script.play(new ProcessReplay(context, cluster, lab.home()));
     }
   }
 

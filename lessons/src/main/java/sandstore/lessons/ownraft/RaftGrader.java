@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.TrialFolder;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.ProgramSubmissions;
@@ -68,13 +65,15 @@ record RaftGrader(CommandContext context, RaftOptions options) {
    */
   private ProgramSubmissions.Grade judge(SubmittedProgram submitted)
       throws IOException, InterruptedException {
-    Path folder =
-        Files.createTempDirectory(
-            Files.createDirectories(LabHome.trials(context.lab().home())), "grade");
+    try (TrialFolder folder = TrialFolder.create(context.lab().settings(), "grade")) {
+      return judge(submitted, folder.path());
+    }
+  }
+
+  private ProgramSubmissions.Grade judge(SubmittedProgram submitted, Path folder) throws IOException, InterruptedException {
     try {
       submitted.writeTo(folder);
     } catch (IOException e) {
-      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
       return new ProgramSubmissions.Grade(List.of(), List.of("not graded: " + ErrorText.of(e)));
     }
     List<String> passed = new ArrayList<>();
@@ -109,8 +108,6 @@ record RaftGrader(CommandContext context, RaftOptions options) {
       return new ProgramSubmissions.Grade(passed, List.copyOf(warnings.values()));
     } catch (ProgramException e) {
       return new ProgramSubmissions.Grade(passed, List.of(e.getMessage() + lastOf(e.details())));
-    } finally {
-      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

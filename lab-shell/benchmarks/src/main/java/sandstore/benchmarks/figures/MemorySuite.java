@@ -14,8 +14,6 @@ import java.util.function.Consumer;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
-import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.figures.RandomBytes;
@@ -54,9 +52,8 @@ public final class MemorySuite implements BenchmarkSuite {
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     List<MeasuredFigure> figures =
         bed.onRaftCluster(NODES, (lab, cluster) -> putAndGet(cluster, bed.progress()));
-    try (Lab lab = new LocalLab(bed.settings())) {
-      lab.lifecycle().reset(); // frees 12 GiB
-    }
+    bed.deleteCluster(); // frees 12 GiB
+
     return figures;
   }
 

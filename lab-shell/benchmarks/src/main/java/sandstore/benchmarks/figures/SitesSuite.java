@@ -11,7 +11,6 @@ import java.util.Optional;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.figures.RandomBytes;
 import sandstore.wire.NodeId;
@@ -45,8 +44,7 @@ public final class SitesSuite implements BenchmarkSuite {
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     List<MeasuredFigure> figures = new ArrayList<>();
-    try (Lab lab = new LocalLab(bed.settings())) {
-      lab.lifecycle().reset();
+    try (Lab lab = bed.emptyLab()) {
       lab.runOrThrow("up raft --nodes 5");
       double local = new MeasuredFigure("", failovers(bed, lab, "node1"), "s", Double.NaN).median();
       lab.runOrThrow("down; reset; up raft --sites 2+2+1; mkdir /async; policy /async --async");

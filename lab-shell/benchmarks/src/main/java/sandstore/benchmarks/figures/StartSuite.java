@@ -13,7 +13,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.wire.settings.TopologyKind;
@@ -115,8 +114,7 @@ public final class StartSuite implements BenchmarkSuite {
   }
 
   private static TimedStart up(TestBed bed, int nodes) throws IOException, InterruptedException {
-    try (Lab lab = new LocalLab(bed.settings())) {
-      lab.lifecycle().reset();
+    try (Lab lab = bed.emptyLab()) {
       BlockingQueue<Double> firstApplied = new ArrayBlockingQueue<>(1);
       long started = System.nanoTime();
       return TestBed.withListener(

@@ -16,6 +16,7 @@ import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.Subscription;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -42,10 +43,21 @@ public record TestBed(
     T run() throws IOException, InterruptedException;
   }
 
+  /** Starts a lab, and deletes the cluster that its home still has. */
+  public Lab emptyLab() throws IOException, InterruptedException {
+    Lab lab = new LocalLab(settings);
+    try {
+      lab.lifecycle().reset();
+      return lab;
+    } catch (IOException | RuntimeException e) {
+      lab.close();
+      throw e;
+    }
+  }
+
   /** Runs the body on a new Raft cluster, and stops the cluster afterwards. */
   public <T> T onRaftCluster(int nodes, Body<T> body) throws IOException, InterruptedException {
-    try (Lab lab = new LocalLab(settings)) {
-      lab.lifecycle().reset();
+    try (Lab lab = emptyLab()) {
       return body.on(
           lab,
           lab.lifecycle()
@@ -55,8 +67,7 @@ public record TestBed(
 
   /** Like {@link #onRaftCluster}, with the JIT compilers of {@code up --lasting}. */
   public <T> T onLastingCluster(int nodes, Body<T> body) throws IOException, InterruptedException {
-    try (Lab lab = new LocalLab(settings)) {
-      lab.lifecycle().reset();
+    try (Lab lab = emptyLab()) {
       return body.on(
           lab,
           lab.lifecycle()
@@ -72,21 +83,15 @@ public record TestBed(
 
   /** Deletes the data of the last cluster, which can take gigabytes. */
   public void deleteCluster() throws IOException, InterruptedException {
-    try (Lab lab = new LocalLab(settings)) {
-      lab.lifecycle().reset();
-    }
+    emptyLab().close();
   }
 
   /** Runs the body, and passes each event to the listener until the body returns. */
   public static <T> T withListener(
       Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)
       throws IOException, InterruptedException {
-    try (AutoCloseable subscription = lab.listen(listener)) {
+    try (Subscription subscription = lab.listen(listener)) {
       return body.run();
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      throw e;
-    } catch (Exception e) {
-      throw new IOException(e);
     }
   }
 

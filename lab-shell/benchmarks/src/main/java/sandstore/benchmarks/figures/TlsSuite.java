@@ -16,7 +16,6 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.figures.RandomBytes;
 
 /** Stores and fetches 256 MiB on three nodes with and without TLS, in turns. */
@@ -48,7 +47,7 @@ public final class TlsSuite implements BenchmarkSuite {
     List<Double> get = new ArrayList<>();
     Path folder = Files.createTempDirectory("sandstore-tls");
     String keys = "'" + folder.resolve("keys") + "'";
-    try (Lab lab = new LocalLab(bed.settings())) {
+    try (Lab lab = bed.emptyLab()) {
       lab.runOrThrow("certs " + keys);
       for (int i = 0; i < bed.times(); i++) {
         bed.progress().accept("with and without TLS, " + (i + 1) + " of " + bed.times());

@@ -13,7 +13,6 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
 
 /** Measures how long a learner waits: for the next screen, a tick, a new cluster. */
@@ -65,8 +64,7 @@ public final class LessonSuite implements BenchmarkSuite {
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     Path file = bed.settings().home().resolve("measured.md");
-    try (Lab lab = new LocalLab(bed.settings())) {
-      lab.lifecycle().reset();
+    try (Lab lab = bed.emptyLab()) {
       Files.writeString(file, text());
       return measure(bed, lab, file);
     } finally {

@@ -9,7 +9,6 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.serve.RunningServer;
 import sandstore.lab.view.NodeView;
@@ -46,8 +45,7 @@ public final class ScaleSuite implements BenchmarkSuite {
     for (long count = Math.min(FEWEST_FILES, bed.files()); count <= bed.files(); count *= 10) {
       int files = (int) count;
       // A reference to the first cluster would keep its events in memory after the restart.
-      try (Lab lab = new LocalLab(bed.settings())) {
-        lab.lifecycle().reset();
+      try (Lab lab = bed.emptyLab()) {
         figures.addAll(new Trial(bed, lab, files, new ArrayList<>()).run());
       }
     }

@@ -1,7 +1,5 @@
 package sandstore.lessons.engine.trial;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +15,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
-import sandstore.lab.LocalLab;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.TrialFolder;
 import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.script.Lesson;
 
 /**
  * Tests a lesson without a learner. The solutions run one after the other on one cluster, and each
- * wrong path runs on a cluster of its own. Each cluster has its own home below the lab's home. That
- * home is removed with the cluster; after a crash, the next lab removes it.
+ * wrong path runs on a cluster of its own. Each cluster has its own {@link TrialFolder}.
  */
 public final class LessonTrial {
   /**
@@ -228,16 +224,12 @@ public final class LessonTrial {
 
   /** Plays the steps in a lab of their own; returns the problem, or an empty text. */
   private String play(Steps steps, Runnable onIdle) throws InterruptedException, IOException {
-    Path trials = Files.createDirectories(LabHome.trials(like.home()));
-    Path home = Files.createTempDirectory(trials, "lesson");
-    var settings = like.withFolders(home.resolve("home"), home);
-    try (Lab lab = new LocalLab(settings)) {
+    try (TrialFolder folder = TrialFolder.create(like, "lesson");
+        Lab lab = folder.startLab()) {
       steps.play(lab, onIdle);
       return "";
     } catch (OffScriptException e) {
       return String.valueOf(e.getMessage());
-    } finally {
-      MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }
