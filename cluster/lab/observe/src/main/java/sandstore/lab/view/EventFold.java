@@ -26,12 +26,13 @@ public final class EventFold {
     } else if (view.node(source).isNew(event)) {
       NodeDraft node = view.node(source);
       boolean exited = node.process == NodeView.Process.EXITED;
-      boolean knewVoters = !node.voters.isEmpty();
+      boolean knewVoters = node.state().getVotersCount() > 0;
       node.observe(event);
       foldNode(view, node, event);
       if (!knewVoters
-          && !node.voters.isEmpty()) { // a node can start an election before its first report
-        view.elections.setMissingVoters(node.id, node.term, node.voters);
+          && node.state().getVotersCount()
+              > 0) { // a node can start an election before its first report
+        view.elections.setMissingVoters(node.id, node.term(), node.voters());
       }
       if (exited && node.process == NodeView.Process.EXITED) {
         node.clearVolatileState(); // a late event of a dead process, read from its disk
@@ -51,14 +52,14 @@ public final class EventFold {
       case ELECTION_TIMER_RESET -> RaftEventCases.electionTimerReset(node, e);
       case CONFIGURATION_CHANGED -> RaftEventCases.configurationChanged(node, e);
       case REPLICATOR_MOVED -> RaftEventCases.replicatorMoved(node, e);
-      case IN_SYNC_CHANGED -> node.sync = e.getInSyncChanged();
+      case IN_SYNC_CHANGED -> node.edit().setSync(e.getInSyncChanged());
 
       case ENTRIES_APPENDED -> LogEventCases.entriesAppended(node, e);
       case ENTRIES_TRUNCATED -> LogEventCases.entriesTruncated(view, node, e);
       case COMMIT_ADVANCED -> node.commit(e.getCommitAdvanced().getTo());
       case APPLIED -> LogEventCases.applied(node, e);
       case LOG_COMPACTED -> LogEventCases.logCompacted(node, e);
-      case SNAPSHOT_SAVED -> node.snapshotIndex = e.getSnapshotSaved().getIndex();
+      case SNAPSHOT_SAVED -> node.edit().setSnapshotIndex(e.getSnapshotSaved().getIndex());
       case SNAPSHOT_INSTALLED -> LogEventCases.snapshotInstalled(node, e);
 
       case CHUNK_STORED -> StoreEventCases.counts(node, e.getChunkStored().getCounts());
@@ -78,7 +79,10 @@ public final class EventFold {
       case ORDERS_OBEYED -> MemberEventCases.faultsApplied(view, node, e);
       case QUARANTINED -> MemberEventCases.quarantined(view, node, e);
       case DISK_SPACE_CHANGED -> StoreEventCases.diskSpace(view, node, e.getDiskSpaceChanged());
-      case DISK_FAILED -> node.fsyncFailed |= e.getDiskFailed().getRefusesChunks();
+      case DISK_FAILED ->
+          node.edit()
+              .setFsyncFailed(
+                  node.state().getFsyncFailed() || e.getDiskFailed().getRefusesChunks());
       case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
       case EVENTS_LOST -> node.clearVolatileState();
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);

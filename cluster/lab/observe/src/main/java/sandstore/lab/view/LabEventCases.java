@@ -48,9 +48,10 @@ final class LabEventCases {
     NodeSpawned spawned = event.getNodeSpawned();
     NodeDraft node = view.node(new NodeId(spawned.getNode()));
     // In a container, the next process often has the same id.
-    boolean another = spawned.getPid() != node.pid || node.process == NodeView.Process.EXITED;
+    boolean another =
+        spawned.getPid() != node.state().getPid() || node.process == NodeView.Process.EXITED;
     boolean older = spawned.getIncarnation() < node.incarnation && node.sequence == 0;
-    node.pid = spawned.getPid();
+    node.edit().setPid(spawned.getPid());
     // The incarnation can also fall: a wiped node counts from 1, and an old folder can be restored.
     if (another || older || spawned.getIncarnation() > node.incarnation) {
       node.restart(spawned.getIncarnation());
@@ -68,7 +69,9 @@ final class LabEventCases {
   private static void nodeExited(ViewDraft view, Event event) {
     NodeExited exited = event.getNodeExited();
     NodeDraft node = view.node(new NodeId(exited.getNode()));
-    if (exited.getPid() != 0 && node.pid != 0 && exited.getPid() != node.pid) {
+    if (exited.getPid() != 0
+        && node.state().getPid() != 0
+        && exited.getPid() != node.state().getPid()) {
       return; // an earlier process of this node
     }
     node.process = NodeView.Process.EXITED;
@@ -101,8 +104,7 @@ final class LabEventCases {
   private static void nodeResumed(ViewDraft view, Event event) {
     NodeDraft node = view.node(new NodeId(event.getNodeResumed().getNode()));
     if (node.process == NodeView.Process.PAUSED) {
-      node.process =
-          node.quarantined.isEmpty() ? NodeView.Process.RUNNING : NodeView.Process.QUARANTINED;
+      node.resume();
     }
     view.forgetCounts();
   }
@@ -115,8 +117,7 @@ final class LabEventCases {
     if (!now.getReachable()) {
       node.process = NodeView.Process.UNREACHABLE;
     } else if (node.process == NodeView.Process.UNREACHABLE) {
-      node.process =
-          node.quarantined.isEmpty() ? NodeView.Process.RUNNING : NodeView.Process.QUARANTINED;
+      node.resume();
     }
     view.forgetCounts();
   }

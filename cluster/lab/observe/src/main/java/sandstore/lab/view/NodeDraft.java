@@ -1,16 +1,15 @@
 package sandstore.lab.view;
 
-import java.util.Collections;
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 import org.pcollections.TreePMap;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
-import sandstore.proto.InSyncChanged;
 import sandstore.proto.NodeState;
+import sandstore.proto.NodeStateOrBuilder;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
@@ -18,133 +17,78 @@ import sandstore.wire.NodeId;
 
 /** A {@link NodeView} while one event is being folded into it. Never leaves the fold. */
 final class NodeDraft {
+  private static final NodeState EMPTY = NodeState.newBuilder().setFirstIndex(1).build();
+
   final NodeId id;
-  String zone = "";
-  NodeView.Process process = NodeView.Process.STARTING;
-  String exitCause = "";
+  NodeView.Process process;
+  String exitCause;
   boolean wiped;
-  long pid;
-  int port;
   long incarnation;
   long sequence;
   long lastNanos;
   boolean known;
-  Role role = Role.ROLE_UNKNOWN;
-  long term;
-  Optional<NodeId> votedFor = Optional.empty();
-  Optional<NodeId> leader = Optional.empty();
-  long firstIndex = 1;
-  long lastIndex;
-  List<TermRun> terms = List.of();
-  long commitIndex;
-  long appliedIndex;
   long hashIndex;
-  long stateHash;
-  long snapshotIndex;
-  List<NodeId> voters = List.of();
-  List<NodeId> learners = List.of();
-  SortedMap<NodeId, NodeView.Replicator> replicators = Collections.emptySortedMap();
-  SortedMap<NodeId, Health> health = new TreeMap<>();
-  long files;
-  long chunks;
-  long chunkBytes;
-  long corruptChunks;
-  long faultVersion;
-  List<String> quarantined = List.of();
-  long electionTimeoutMillis;
-  List<NodeId> slow = List.of();
-  boolean diskFull;
-  boolean fsyncFailed;
-  InSyncChanged sync = InSyncChanged.getDefaultInstance();
-  PMap<Long, Long> acknowledged = TreePMap.empty();
+  PMap<Long, Long> acknowledged;
+  private final NodeState before;
+
+  /** Most events are messages, which leave the state as it is. */
+  private NodeState.@Nullable Builder changed;
 
   NodeDraft(NodeId id) {
-    this.id = id;
+    this(
+        new NodeView(
+            id, NodeView.Process.STARTING, "", false, 0, 0, 0, false, 0, TreePMap.empty(), EMPTY));
   }
 
   NodeDraft(NodeView from) {
     id = from.id();
-    zone = from.zone();
     process = from.process();
     exitCause = from.exitCause();
     wiped = from.wiped();
-    pid = from.pid();
-    port = from.port();
     incarnation = from.incarnation();
     sequence = from.sequence();
     lastNanos = from.lastNanos();
     known = from.known();
-    role = from.role();
-    term = from.term();
-    votedFor = from.votedFor();
-    leader = from.leader();
-    firstIndex = from.firstIndex();
-    lastIndex = from.lastIndex();
-    terms = from.terms();
-    commitIndex = from.commitIndex();
-    appliedIndex = from.appliedIndex();
     hashIndex = from.hashIndex();
-    stateHash = from.stateHash();
-    snapshotIndex = from.snapshotIndex();
-    voters = from.voters();
-    learners = from.learners();
-    replicators = new TreeMap<>(from.replicators());
-    health = new TreeMap<>(from.health());
-    files = from.files();
-    chunks = from.chunks();
-    chunkBytes = from.chunkBytes();
-    corruptChunks = from.corruptChunks();
-    faultVersion = from.faultVersion();
-    quarantined = from.quarantined();
-    electionTimeoutMillis = from.electionTimeoutMillis();
-    slow = from.slow();
-    diskFull = from.diskFull();
-    fsyncFailed = from.fsyncFailed();
-    sync = from.sync();
     acknowledged = from.acknowledged();
+    before = from.state();
   }
 
   NodeView view() {
+    NodeState state = changed == null ? before : changed.build();
     return new NodeView(
         id,
-        zone,
         process,
         exitCause,
         wiped,
-        pid,
-        port,
         incarnation,
         sequence,
         lastNanos,
         known,
-        role,
-        term,
-        votedFor,
-        leader,
-        firstIndex,
-        lastIndex,
-        List.copyOf(terms),
-        commitIndex,
-        appliedIndex,
         hashIndex,
-        stateHash,
-        snapshotIndex,
-        voters,
-        learners,
-        Collections.unmodifiableSortedMap(replicators),
-        Collections.unmodifiableSortedMap(health),
-        files,
-        chunks,
-        chunkBytes,
-        corruptChunks,
-        faultVersion,
-        quarantined,
-        electionTimeoutMillis,
-        slow,
-        diskFull,
-        fsyncFailed,
-        sync,
-        acknowledged);
+        acknowledged,
+        state);
+  }
+
+  /** The state, for reading. */
+  NodeStateOrBuilder state() {
+    return changed == null ? before : changed;
+  }
+
+  /** The state, for a change. */
+  NodeState.Builder edit() {
+    if (changed == null) {
+      changed = before.toBuilder();
+    }
+    return changed;
+  }
+
+  long term() {
+    return state().getTerm();
+  }
+
+  List<NodeId> voters() {
+    return names(state().getVotersList());
   }
 
   /**
@@ -182,25 +126,33 @@ final class NodeDraft {
     process = NodeView.Process.STARTING;
     exitCause = "";
     wiped = false;
-    quarantined = List.of();
-    faultVersion = 0;
-    fsyncFailed = false;
+    edit().clearQuarantined().clearOrdersVersion().clearFsyncFailed();
     clearVolatileState();
   }
 
   /** Forgets what only a running process knows. */
   void clearVolatileState() {
     known = false;
-    sync = sync.toBuilder().clearConfirmed().build();
-    role = Role.ROLE_UNKNOWN;
-    leader = Optional.empty();
-    replicators = new TreeMap<>();
-    health = new TreeMap<>();
-    slow = List.of();
+    edit()
+        .clearRole()
+        .clearLeader()
+        .clearReplicators()
+        .clearMembers()
+        .clearSlow()
+        .getSyncBuilder()
+        .clearConfirmed();
+  }
+
+  /** Ends a pause, or a time without a connection. */
+  void resume() {
+    process =
+        state().getQuarantinedCount() == 0
+            ? NodeView.Process.RUNNING
+            : NodeView.Process.QUARANTINED;
   }
 
   boolean leads() {
-    return ClusterView.leads(role);
+    return ClusterView.leads(state().getRole());
   }
 
   /**
@@ -208,77 +160,75 @@ final class NodeDraft {
    * follower.
    */
   void advanceTerm(long newTerm) {
-    if (newTerm <= term) {
+    if (newTerm <= term()) {
       return;
     }
-    term = newTerm;
-    votedFor = Optional.empty();
-    leader = Optional.empty();
-    if (role == Role.LEADER || role == Role.CANDIDATE) {
+    edit().setTerm(newTerm).clearVotedFor().clearLeader();
+    if (state().getRole() == Role.LEADER || state().getRole() == Role.CANDIDATE) {
       setRole(Role.FOLLOWER);
     }
   }
 
   void setRole(Role newRole) {
-    role = newRole;
-    commit(commitIndex);
+    edit().setRole(newRole);
+    commit(state().getCommitIndex());
     if (!leads()) {
-      replicators = new TreeMap<>();
+      edit().clearReplicators();
     }
   }
 
   /** A backup of {@code replicated} applies entries early, so only the primary's index counts. */
   void commit(long index) {
-    commitIndex = index;
-    boolean late = process == NodeView.Process.EXITED && acknowledged.containsKey(term);
-    if (role == Role.PRIMARY || late) {
-      acknowledged = acknowledged.plus(term, index);
+    edit().setCommitIndex(index);
+    boolean late = process == NodeView.Process.EXITED && acknowledged.containsKey(term());
+    if (state().getRole() == Role.PRIMARY || late) {
+      acknowledged = acknowledged.plus(term(), index);
     }
   }
 
-  void setReplicator(ReplicatorMoved r) {
-    var replicator = new NodeView.Replicator(r.getNext(), r.getMatch(), r.getState());
-    replicators.put(new NodeId(r.getPeer()), replicator);
+  void setTerms(List<TermRun> terms) {
+    List<TermRun> copy = List.copyOf(terms); // it may be a view of the old list
+    edit().clearTerms().addAllTerms(copy);
+  }
+
+  void setReplicator(ReplicatorMoved moved) {
+    int index =
+        Iterables.indexOf(
+            state().getReplicatorsList(), old -> old.getPeer().equals(moved.getPeer()));
+    if (index < 0) {
+      edit().addReplicators(moved);
+    } else {
+      edit().setReplicators(index, moved);
+    }
+  }
+
+  /** Forgets the health of a peer, and returns it. */
+  Optional<Health> removeHealth(String peer) {
+    int index = Iterables.indexOf(state().getMembersList(), old -> old.getNode().equals(peer));
+    if (index < 0) {
+      return Optional.empty();
+    }
+    Health health = state().getMembers(index).getHealth();
+    edit().removeMembers(index);
+    return Optional.of(health);
   }
 
   /** Replaces everything that the node reports about itself. */
   void setState(NodeState s) {
     known = true;
     sequence = Math.max(sequence, s.getUptoSequence());
-    zone = s.getZone().isEmpty() ? zone : s.getZone();
-    role = s.getRole();
-    term = s.getTerm();
-    votedFor = name(s.getVotedFor());
-    leader = name(s.getLeader());
-    firstIndex = s.getFirstIndex();
-    lastIndex = s.getLastIndex();
-    terms = LogTerms.merged(s.getTermsList());
-    commit(s.getCommitIndex());
-    appliedIndex = s.getAppliedIndex();
     hashIndex = s.getAppliedIndex();
-    stateHash = s.getStateHash();
-    snapshotIndex = s.getSnapshotIndex();
-    voters = names(s.getVotersList());
-    learners = names(s.getLearnersList());
-    replicators = new TreeMap<>();
-    s.getReplicatorsList().forEach(this::setReplicator);
-    health = new TreeMap<>();
-    s.getMembersList().forEach(m -> health.put(new NodeId(m.getNode()), m.getHealth()));
-    files = s.getFiles();
-    chunks = s.getChunks();
-    chunkBytes = s.getChunkBytes();
-    corruptChunks = s.getCorruptChunks();
-    faultVersion = s.getOrdersVersion();
-    pid = s.getPid() == 0 ? pid : s.getPid();
-    port = s.getPort();
-    quarantined = List.copyOf(s.getQuarantinedList());
-    electionTimeoutMillis = s.getElectionTimeoutMillis();
-    slow = names(s.getSlowList());
-    diskFull = s.getDiskFull();
-    fsyncFailed = s.getFsyncFailed();
-    sync = s.getSync();
-    if (!quarantined.isEmpty() && process == NodeView.Process.RUNNING) {
-      process = NodeView.Process.QUARANTINED;
+    NodeState.Builder next =
+        s.toBuilder()
+            .setZone(s.getZone().isEmpty() ? state().getZone() : s.getZone())
+            .setPid(s.getPid() == 0 ? state().getPid() : s.getPid());
+    // Other parts of the view hold these, and keep them current.
+    changed =
+        next.clearHeld().clearDraining().clearOrphans().clearUptoSequence().clearTakenSequence();
+    setTerms(LogTerms.merged(s.getTermsList()));
+    commit(s.getCommitIndex());
+    if (process == NodeView.Process.RUNNING) {
+      resume();
     }
   }
 
@@ -293,22 +243,11 @@ final class NodeDraft {
   /** Forgets all that was on the node's disk. */
   void wipe() {
     wiped = true;
-    sync = InSyncChanged.getDefaultInstance();
     process = NodeView.Process.EXITED;
     exitCause = "its data was wiped";
-    term = 0;
-    votedFor = Optional.empty();
-    firstIndex = 1;
-    lastIndex = 0;
-    terms = List.of();
-    commitIndex = 0;
-    appliedIndex = 0;
     hashIndex = 0;
-    stateHash = 0;
-    snapshotIndex = 0;
-    files = 0;
-    chunks = 0;
-    chunkBytes = 0;
-    corruptChunks = 0;
+    edit().clearSync().clearTerm().clearVotedFor().setFirstIndex(1).clearLastIndex().clearTerms();
+    edit().clearCommitIndex().clearAppliedIndex().clearStateHash().clearSnapshotIndex();
+    edit().clearFiles().clearChunks().clearChunkBytes().clearCorruptChunks();
   }
 }

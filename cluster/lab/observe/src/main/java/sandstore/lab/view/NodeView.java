@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.pcollections.PMap;
 import sandstore.proto.Health;
 import sandstore.proto.InSyncChanged;
+import sandstore.proto.NodeState;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
@@ -17,73 +19,30 @@ import sandstore.wire.NodeId;
  * <p>After the process ends, {@code role}, {@code leader}, {@code replicators} and {@code health}
  * are empty. Term, vote and log stay as last known, because they are on its disk.
  *
- * @param zone its failure domain; empty if it reported none
  * @param exitCause why the process ended, is unreachable, or waits; empty while it serves
  * @param wiped whether the lab has deleted its data since it last ran
- * @param pid its current or last process; 0 before the first
  * @param incarnation the number of its starts
  * @param sequence the last folded event of this incarnation
  * @param lastNanos the time of that event on the node's monotonic clock
- * @param known whether the following fields are current; false after a start or lost events, until
- *     the next {@code NodeState}
- * @param firstIndex the first index in its log; {@code lastIndex + 1} if the log is empty
- * @param terms the terms of its log entries, as ascending runs
- * @param hashIndex the applied index at which {@code stateHash} was taken
- * @param stateHash the hash of its namespace
- * @param snapshotIndex the last index in its newest snapshot; 0 if it has none
- * @param replicators the progress of each follower; empty unless the node leads
- * @param health what its failure detector says about each peer
- * @param files the files in its applied namespace
- * @param chunks the complete chunks on its disk
- * @param faultVersion the version of the fault configuration that it uses
- * @param quarantined why it refuses to serve; empty if it serves
- * @param electionTimeoutMillis 0 if not known
- * @param slow the nodes on which it places no new chunks, because they are slow
- * @param diskFull whether its real disk has no room for another whole chunk
- * @param fsyncFailed whether this process refuses chunks, because an fsync has failed
- * @param sync in {@code replicated}, its in-sync replicas; the default instance if it reported none
+ * @param known whether the state is current; false after a start or lost events, until the next
+ *     {@code NodeState}
+ * @param hashIndex the applied index at which the hash of its state was taken
  * @param acknowledged its last commit index as the primary of each term; a wipe does not clear it
+ * @param state its last full report, with all later events folded in. A new field of that message
+ *     arrives here, in attached terminals and in recordings without further code
  */
 public record NodeView(
     NodeId id,
-    String zone,
     Process process,
     String exitCause,
     boolean wiped,
-    long pid,
-    int port,
     long incarnation,
     long sequence,
     long lastNanos,
     boolean known,
-    Role role,
-    long term,
-    Optional<NodeId> votedFor,
-    Optional<NodeId> leader,
-    long firstIndex,
-    long lastIndex,
-    List<TermRun> terms,
-    long commitIndex,
-    long appliedIndex,
     long hashIndex,
-    long stateHash,
-    long snapshotIndex,
-    List<NodeId> voters,
-    List<NodeId> learners,
-    Map<NodeId, Replicator> replicators,
-    Map<NodeId, Health> health,
-    long files,
-    long chunks,
-    long chunkBytes,
-    long corruptChunks,
-    long faultVersion,
-    List<String> quarantined,
-    long electionTimeoutMillis,
-    List<NodeId> slow,
-    boolean diskFull,
-    boolean fsyncFailed,
-    InSyncChanged sync,
-    PMap<Long, Long> acknowledged) {
+    PMap<Long, Long> acknowledged,
+    NodeState state) {
 
   /** The words with which a node of any release refuses an incomplete folder. */
   public static final String LOST_FOLDER = "has lost its folder";
@@ -110,14 +69,157 @@ public record NodeView(
     public static final String LOG_DAMAGED = "LogDamaged";
   }
 
+  /** Its failure domain; empty if it reported none. */
+  public String zone() {
+    return state.getZone();
+  }
+
+  /** Its current or last process; 0 before the first. */
+  public long pid() {
+    return state.getPid();
+  }
+
+  public int port() {
+    return state.getPort();
+  }
+
+  public Role role() {
+    return state.getRole();
+  }
+
+  public long term() {
+    return state.getTerm();
+  }
+
+  public Optional<NodeId> votedFor() {
+    return NodeDraft.name(state.getVotedFor());
+  }
+
+  public Optional<NodeId> leader() {
+    return NodeDraft.name(state.getLeader());
+  }
+
+  /** The first index in its log; {@code lastIndex + 1} if the log is empty. */
+  public long firstIndex() {
+    return state.getFirstIndex();
+  }
+
+  public long lastIndex() {
+    return state.getLastIndex();
+  }
+
+  /** The terms of its log entries, as ascending runs. */
+  public List<TermRun> terms() {
+    return state.getTermsList();
+  }
+
+  public long commitIndex() {
+    return state.getCommitIndex();
+  }
+
+  public long appliedIndex() {
+    return state.getAppliedIndex();
+  }
+
+  /** The hash of its namespace at {@link #hashIndex}. */
+  public long stateHash() {
+    return state.getStateHash();
+  }
+
+  /** The last index in its newest snapshot; 0 if it has none. */
+  public long snapshotIndex() {
+    return state.getSnapshotIndex();
+  }
+
+  public List<NodeId> voters() {
+    return NodeDraft.names(state.getVotersList());
+  }
+
+  public List<NodeId> learners() {
+    return NodeDraft.names(state.getLearnersList());
+  }
+
+  /** The files in its applied namespace. */
+  public long files() {
+    return state.getFiles();
+  }
+
+  /** The complete chunks on its disk. */
+  public long chunks() {
+    return state.getChunks();
+  }
+
+  public long chunkBytes() {
+    return state.getChunkBytes();
+  }
+
+  public long corruptChunks() {
+    return state.getCorruptChunks();
+  }
+
+  /** The version of the fault configuration that it uses. */
+  public long faultVersion() {
+    return state.getOrdersVersion();
+  }
+
+  /** Why it refuses to serve; empty if it serves. */
+  public List<String> quarantined() {
+    return state.getQuarantinedList();
+  }
+
+  /** Returns 0 if it is not known. */
+  public long electionTimeoutMillis() {
+    return state.getElectionTimeoutMillis();
+  }
+
+  /** The nodes on which it places no new chunks, because they are slow. */
+  public List<NodeId> slow() {
+    return NodeDraft.names(state.getSlowList());
+  }
+
+  /** Whether its real disk has no room for another whole chunk. */
+  public boolean diskFull() {
+    return state.getDiskFull();
+  }
+
+  /** Whether this process refuses chunks, because an fsync has failed. */
+  public boolean fsyncFailed() {
+    return state.getFsyncFailed();
+  }
+
+  /** In {@code replicated}, its in-sync replicas; the default instance if it reported none. */
+  public InSyncChanged sync() {
+    return state.getSync();
+  }
+
+  /** The progress of each follower; empty unless the node leads. */
+  public Map<NodeId, Replicator> replicators() {
+    Map<NodeId, Replicator> all = new TreeMap<>();
+    state
+        .getReplicatorsList()
+        .forEach(
+            r ->
+                all.put(
+                    new NodeId(r.getPeer()),
+                    new Replicator(r.getNext(), r.getMatch(), r.getState())));
+    return all;
+  }
+
+  /** What its failure detector says about each peer. */
+  public Map<NodeId, Health> health() {
+    Map<NodeId, Health> all = new TreeMap<>();
+    state.getMembersList().forEach(peer -> all.put(new NodeId(peer.getNode()), peer.getHealth()));
+    return all;
+  }
+
   /** Whether the node believes that it is leader, primary or single. */
   public boolean leads() {
-    return ClusterView.leads(role);
+    return ClusterView.leads(role());
   }
 
   /** Whether its last process was quarantined, or refused to start with an incomplete folder. */
   public boolean hasBadMetadata() {
-    return !quarantined.isEmpty() || exitCause.contains(LOST_FOLDER);
+    return !quarantined().isEmpty() || exitCause.contains(LOST_FOLDER);
   }
 
   public boolean alive() {

@@ -1,6 +1,5 @@
 package sandstore.lab.view;
 
-import java.util.Optional;
 import sandstore.proto.Event;
 import sandstore.proto.LeaderElected;
 import sandstore.proto.Role;
@@ -15,16 +14,16 @@ final class RaftEventCases {
   static void termAdvanced(ViewDraft view, NodeDraft node, Event event) {
     long term = event.getTermAdvanced().getTerm();
     node.advanceTerm(term);
-    node.term = term; // even if it fell: ViewInvariants reports that
-    view.elections.withdrawExcept(node.id, node.term);
+    node.edit().setTerm(term); // even if it fell: ViewInvariants reports that
+    view.elections.withdrawExcept(node.id, node.term());
   }
 
   static void voteCast(ViewDraft view, NodeDraft node, Event event) {
     VoteCast vote = event.getVoteCast();
     NodeId candidate = new NodeId(vote.getCandidate());
     node.advanceTerm(vote.getTerm());
-    if (vote.getTerm() == node.term) {
-      node.votedFor = Optional.of(candidate);
+    if (vote.getTerm() == node.term()) {
+      node.edit().setVotedFor(candidate.name());
     }
     view.elections.voted(node.id, candidate, vote.getTerm());
     view.before()
@@ -36,33 +35,33 @@ final class RaftEventCases {
   static void electionStarted(ViewDraft view, NodeDraft node, Event event) {
     long term = event.getElectionStarted().getTerm();
     node.advanceTerm(term);
-    if (term == node.term && !node.leads()) {
+    if (term == node.term() && !node.leads()) {
       node.setRole(Role.CANDIDATE);
-      node.leader = Optional.empty();
+      node.edit().clearLeader();
     }
     view.elections.withdrawExcept(node.id, term);
     view.elections.addCandidate(node.id, term);
-    view.elections.setVoters(node.id, term, node.voters);
+    view.elections.setVoters(node.id, term, node.voters());
   }
 
   static void roleChanged(ViewDraft view, NodeDraft node, Event event) {
     RoleChanged change = event.getRoleChanged();
     Role role = change.getRole();
     node.advanceTerm(change.getTerm());
-    boolean late = change.getTerm() != 0 && change.getTerm() < node.term;
-    if (!late || !(ofOneTerm(role) || ofOneTerm(node.role))) {
+    boolean late = change.getTerm() != 0 && change.getTerm() < node.term();
+    if (!late || !(ofOneTerm(role) || ofOneTerm(node.state().getRole()))) {
       node.setRole(role);
-      node.leader = node.leads() ? Optional.of(node.id) : NodeDraft.name(change.getLeader());
+      node.edit().setLeader(node.leads() ? node.id.name() : change.getLeader());
     }
     if (role == Role.LEADER) {
       view.elections.won(node.id, change.getTerm());
-      view.elections.setVoters(node.id, change.getTerm(), node.voters);
+      view.elections.setVoters(node.id, change.getTerm(), node.voters());
     } else if (role == Role.CANDIDATE) {
       view.elections.withdrawExcept(node.id, change.getTerm());
       view.elections.addCandidate(node.id, change.getTerm());
-      view.elections.setVoters(node.id, change.getTerm(), node.voters);
+      view.elections.setVoters(node.id, change.getTerm(), node.voters());
     } else {
-      view.elections.withdrawExcept(node.id, late ? node.term : -1);
+      view.elections.withdrawExcept(node.id, late ? node.term() : -1);
     }
   }
 
@@ -75,34 +74,34 @@ final class RaftEventCases {
     LeaderElected elected = event.getLeaderElected();
     NodeId leader = new NodeId(elected.getLeader());
     node.advanceTerm(elected.getTerm());
-    if (elected.getTerm() == node.term) {
-      node.leader = Optional.of(leader);
+    if (elected.getTerm() == node.term()) {
+      node.edit().setLeader(leader.name());
     }
     view.elections.confirmWinner(leader, elected.getTerm());
   }
 
   static void leaderStepped(NodeDraft node, Event event) {
     node.advanceTerm(event.getLeaderStepped().getTerm());
-    if (node.role == Role.LEADER) {
+    if (node.state().getRole() == Role.LEADER) {
       node.setRole(Role.FOLLOWER);
-    } else if (node.role == Role.PRIMARY) {
+    } else if (node.state().getRole() == Role.PRIMARY) {
       node.setRole(Role.BACKUP);
     }
-    if (node.leader.equals(Optional.of(node.id))) {
-      node.leader = Optional.empty();
+    if (node.state().getLeader().equals(node.id.name())) {
+      node.edit().clearLeader();
     }
   }
 
   static void electionTimerReset(NodeDraft node, Event event) {
     // The node enters a higher term only when it has stored that term and reports it.
-    if (!node.leads() && event.getElectionTimerReset().getTerm() == node.term) {
-      node.leader = NodeDraft.name(event.getElectionTimerReset().getBy());
+    if (!node.leads() && event.getElectionTimerReset().getTerm() == node.term()) {
+      node.edit().setLeader(event.getElectionTimerReset().getBy());
     }
   }
 
   static void configurationChanged(NodeDraft node, Event event) {
-    node.voters = NodeDraft.names(event.getConfigurationChanged().getVotersList());
-    node.learners = NodeDraft.names(event.getConfigurationChanged().getLearnersList());
+    node.edit().clearVoters().addAllVoters(event.getConfigurationChanged().getVotersList());
+    node.edit().clearLearners().addAllLearners(event.getConfigurationChanged().getLearnersList());
   }
 
   static void replicatorMoved(NodeDraft node, Event event) {

@@ -44,14 +44,15 @@ final class StoreEventCases {
               rule ->
                   view.nodeRule(rule.toBuilder().setDiskLeft(space.getFreeBytes()).build(), true));
     } else {
-      node.diskFull = space.getFull();
+      node.edit().setDiskFull(space.getFull());
     }
   }
 
   static void counts(NodeDraft node, ChunkCounts disk) {
-    node.chunks = disk.getChunks();
-    node.chunkBytes = disk.getBytes();
-    node.corruptChunks = disk.getCorrupt();
+    node.edit()
+        .setChunks(disk.getChunks())
+        .setChunkBytes(disk.getBytes())
+        .setCorruptChunks(disk.getCorrupt());
   }
 
   static void replicaRepaired(ViewDraft view, NodeDraft node, Event event) {
@@ -75,7 +76,9 @@ final class StoreEventCases {
     if (count.hasCopies() && isLeader(view, node)) {
       // Without consensus, a new primary can have a shorter log than the one that set a drain.
       RepairState known =
-          view.repair.drainingIndex() > node.lastIndex ? view.repair.rewoundTo(0) : view.repair;
+          view.repair.drainingIndex() > node.state().getLastIndex()
+              ? view.repair.rewoundTo(0)
+              : view.repair;
       view.repair =
           known.withDraining(NodeDraft.names(count.getDrainingList()), count.getAppliedIndex());
     }

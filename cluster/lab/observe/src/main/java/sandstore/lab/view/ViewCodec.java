@@ -13,10 +13,8 @@ import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.ElectionPicture;
 import sandstore.proto.InvariantPicture;
 import sandstore.proto.NodePicture;
-import sandstore.proto.NodeState;
 import sandstore.proto.OperationCounts;
 import sandstore.proto.Picture;
-import sandstore.proto.ReplicatorMoved;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 
@@ -130,62 +128,23 @@ public final class ViewCodec {
         .setLastNanos(node.lastNanos())
         .setKnown(node.known())
         .setHashIndex(node.hashIndex())
-        .setState(state(node))
+        .setState(node.state())
         .build();
   }
 
-  private static NodeState state(NodeView node) {
-    NodeState.Builder state =
-        NodeState.newBuilder()
-            .setZone(node.zone())
-            .setRole(node.role())
-            .setTerm(node.term())
-            .setVotedFor(name(node.votedFor()))
-            .setLeader(name(node.leader()))
-            .setFirstIndex(node.firstIndex())
-            .setLastIndex(node.lastIndex())
-            .addAllTerms(node.terms())
-            .setCommitIndex(node.commitIndex())
-            .setAppliedIndex(node.appliedIndex())
-            .setStateHash(node.stateHash())
-            .setSnapshotIndex(node.snapshotIndex())
-            .addAllVoters(names(node.voters()))
-            .addAllLearners(names(node.learners()))
-            .setFiles(node.files())
-            .setChunks(node.chunks())
-            .setChunkBytes(node.chunkBytes())
-            .setCorruptChunks(node.corruptChunks())
-            .setOrdersVersion(node.faultVersion())
-            .setPid(node.pid())
-            .setPort(node.port())
-            .addAllQuarantined(node.quarantined())
-            .setElectionTimeoutMillis(node.electionTimeoutMillis())
-            .setDiskFull(node.diskFull())
-            .setFsyncFailed(node.fsyncFailed())
-            .setSync(node.sync())
-            .addAllSlow(names(node.slow()));
-    for (var entry : node.replicators().entrySet()) {
-      NodeView.Replicator r = entry.getValue();
-      ReplicatorMoved.Builder moved = state.addReplicatorsBuilder().setPeer(entry.getKey().name());
-      moved.setNext(r.next()).setMatch(r.match()).setState(r.state());
-    }
-    node.health().forEach((peer, h) -> state.addMembersBuilder().setNode(peer.name()).setHealth(h));
-    return state.build();
-  }
-
   private static NodeView view(NodePicture picture) {
-    NodeDraft node = new NodeDraft(new NodeId(picture.getNode()));
-    node.setState(picture.getState());
-    node.process = NodeView.Process.valueOf(picture.getProcess());
-    node.exitCause = picture.getExitCause();
-    node.wiped = picture.getWiped();
-    node.acknowledged = TreePMap.from(picture.getAcknowledgedMap());
-    node.incarnation = picture.getIncarnation();
-    node.sequence = picture.getSequence();
-    node.lastNanos = picture.getLastNanos();
-    node.known = picture.getKnown();
-    node.hashIndex = picture.getHashIndex();
-    return node.view();
+    return new NodeView(
+        new NodeId(picture.getNode()),
+        NodeView.Process.valueOf(picture.getProcess()),
+        picture.getExitCause(),
+        picture.getWiped(),
+        picture.getIncarnation(),
+        picture.getSequence(),
+        picture.getLastNanos(),
+        picture.getKnown(),
+        picture.getHashIndex(),
+        TreePMap.from(picture.getAcknowledgedMap()),
+        picture.getState());
   }
 
   private static ElectionPicture of(Election election) {

@@ -84,7 +84,7 @@ final class ViewDraft {
     touched.remove(id);
     nodes.remove(id);
     for (NodeId other : List.copyOf(nodes.keySet())) {
-      node(other).health.remove(id);
+      var unused = node(other).removeHealth(id.name());
     }
   }
 
