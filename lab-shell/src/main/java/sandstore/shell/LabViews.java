@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
@@ -16,6 +15,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.MarkedLine;
 import sandstore.lessons.course.CourseMap;
 import sandstore.lessons.engine.input.FaultCommands;
 import sandstore.shell.line.FullScreen;
@@ -194,8 +194,9 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public boolean changesCluster(String line) {
-    return Stream.of(line.split("[;&]"))
-        .flatMap(command -> lab.spec(command.strip().split("\\s", 2)[0]).stream())
-        .anyMatch(FaultCommands::changes);
+    return new MarkedLine(line)
+        .statements().stream()
+            .flatMap(command -> lab.spec(command.name()).stream())
+            .anyMatch(FaultCommands::changes);
   }
 }

@@ -16,6 +16,7 @@ import sandstore.lab.serve.testing.TemporaryLab;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.Word;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -147,7 +148,10 @@ final class FaultScript {
    * need a moment to include the last request.
    */
   private Optional<CommandResult> checkOnce(Statement wait) throws InterruptedException {
-    String condition = wait.inForeground().source().replaceFirst(" within \\S+$", "");
+    List<Word> words = wait.words();
+    boolean limited = words.size() > 2 && words.get(words.size() - 2).typed().equals("within");
+    String condition =
+        wait.inForeground().with(words.subList(0, words.size() - (limited ? 2 : 0))).source();
     return runUntil(signalled, condition + " within 3s", this::print)
         .filter(result -> result.status() != 1);
   }

@@ -193,10 +193,10 @@ public final class Linter {
   }
 
   private void literalCommand(TypedLine line) {
-    String[] words = line.text().split("\\s+");
     String quoted = "`" + line.text() + "`: ";
-    boolean list = words.length > 1 && words[0].equals("lesson") && words[1].equals("list");
-    if (PLAYING.contains(words[0]) && !list) {
+    if (line.statements().stream()
+        .limit(1)
+        .anyMatch(first -> PLAYING.contains(first.name()) && !first.runs("lesson list"))) {
       wrong(line.line(), quoted + "a lesson must not run lesson commands");
     }
     if (line.text()

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.MarkedLine;
+import sandstore.lab.syntax.ScriptLine;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.view.action.ClaimedPaths;
 import sandstore.wire.transport.DaemonThreads;
@@ -79,7 +81,7 @@ final class ActionRunner implements AutoCloseable {
       notice = "› " + line + " did not run: too many actions are waiting";
       return;
     }
-    if (lane.equals(controls) && line.startsWith("clock")) {
+    if (lane.equals(controls) && new MarkedLine(line).runs("clock")) {
       others.waiting.removeIf("clock next"::equals);
     }
     announce(line);
@@ -122,10 +124,11 @@ final class ActionRunner implements AutoCloseable {
 
   void replied(String line, List<String> reply) {
     if (line.equals(latest)) {
+      ScriptLine typed = new MarkedLine(line);
       // The notice has little room, and the decision on a delivered message names that message.
       boolean reasonFollows =
-          line.matches("(step|deliver)\\b.*") && reply.size() > 1 && reply.get(1).startsWith(" ");
-      int lines = line.startsWith("clock") ? 1 : 2; // the picture lists the next steps itself
+          typed.runs("step", "deliver") && reply.size() > 1 && reply.get(1).startsWith(" ");
+      int lines = typed.runs("clock") ? 1 : 2; // the picture lists the next steps itself
       List<String> shown =
           reply.stream().skip(reasonFollows ? 1 : 0).limit(lines).map(String::strip).toList();
       notice = "› " + line + " → " + Style.strip(String.join("; ", shown));

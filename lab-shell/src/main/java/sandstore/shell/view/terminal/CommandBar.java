@@ -19,6 +19,8 @@ import sandstore.lab.card.Card;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.MarkedLine;
+import sandstore.lab.syntax.Statement;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -328,8 +330,16 @@ public final class CommandBar implements AutoCloseable {
   }
 
   static String asOf(String line, long order) {
-    boolean asks = line.matches("why\\s[^;&]*") && !line.contains(" --at");
+    List<Statement> typed = new MarkedLine(line).statements();
+    boolean asks = typed.size() == 1 && asksForNow(typed.get(0));
     return asks && order > 0 ? line + " --at e" + order : line;
+  }
+
+  private static boolean asksForNow(Statement statement) {
+    return statement.runs("why")
+        && !statement.background()
+        && !statement.values().isEmpty()
+        && statement.values().stream().noneMatch(word -> word.startsWith("--at"));
   }
 
   /** Draws the last reply, and the line below it. */

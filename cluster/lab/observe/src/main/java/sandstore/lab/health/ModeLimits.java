@@ -4,7 +4,8 @@ package sandstore.lab.health;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import sandstore.lab.syntax.MarkedLine;
+import sandstore.lab.syntax.ScriptLine;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.AdminState;
@@ -21,8 +22,6 @@ import sandstore.wire.settings.TopologyKind;
  * </ul>
  */
 public record ModeLimits(ClusterView view) {
-  private static final Set<String> ON_HOST = Set.of("start", "stop", "restart", "resume", "wipe");
-
   /** Whether {@code recover} and {@code up --survivors} work. */
   public boolean canRecover() {
     return !view.admin().getJoined() && !view.admin().getOwnRaft();
@@ -60,28 +59,28 @@ public record ModeLimits(ClusterView view) {
   /** Replaces a remedy that would be refused by words that say what works. */
   Problem adapt(Problem problem) {
     return problem.remedy().stream()
-        .flatMap(command -> alternative(command, problem).stream())
+        .flatMap(command -> alternative(new MarkedLine(command), problem).stream())
         .findFirst()
         .map(words -> problem.advise(words, List.of()))
         .orElse(problem);
   }
 
-  private Optional<String> alternative(String command, Problem problem) {
+  private Optional<String> alternative(ScriptLine command, Problem problem) {
     AdminState admin = view.admin();
-    String verb = command.replaceFirst(" .*", "");
-    if (admin.getOwnRaft() && (verb.equals("wipe") || verb.equals("member"))) {
+    if (admin.getOwnRaft() && command.runs("wipe", "member")) {
       return Optional.of(
           "your Raft cannot add or replace a member; save the files with \"get -r / saved\", then "
               + replacement());
     }
-    if (admin.getJoined() && command.startsWith("member add")) {
+    if (admin.getJoined() && command.runs("member add")) {
       return Optional.of(
           problem.kind() == ProblemKind.HALF_ADDED
               ? "a node of a joined cluster adds itself; if this lasts, restart it on its host"
               : "deploy again with more nodes, and start them");
     }
     return problem.nodes().stream()
-        .filter(node -> ON_HOST.contains(verb) && !controls(node))
+        .filter(
+            node -> !controls(node) && command.runs("start", "stop", "restart", "resume", "wipe"))
         .findFirst()
         .map(
             node ->

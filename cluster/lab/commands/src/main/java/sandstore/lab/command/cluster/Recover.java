@@ -68,11 +68,11 @@ public final class Recover implements LabCommand {
           "recover needs the lab's own cluster, and this one is joined",
           "\"why no leader\" shows how to save the files from a surviving node");
     }
-    context.cluster().refuseOwnRaft("recover");
     if (context.lab().cluster().isEmpty() && !confirm) {
       throw new UsageException(
           "no cluster is up", "up --survivors starts the nodes that still have data");
     }
+    context.cluster().refuseOwnRaft("recover");
     RecoveryState recovery = context.cluster().recovery();
     if (confirm) {
       confirm(context, recovery);
