@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sandstore.lab.FaultState;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionWatch;
@@ -112,7 +113,7 @@ public final class TaskGuide {
     return new Advice(
         obstacle.or(() -> obstacles.otherLeader(view).filter(o -> needsLeader)),
         check,
-        flips.withoutRepeats(withoutDeadNodes(line, view)));
+        flips.withoutRepeats(withoutDoneNodes(line, view)));
   }
 
   private static String openCheck(List<TaskWatch.CheckStatus> statuses) {
@@ -147,19 +148,22 @@ public final class TaskGuide {
         .orElse(true);
   }
 
-  /** {@code kill} refuses a node that is dead already. */
-  private static String withoutDeadNodes(String line, ClusterView view) {
+  /** {@code kill} and {@code start} refuse a node that is in the wanted state already. */
+  private static String withoutDoneNodes(String line, ClusterView view) {
     List<Statement> all = TypedLine.of(line).statements();
     if (all.size() != 1
-        || !all.get(0).runs("kill")
+        || !all.get(0).runs("kill", "start")
         || !all.get(0).values().stream().allMatch(name -> name.matches("(node|zone|site)[0-9]+"))) {
       return line;
     }
     PlannedFaults plan = new PlannedFaults(List.of(line), view);
-    List<NodeId> left =
-        view.nodeIds(n -> plan.stops(n.id()) && n.process() != NodeView.Process.EXITED);
-    boolean allRun = left.equals(view.nodeIds(n -> plan.stops(n.id())));
-    return allRun ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeId.names(left));
+    List<NodeId> named = view.nodeIds(n -> plan.stops(n.id()) || plan.starts(n.id()));
+    NodeView.Process wanted =
+        plan.uses("kill") ? NodeView.Process.EXITED : NodeView.Process.RUNNING;
+    FaultState now = FaultState.of(view);
+    return named.stream().noneMatch(node -> now.process(node) == wanted)
+        ? line
+        : now.lineTo(now.with(named, wanted)).orElse("");
   }
 
   boolean hasObstacle() {

@@ -35,6 +35,15 @@ class TaskGuideTest {
   }
 
   @Test
+  void aNodeThatIsCatchingUpIsNotStartedAgain() throws Exception {
+    String steps =
+        "check dead: !node('node4').alive\nstep dead: kill node4\ncheck back: files > 0\nstep back: start node4";
+    Story story = task(3, "", steps).exits(4);
+    assertThat(story.advises("t")).isEqualTo("start node4");
+    assertThat(story.starts(4).advises("t")).isEmpty();
+  }
+
+  @Test
   void anotherDeadNodeIsReportedOnceAndHasARemedy() throws Exception {
     Story story = task(3, "", TWO_DEAD + READ).exits(2).exits(3);
     assertThat(story.said)
