@@ -46,9 +46,16 @@ record ObstacleRemoval(
         !Set.copyOf(before.nodeFaults()).equals(Set.copyOf(now.nodeFaults()))
             || (lesson.choosesLeader(screen)
                 && !before.leader().map(NodeView::id).equals(now.leader().map(NodeView::id)));
-    if (lasting
-        && stride == Input.Stride.CARD
-        && FaultHistory.of(cluster).hasCommandAfter(before.order())) {
+    // Where the lab holds messages, the next cards count on each entry of the logs.
+    boolean logsChanged =
+        !before.heldMessages().rules().isEmpty()
+            && before.nodes().values().stream()
+                .anyMatch(
+                    old -> now.hasNode(old.id(), node -> node.lastIndex() != old.lastIndex()));
+    boolean faulted = FaultHistory.of(cluster).hasCommandAfter(before.order());
+    boolean requested = now.operations().invoked() > before.operations().invoked();
+    if (stride == Input.Stride.CARD
+        && (faulted ? lasting || logsChanged : requested && logsChanged)) {
       return false;
     }
     ObstacleWatch watch = new ObstacleWatch(before);

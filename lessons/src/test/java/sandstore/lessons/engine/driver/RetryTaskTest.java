@@ -124,6 +124,14 @@ final class RetryTaskTest {
   }
 
   @Test
+  void anEarlyWriteIsGoneWhenTheTaskBegins() {
+    lab.showCards(true);
+    learner.types("lesson start majority-copy; mkdir /blue --at node1 --timeout 1s");
+    assertThat(learner.types("next")).contains("has restored the cluster");
+    assertThat(learner.types("log node1")).contains("/base").doesNotContain("/blue");
+  }
+
+  @Test
   void aForgottenOptionIsStoppedOnceAndThenRepaired() {
     learner.types("isolate node3; hint");
     assertThat(learner.types("mkdir /left")).contains("this step needs --at node3");
