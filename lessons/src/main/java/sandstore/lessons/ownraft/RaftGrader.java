@@ -70,7 +70,8 @@ record RaftGrader(CommandContext context, RaftOptions options) {
     }
   }
 
-  private ProgramSubmissions.Grade judge(SubmittedProgram submitted, Path folder) throws IOException, InterruptedException {
+  private ProgramSubmissions.Grade judge(SubmittedProgram submitted, Path folder)
+      throws IOException, InterruptedException {
     try {
       submitted.writeTo(folder);
     } catch (IOException e) {
