@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.wire.NodeId;
 
 /** The guarantee "rejoin": a node returns with a disk that differs from the metadata. */
 @Tag("slow")
@@ -30,12 +31,14 @@ class RejoinTest {
       lab.ok("wait held.exists(h, h.kind == 'Report') within 60s; deliver Report");
       deliverHeartbeats(lab);
       lab.ok("expect node('node3').appliedIndex < node('node1').appliedIndex");
-      lab.ok("expect !held.exists(h, h.kind == 'Report')"); // a comparison would send another
+      // A node counts its orphans when it has compared its disk. Until then it only asks again.
+      assertThat(lab.lab().view().repairState().orphans()).doesNotContainKey(NodeId.of(3));
 
       lab.ok("heal");
 
       await().untilAsserted(() -> assertThat(Copies.of(lab, List.of("/kept")).get(0)).hasSize(3));
       lab.ok("wait node('node3').files == 1 && node('node3').chunks == 1 within 60s");
+      await().until(() -> lab.lab().view().repairState().orphans().containsKey(NodeId.of(3)));
       lab.ok("get /kept copy --from node3");
       assertThat(lab.path("copy")).hasContent("kept");
     }
