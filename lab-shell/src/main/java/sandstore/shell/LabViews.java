@@ -67,7 +67,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
   @Override
   public boolean wants(Reply.Result result) {
     return ExerciseViews.shows(result)
-        || CourseMap.in(result).isPresent()
+        || result.as(CourseMap.class).isPresent()
         || (ScreenResult.of(result) instanceof ScreenResult.OpenView asked && !asked.once());
   }
 
@@ -78,7 +78,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
 
   @Override
   public void show(Reply.Result result, Host host) {
-    Optional<CourseMap> course = CourseMap.in(result);
+    Optional<CourseMap> course = result.as(CourseMap.class);
     if (course.isPresent()) {
       showCourse(course.get(), result.text(), host);
       return;

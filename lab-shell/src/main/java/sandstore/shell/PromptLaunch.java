@@ -70,9 +70,7 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
         new ScreenResult.OpenView(view, true, false, arguments.ascii, arguments.theme, false);
     try (Terminal terminal = terminal()) {
       new Prompt(lab, terminal, abilities(terminal), home, workingFolder, new LabViews(lab, home))
-          .only(
-              new Reply.Result(
-                  ScreenResult.OpenView.KIND, asked.toFields(), List.of(), false, asked));
+          .only(new Reply.Result("watch", asked, List.of(), false));
     }
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The fields that the manual's page {@code json.md} lists, in the notation of {@link JsonFields}.
@@ -96,24 +93,11 @@ final class JsonPage {
     return text;
   }
 
-  Set<String> kinds() {
-    return fieldsByKind.keySet();
-  }
-
   /** All fields, each with its kind and its type. */
   Set<String> fields() {
     Set<String> all = new TreeSet<>();
     fieldsByKind.forEach((kind, fields) -> fields.forEach(field -> all.add(kind + " " + field)));
     return all;
-  }
-
-  /** The simple names of all fields of these kinds, at any depth. */
-  Set<String> fieldNames(Collection<String> kinds) {
-    return kinds.stream()
-        .flatMap(kind -> fieldsByKind.getOrDefault(kind, Set.of()).stream())
-        .flatMap(field -> Stream.of(field.substring(0, field.indexOf(' ')).split("\\W+", -1)))
-        .filter(name -> !name.isEmpty())
-        .collect(Collectors.toSet());
   }
 
   /** The observed fields that the page lacks, or lists with another type. */

@@ -10,7 +10,8 @@ record FittedPrinter(ReplyPrinter printer, FullScreen views, TerminalOutput outp
   @Override
   public void accept(Reply reply) {
     if (reply instanceof Reply.Result r && !r.json()) {
-      printer.accept(new Reply.Result(r.kind(), r.fields(), views.lines(r, output.columns())));
+      printer.accept(
+          new Reply.Result(r.kind(), r.value(), views.lines(r, output.columns()), false));
     } else {
       printer.accept(reply);
     }

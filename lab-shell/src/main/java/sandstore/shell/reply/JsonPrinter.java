@@ -1,8 +1,6 @@
 package sandstore.shell.reply;
 
 import java.io.PrintStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
@@ -27,19 +25,17 @@ public final class JsonPrinter implements ReplyPrinter {
   @Override
   public void accept(Reply reply) {
     if (reply instanceof Reply.Result result) {
-      line(out, result.kind(), result.fields());
+      line(out, result);
       printedFailure =
-          result.kind().equals("failure") ? String.valueOf(result.fields().get("message")) : "";
+          result.as(CommandResult.Failed.class).map(CommandResult.Failed::message).orElse("");
     } else if (reply instanceof Reply.Note note) {
-      line(err, "note", Map.of("text", Style.strip(note.text())));
-    } else if (reply instanceof Reply.Progress progress) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("task", progress.task());
-      fields.put("done", progress.done());
-      fields.put("total", progress.total());
-      fields.put("unit", progress.unit());
-      fields.put("detail", Style.strip(progress.detail()));
-      line(err, "progress", fields);
+      line(err, new Reply.Result(new Reply.Remark(Style.strip(note.text()))));
+    } else if (reply instanceof Reply.Progress p) {
+      line(
+          err,
+          new Reply.Result(
+              new Reply.Progress(
+                  p.task(), p.done(), p.total(), p.unit(), Style.strip(p.detail()))));
     }
   }
 
@@ -59,8 +55,8 @@ public final class JsonPrinter implements ReplyPrinter {
     printedFailure = "";
   }
 
-  private void line(PrintStream stream, String kind, Map<String, ?> fields) {
-    stream.println(JsonLines.line(kind, fields));
+  private void line(PrintStream stream, Reply.Result result) {
+    stream.println(JsonLines.line(result));
     stream.flush();
   }
 }

@@ -1,7 +1,7 @@
 package sandstore.shell.reply;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.google.common.base.Strings;
+import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 
@@ -26,15 +26,22 @@ public record ScriptPosition(String file, int line, int number, String command) 
 
   /** Adds this position to the fields of a failure. Other replies are not changed. */
   public Reply in(Reply reply) {
-    if (!(reply instanceof Reply.Result result) || !result.kind().equals("failure")) {
+    if (!(reply instanceof Reply.Result result)) {
       return reply;
     }
-    Map<String, Object> fields = new LinkedHashMap<>(result.fields());
-    if (!file.isEmpty()) {
-      fields.put("file", file);
-    }
-    fields.put("line", line);
-    fields.put("command", command);
-    return new Reply.Result(result.kind(), fields, result.text(), result.json());
+    return result
+        .as(CommandResult.Failed.class)
+        .map(
+            f ->
+                new CommandResult.Failed(
+                    f.status(),
+                    f.outcome(),
+                    f.message(),
+                    f.hint(),
+                    Strings.emptyToNull(file),
+                    line,
+                    command))
+        .map(placed -> new Reply.Result(placed, result.text(), result.json()))
+        .orElse(result);
   }
 }

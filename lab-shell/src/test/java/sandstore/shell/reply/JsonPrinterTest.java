@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ReceivedFields;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 
@@ -27,7 +28,8 @@ class JsonPrinterTest {
     fields.put("leader", "node2");
     fields.put("term", 3L);
     fields.put("nodes", List.of(Map.of("id", "node2"), Map.of("id", "nöde")));
-    printer.accept(new Reply.Result("status", fields, List.of("for people"), false));
+    printer.accept(
+        new Reply.Result("status", new ReceivedFields(fields), List.of("for people"), false));
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             "{\"v\":1,\"kind\":\"status\",\"leader\":\"node2\",\"term\":3,"

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ReceivedFields;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 
@@ -79,14 +80,18 @@ class PlainPrinterTest {
     printer.accept(new Reply.Note("asking node1"));
     printer.accept(
         new Reply.Result(
-            "status", Map.of("term", 3), List.of(Style.NODE.of("node1") + " leads"), false));
+            "status",
+            new ReceivedFields(Map.of("term", 3)),
+            List.of(Style.NODE.of("node1") + " leads"),
+            false));
     assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("node1 leads\n");
     assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("asking node1\n");
   }
 
   @Test
   void aLineThatAskedForJsonGetsIt() {
-    printer.accept(new Reply.Result("status", Map.of("term", 3), List.of("term 3"), true));
+    printer.accept(
+        new Reply.Result("status", new ReceivedFields(Map.of("term", 3)), List.of("term 3"), true));
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo("{\"v\":1,\"kind\":\"status\",\"term\":3}\n");
   }

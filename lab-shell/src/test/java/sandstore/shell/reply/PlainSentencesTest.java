@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sandstore.lab.reply.ReceivedFields;
 import sandstore.lab.reply.Reply;
 
 class PlainSentencesTest {
@@ -22,10 +23,16 @@ class PlainSentencesTest {
   void aPictureIsDescribedAndWhatAFileHoldsIsLeftAsItIs() {
     List<String> drawn = List.of("│ box │");
     assertThat(
-            PlainSentences.of(new Reply.Result("watch", Map.of("sentences", List.of("a")), drawn)))
+            PlainSentences.of(
+                new Reply.Result(
+                    "watch", new ReceivedFields(Map.of("sentences", List.of("a"))), drawn, false)))
         .containsExactly("a");
-    assertThat(PlainSentences.of(new Reply.Result("cat", Map.of(), drawn))).isEqualTo(drawn);
-    assertThat(PlainSentences.of(new Reply.Result("lesson", Map.of(), drawn)))
+    assertThat(
+            PlainSentences.of(new Reply.Result("cat", new ReceivedFields(Map.of()), drawn, false)))
+        .isEqualTo(drawn);
+    assertThat(
+            PlainSentences.of(
+                new Reply.Result("lesson", new ReceivedFields(Map.of()), drawn, false)))
         .containsExactly("box");
   }
 }

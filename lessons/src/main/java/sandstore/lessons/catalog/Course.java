@@ -2,7 +2,6 @@ package sandstore.lessons.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.script.Lesson;
@@ -10,6 +9,24 @@ import sandstore.lessons.script.Lesson;
 /** The lessons as a course: which are done, and which comes next. */
 public final class Course {
   private static final int WIDTH = 80;
+
+  /**
+   * A lesson or a puzzle.
+   *
+   * @param next whether it is the recommended next lesson
+   * @param opens the lessons that it unlocks
+   * @param path the title of the lesson's part of the course
+   */
+  public record LessonFields(
+      boolean begun,
+      boolean done,
+      String id,
+      int minutes,
+      boolean next,
+      List<String> opens,
+      String path,
+      List<String> prerequisites,
+      String title) {}
 
   private Course() {}
 
@@ -113,30 +130,21 @@ public final class Course {
   }
 
   /** The course for programs. */
-  public static List<Map<String, Object>> fields(List<Lesson> all, LearnerProgress progress) {
+  public static List<LessonFields> fields(List<Lesson> all, LearnerProgress progress) {
     String next = next(all, progress).map(Lesson::id).orElse("");
     return all.stream()
-        .<Map<String, Object>>map(
+        .map(
             l ->
-                Map.of(
-                    "id",
-                    l.id(),
-                    "title",
-                    l.title(),
-                    "minutes",
-                    l.minutes(),
-                    "done",
-                    progress.done(l.id()),
-                    "begun",
+                new LessonFields(
                     progress.hasBegun(l.id()),
-                    "next",
+                    progress.done(l.id()),
+                    l.id(),
+                    l.minutes(),
                     l.id().equals(next),
-                    "opens",
                     unlocks(l, all, progress),
-                    "prerequisites",
+                    pathOf(l, all),
                     l.prerequisites(),
-                    "path",
-                    pathOf(l, all)))
+                    l.title()))
         .toList();
   }
 

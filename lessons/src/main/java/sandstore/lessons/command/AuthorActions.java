@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -42,6 +42,30 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   private static final int MOST_AT_ONCE = 8;
   private static final int MOST_TIMES = 1_000;
 
+  /** {@code lesson new}. */
+  @ResultKind("lesson")
+  record Skeleton(Path file) {}
+
+  /** {@code lesson preview}. */
+  @ResultKind("preview")
+  record Previewed(List<String> text) {}
+
+  /**
+   * {@code lesson lint}.
+   *
+   * @param warnings the cards that are too long
+   */
+  @ResultKind("lint")
+  record Linted(List<String> mistakes, List<String> warnings) {}
+
+  /** {@code lesson test} has played one path through a lesson. */
+  @ResultKind("trial")
+  record Played(String lesson, boolean passed, String path, String problem, double seconds) {}
+
+  /** The summary of {@code lesson test}. */
+  @ResultKind("trials")
+  record Totals(int lessons, long passed, int paths, long seconds) {}
+
   /** Writes a small complete lesson, for the author to change. */
   static void skeleton(CommandContext context, String kind, String id) throws IOException {
     if (!id.matches("[a-z0-9][a-z0-9-]{0,39}")) {
@@ -57,8 +81,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     Path file = context.local(id + ".md");
     Files.writeString(file, text.replace("my-" + kind, id), StandardOpenOption.CREATE_NEW);
     context.result(
-        "lesson",
-        Map.of("file", file.toString()),
+        new Skeleton(file),
         "wrote " + id + ".md, a small complete " + kind + ": change it",
         "  %1$s start %2$s.md   plays it; %1$s lint and %1$s test check it".formatted(kind, id));
   }
@@ -113,10 +136,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     warnings(lesson).forEach(warning -> text.add(Style.WARN.of(warning)));
     text.addAll(Preview.lines(lesson, context.lab()::columns));
     context.result(
-        new ScreenResult.LongText(),
-        "preview",
-        Map.of("text", text.stream().map(Style::strip).toList()),
-        text);
+        new ScreenResult.LongText(), new Previewed(text.stream().map(Style::strip).toList()), text);
   }
 
   void lint(List<String> words) throws IOException {
@@ -134,7 +154,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     List<String> text = all.stream().map(LintError::toString).toList();
     List<String> lines = new ArrayList<>(warnings.stream().map(Style.WARN::of).toList());
     lines.addAll(all.isEmpty() ? List.of(Style.GOOD.of("no mistakes")) : text);
-    context.result("lint", Map.of("mistakes", text, "warnings", warnings), lines);
+    context.result(new Linted(text, warnings), lines);
     if (!all.isEmpty()) {
       throw new ExpectationFailedException(English.count(all.size(), "mistake"));
     }
@@ -182,7 +202,10 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     Instant started = Instant.now();
     long startNanos = System.nanoTime();
     try {
-      Consumer<LessonTrial.Result> print = r -> context.result("trial", fields(r), line(r));
+      Consumer<LessonTrial.Result> print =
+          r ->
+              context.result(
+                  new Played(r.lesson(), r.passed(), r.path(), r.problem(), r.seconds()), line(r));
       new LessonTrials(
               context.lab().settings(),
               options.wrongPaths(),
@@ -215,23 +238,13 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     long passed = results.stream().filter(LessonTrial.Result::passed).count();
     String time = String.format(Locale.ROOT, "%d min %02d s", seconds / 60, seconds % 60);
     context.result(
-        "trials",
-        Map.of("lessons", lessons, "paths", results.size(), "passed", passed, "seconds", seconds),
+        new Totals(lessons, passed, results.size(), seconds),
         "%s of %s of %s passed, in %s"
             .formatted(
                 passed,
                 English.count(results.size(), "path"),
                 English.count(lessons, catalog.kind()),
                 time));
-  }
-
-  private static Map<String, Object> fields(LessonTrial.Result r) {
-    return Map.of(
-        "lesson", r.lesson(),
-        "path", r.path(),
-        "passed", r.passed(),
-        "seconds", r.seconds(),
-        "problem", r.problem());
   }
 
   private static String line(LessonTrial.Result r) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,6 +20,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -87,6 +87,20 @@ import sandstore.lessons.script.LessonException;
       "Related words: tutorial, learn, course, teach, guide, tour, study, progress."
     })
 public final class LessonCommand implements ImmediateCommand {
+
+  /**
+   * {@code lesson export}.
+   *
+   * @param file if the transcript was written to a file
+   * @param text otherwise
+   */
+  @ResultKind("transcript")
+  record Exported(@Nullable Path file, @Nullable List<String> text) {}
+
+  /** {@code lesson list}. */
+  @ResultKind("lessons")
+  record Lessons(List<Course.LessonFields> lessons) {}
+
   private static final List<String> ACTIONS =
       List.of(
           "list", "start", "check", "reset", "quit", "export", "submit", "grade", "handout", "pack",
@@ -276,10 +290,7 @@ public final class LessonCommand implements ImmediateCommand {
     LearnerProgress progress = LearnerProgress.in(context.lab().home());
     var fields = Course.fields(catalog, progress);
     context.result(
-        new ScreenResult.LongText(),
-        "lessons",
-        Map.of("lessons", fields),
-        Course.lines(catalog, progress));
+        new ScreenResult.LongText(), new Lessons(fields), Course.lines(catalog, progress));
   }
 
   private void start(CommandContext context)
@@ -301,7 +312,7 @@ public final class LessonCommand implements ImmediateCommand {
     List<String> page =
         CourseTranscript.lines(catalog(context).all(), LearnerProgress.in(context.lab().home()));
     if (lessons.isEmpty()) {
-      context.result("transcript", Map.of("text", page), page);
+      context.result(new Exported(null, page), page);
       return;
     }
     String named = one("lesson export course.md");
@@ -311,7 +322,7 @@ public final class LessonCommand implements ImmediateCommand {
           "the page is Markdown: name a file that ends in .md", "lesson export course.md");
     }
     Files.write(file, page);
-    context.result("transcript", Map.of("file", file.toString()), "wrote " + file);
+    context.result(new Exported(file, null), "wrote " + file);
   }
 
   private String one(String example) {

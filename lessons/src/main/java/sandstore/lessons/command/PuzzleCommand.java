@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
@@ -20,6 +19,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -57,6 +57,11 @@ import sandstore.lessons.script.Puzzle;
       "Related words: challenge, game."
     })
 public final class PuzzleCommand implements ImmediateCommand {
+
+  /** {@code puzzle list}. */
+  @ResultKind("lessons")
+  record Puzzles(List<Course.LessonFields> puzzles) {}
+
   private static final List<String> IN_THE_PAGE =
       List.of("list", "start", "check", "reset", "quit");
 
@@ -146,8 +151,7 @@ public final class PuzzleCommand implements ImmediateCommand {
       case "list" ->
           context.result(
               new ScreenResult.LongText(),
-              "lessons",
-              Map.of("puzzles", Course.fields(catalog.all(), progress)),
+              new Puzzles(Course.fields(catalog.all(), progress)),
               PuzzleText.list(catalog.all(), progress));
       case "start" ->
           start(

@@ -11,6 +11,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LearnerProgress;
@@ -28,6 +29,18 @@ public final class SubmissionActions {
 
   private static final String GRADE =
       "lesson grade anna.zip ben.zip; lesson grade downloads --report class.md";
+
+  /**
+   * {@code lesson submit}.
+   *
+   * @param screens the submitted screens of each lesson
+   */
+  @ResultKind("submission")
+  record Submitted(Path file, Map<String, Integer> screens) {}
+
+  /** The report was written to a file. */
+  @ResultKind("grades")
+  record Written(Path file) {}
 
   private SubmissionActions() {}
 
@@ -62,7 +75,7 @@ public final class SubmissionActions {
     lines.add(
         Style.DIM.of(
             "  it holds the cluster's events and your answers, and nothing else of this computer"));
-    context.result("submission", Map.of("file", file.toString(), "screens", screens), lines);
+    context.result(new Submitted(file, screens), lines);
   }
 
   /** A file, a folder, or a pattern. {@code *.zip} also matches {@code A.ZIP}. */
@@ -109,11 +122,11 @@ public final class SubmissionActions {
     List<String> lines = grades.lines();
     if (to == null) {
       String page = String.join("\n", lines);
-      context.result("grades", grades.fields(), MarkdownText.lines(page, context.lab().columns()));
+      context.result(grades.fields(), MarkdownText.lines(page, context.lab().columns()));
     } else {
       Files.writeString(
           to, TeacherActions.isCsv(to.toString()) ? grades.csv() : String.join("\n", lines) + "\n");
-      context.result("grades", Map.of("file", to.toString()), "wrote " + to);
+      context.result(new Written(to), "wrote " + to);
     }
     if (grades.withRemarks() > 0) {
       throw new ExpectationFailedException(

@@ -8,8 +8,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import sandstore.lab.CommandContext;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.ClassPack;
@@ -24,6 +24,9 @@ final class TeacherActions {
   private static final String JUNIT = ".xml";
   private static final String MARKDOWN = ".md";
 
+  @ResultKind({"handout", "pack"})
+  record Written(Path file, int lessons) {}
+
   private TeacherActions() {}
 
   /** Writes all lessons without answers, for printing. */
@@ -32,8 +35,7 @@ final class TeacherActions {
     Path file = newFile(context, named, MARKDOWN, "lesson handout class.md");
     Files.write(file, Handout.lines(catalog.all()), StandardOpenOption.CREATE_NEW);
     context.result(
-        "handout",
-        Map.of("file", file.toString(), "lessons", catalog.all().size()),
+        new Written(file, catalog.all().size()),
         "wrote " + file + ": " + count(catalog) + ", without answers");
   }
 
@@ -43,9 +45,10 @@ final class TeacherActions {
     ClassPack.write(catalog.all(), file);
     context.result(
         "pack",
-        Map.of("file", file.toString(), "lessons", catalog.all().size()),
-        "wrote " + file + ": " + count(catalog) + ", without solutions",
-        "  %1$s list --%1$ss %2$s".formatted(catalog.kind(), named));
+        new Written(file, catalog.all().size()),
+        List.of(
+            "wrote " + file + ": " + count(catalog) + ", without solutions",
+            "  %1$s list --%1$ss %2$s".formatted(catalog.kind(), named)));
   }
 
   private static String count(LessonCatalog catalog) {

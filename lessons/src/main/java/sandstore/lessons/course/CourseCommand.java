@@ -50,6 +50,6 @@ public final class CourseCommand implements ImmediateCommand {
         "next: "
             + Style.NODE.of(map.selectedItem().line())
             + Style.DIM.of("   " + map.selectedItem().title()));
-    context.result(map, CourseMap.KIND, map.toFields(), text);
+    context.result(map, text);
   }
 }

@@ -19,6 +19,7 @@ import sandstore.lab.CommandSearch;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.rules.RaftRule;
@@ -46,6 +47,13 @@ import sandstore.rules.RaftRule;
       "Related words: quiz, practice, train, flashcards, questions."
     })
 public final class DrillCommand implements ImmediateCommand {
+
+  record Score(int asked, int right, String rule) {}
+
+  /** The scores. */
+  @ResultKind("drill")
+  record Scores(List<Score> rules) {}
+
   private static final int SEEDS = 100_000;
 
   /** For completion. */
@@ -144,7 +152,7 @@ public final class DrillCommand implements ImmediateCommand {
   private static void score(CommandContext context) throws IOException {
     Map<String, RuleScores.Score> scores = new RuleScores(context.lab().home()).read();
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Score> fields = new ArrayList<>();
     String next = "drill";
     double lowest = 1;
     for (RaftRule known : RaftRule.values()) {
@@ -154,7 +162,7 @@ public final class DrillCommand implements ImmediateCommand {
       }
       double share = (double) score.right() / score.asked();
       text.add("%-22s %-10s ".formatted(known.id(), score) + Style.DIM.of(known.source()));
-      fields.add(Map.of("rule", known.id(), "right", score.right(), "asked", score.asked()));
+      fields.add(new Score(score.asked(), score.right(), known.id()));
       if (share < lowest && Situations.RULES.contains(known)) {
         lowest = share;
         next = "drill --rule " + known.id();
@@ -164,6 +172,6 @@ public final class DrillCommand implements ImmediateCommand {
         (fields.isEmpty() ? "no answer was counted yet; " : "")
             + "to practise: "
             + Style.NODE.of(next));
-    context.result("drill", Map.of("rules", fields), text);
+    context.result(new Scores(fields), text);
   }
 }

@@ -16,6 +16,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -39,6 +40,28 @@ public abstract class Quiz implements CardSequence {
   private volatile Card verdict = Card.NONE;
 
   private volatile List<ClassPoll> closed = List.of();
+
+  /**
+   * From {@code drill} and {@code step --ask}.
+   *
+   * @param choices the text of each letter
+   * @param onCard as in {@code lesson}
+   * @param question in Markdown
+   */
+  @ResultKind("question")
+  record Asked(Map<String, String> choices, boolean onCard, String question) {}
+
+  /**
+   * The answer to a question of {@code drill} or {@code step --ask}.
+   *
+   * @param answer a letter
+   * @param onCard as in {@code lesson}
+   * @param paper the letter of the paper's answer, which is always right too
+   * @param right a letter; empty if no choice fits
+   */
+  @ResultKind("verdict")
+  record Graded(
+      String answer, boolean onCard, String paper, String reason, String right, String rule) {}
 
   Quiz(Lab lab, boolean presented, NodeQuestion first) {
     this.lab = lab;
@@ -142,10 +165,7 @@ public abstract class Quiz implements CardSequence {
     MarkdownText.lines(instructions(), lab.columns() - 2)
         .forEach(line -> text.add("  " + Style.DIM.of(Style.strip(line))));
     context.result(
-        new ScreenResult.LessonProse(true),
-        "question",
-        Map.of("question", open.text(), "choices", open.choices(), Card.ON_CARD, true),
-        text);
+        new ScreenResult.LessonProse(true), new Asked(open.choices(), true, open.text()), text);
   }
 
   private String instructions() {
@@ -193,20 +213,7 @@ public abstract class Quiz implements CardSequence {
     text.add("");
     context.result(
         new ScreenResult.LessonProse(true),
-        "verdict",
-        Map.of(
-            "answer",
-            letter,
-            "right",
-            right ? letter : key.node(),
-            "paper",
-            key.paper(),
-            "rule",
-            rule,
-            "reason",
-            decision,
-            Card.ON_CARD,
-            true),
+        new Graded(letter, true, key.paper(), decision, right ? letter : key.node(), rule),
         text);
     if (context.showsCards()) {
       verdict = graded;

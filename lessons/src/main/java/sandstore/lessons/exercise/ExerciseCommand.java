@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +24,11 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.ownraft.ExerciseFields;
 import sandstore.lessons.ownraft.MissingRuleExercise;
 import sandstore.lessons.ownraft.RaftExercise;
 import sandstore.lessons.ownraft.RaftFolder;
@@ -70,6 +71,27 @@ import sandstore.ownraft.puzzle.MissingRule;
       "  exercise start no-vote-limit"
     })
 public final class ExerciseCommand implements ImmediateCommand {
+
+  record Listed(String about, String file, String lesson, String name) {}
+
+  /**
+   * {@code exercise list}.
+   *
+   * @param exercises those on a rule of the node
+   * @param names all exercises
+   */
+  @ResultKind("exercises")
+  record Exercises(List<Listed> exercises, List<String> names) {}
+
+  /**
+   * {@code exercise solution}.
+   *
+   * @param right the code of the real node
+   * @param wrong the code with the mistake
+   */
+  @ResultKind("exercise")
+  record Solution(String right, String wrong) {}
+
   private static final int MAX_BYTES = 1 << 20;
 
   static final class Actions implements Iterable<String> {
@@ -164,13 +186,12 @@ public final class ExerciseCommand implements ImmediateCommand {
       case "run" -> test(context, chosen(context));
       case "hint" -> {
         String hint = chosen(context).hint();
-        context.result("exercise", Map.of("hint", hint), hint);
+        context.result(new ExerciseFields.Hint(hint), hint);
       }
       case "solution" -> {
         Exercise.Mistake mistake = chosen(context).mistake();
         context.result(
-            "exercise",
-            Map.of("wrong", mistake.wrong(), "right", mistake.right()),
+            new Solution(mistake.right(), mistake.wrong()),
             "the mistake:  " + mistake.wrong(),
             "the node has: " + mistake.right());
       }
@@ -200,22 +221,8 @@ public final class ExerciseCommand implements ImmediateCommand {
             ""));
     text.add("begin with: " + Style.NODE.of("exercise start read"));
     var fields =
-        all.stream()
-            .map(
-                e ->
-                    Map.of(
-                        "name",
-                        e.name(),
-                        "about",
-                        e.description(),
-                        "file",
-                        e.fileName(),
-                        "lesson",
-                        e.lesson()));
-    context.result(
-        "exercises",
-        Map.of("exercises", fields.toList(), "names", Lists.newArrayList(new Names())),
-        text);
+        all.stream().map(e -> new Listed(e.description(), e.fileName(), e.lesson(), e.name()));
+    context.result(new Exercises(fields.toList(), Lists.newArrayList(new Names())), text);
   }
 
   private void start(CommandContext context) throws IOException {
@@ -231,8 +238,7 @@ public final class ExerciseCommand implements ImmediateCommand {
     }
     Files.writeString(file, exercise.withMistake(), StandardOpenOption.CREATE_NEW);
     context.result(
-        "exercise",
-        Map.of("file", file.toString()),
+        new ExerciseFields.Started(file),
         Style.STRONG.of(exercise.description()),
         "wrote " + file,
         "It is a class of the real node, with one mistake. Repair it in your editor.",
@@ -273,8 +279,7 @@ public final class ExerciseCommand implements ImmediateCommand {
       if (problem.isEmpty()) {
         new PracticeProgress(context.lab().home()).finish(exercise.name());
         context.result(
-            "exercise",
-            Map.of("name", exercise.name(), "passed", true),
+            new ExerciseFields.Judged(exercise.name(), true),
             Style.GOOD.of("passed")
                 + ": under these faults the store stayed available, and all answers are linearizable",
             "Recap: " + exercise.recap(),
@@ -285,8 +290,7 @@ public final class ExerciseCommand implements ImmediateCommand {
         throw new ExpectationFailedException(problem.get() + "; exercise hint helps");
       }
       context.result(
-          "exercise",
-          Map.of("name", exercise.name(), "passed", false),
+          new ExerciseFields.Judged(exercise.name(), false),
           Style.BAD.of("not yet: ") + problem.get(),
           "waiting until you save " + exercise.fileName() + "; Ctrl-C ends this");
       saves.await();

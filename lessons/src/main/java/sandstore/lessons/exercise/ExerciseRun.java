@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
@@ -16,10 +15,12 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.TrialFolder;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.MarkedLine;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.engine.output.LessonText;
 
 /**
  * Plays the scenarios of an exercise with one version of its rule. Each has a cluster and a home of
@@ -39,7 +40,7 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
       Path classes = Files.createDirectory(folder.path().resolve("classes"));
       List<String> errors = compiler.compile(exercise, source, classes);
       if (!errors.isEmpty()) {
-        context.result("compile", Map.of("errors", errors), errors);
+        context.result(new NotCompiled(errors), errors);
         return Optional.of(exercise.fileName() + " does not compile; no cluster was started");
       }
       for (Exercise.Scenario scenario : exercise.scenarios()) {
@@ -54,6 +55,14 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
     }
   }
 
+  /** {@code exercise run} could not compile the file. */
+  @ResultKind("compile")
+  record NotCompiled(List<String> errors) {}
+
+  /** {@code exercise run} begins a scenario. */
+  @ResultKind("scenario")
+  record Begun(String title) {}
+
   /**
    * Puts the classes before the product's. The archive of classes must go, because it has the
    * product's rule.
@@ -67,9 +76,7 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
 
   private Optional<String> play(Lab lab, Exercise.Scenario scenario) throws InterruptedException {
     context.result(
-        "scenario",
-        Map.of("title", scenario.title()),
-        Style.GOOD.of("── ") + Style.STRONG.of(scenario.title()));
+        new Begun(scenario.title()), Style.GOOD.of("── ") + Style.STRONG.of(scenario.title()));
     Optional<String> stopped = type(lab, scenario.script().lines().toList());
     List<Reply> picture = new ArrayList<>();
     LinePlayer<MarkedLine> checker = line -> lab.run(line.text(), picture::add);
@@ -91,8 +98,7 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
           if (!line.runs("wait")) {
             Style style = result.status() == 0 ? Style.DIM : Style.WARN;
             context.result(
-                "typed",
-                Map.of("line", line.text(), "outcome", result.outcome()),
+                new LessonText.Typed(line.text(), null, result.outcome()),
                 "  " + line.text() + "  " + style.of(result.outcome()));
           }
           return result;

@@ -4,13 +4,12 @@ import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
@@ -28,6 +27,36 @@ public final class ClassReport {
 
   /** The tasks of a programming exercise; 0 in a report about lessons. */
   private final int stages;
+
+  /** The grades of a class. */
+  @ResultKind("grades")
+  public record Grades(List<Mistake> missed, List<Grade> submissions) {}
+
+  /**
+   * @param who the learner
+   * @param tasks guided tasks that were solved
+   * @param tasksOf all guided tasks
+   * @param right correct predictions
+   * @param predictions all graded predictions
+   * @param unaided unaided tasks that were solved
+   */
+  record Grade(
+      String who,
+      List<String> lessons,
+      long tasks,
+      long tasksOf,
+      long right,
+      long predictions,
+      long hints,
+      long unaided,
+      List<String> remarks) {}
+
+  /**
+   * @param answered all answers
+   * @param missed wrong answers
+   * @param most the most frequent wrong answer
+   */
+  record Mistake(int answered, int missed, String most, String question) {}
 
   ClassReport(List<Lesson> lessons, List<GradedSubmission> all) {
     this(lessons, all, 0);
@@ -63,32 +92,28 @@ public final class ClassReport {
   }
 
   /** For programs. */
-  public Map<String, Object> fields() {
-    return Map.of(
-        "submissions", all.stream().map(this::fields).toList(),
-        "missed", missed().stream().map(ClassReport::fields).toList());
+  public Grades fields() {
+    return new Grades(
+        missed().stream()
+            .map(
+                m ->
+                    new Mistake(
+                        m.answered(), m.wrong(), m.most(), m.lesson() + "/" + m.question().id()))
+            .toList(),
+        all.stream().map(this::grade).toList());
   }
 
-  private Map<String, Object> fields(GradedSubmission g) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("who", g.who());
-    fields.put("lessons", g.lessons());
-    fields.put("tasks", guidedTasks(g));
-    fields.put("tasksOf", tasksOf(g.lessons()));
-    fields.put("right", g.right());
-    fields.put("predictions", g.graded());
-    fields.put("hints", g.hintsTaken());
-    fields.put("unaided", unaidedTasks(g));
-    fields.put("remarks", remarks(g));
-    return fields;
-  }
-
-  private static Map<String, Object> fields(Missed m) {
-    return Map.of(
-        "question", m.lesson() + "/" + m.question().id(),
-        "missed", m.wrong(),
-        "answered", m.answered(),
-        "most", m.most());
+  private Grade grade(GradedSubmission g) {
+    return new Grade(
+        g.who(),
+        g.lessons(),
+        guidedTasks(g),
+        tasksOf(g.lessons()),
+        g.right(),
+        g.graded(),
+        g.hintsTaken(),
+        unaidedTasks(g),
+        remarks(g));
   }
 
   /** In Markdown, which is also shown on the terminal. */

@@ -6,9 +6,9 @@ import com.google.common.base.Strings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -26,7 +26,7 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
   /** Runs {@code hint} or {@code solution}; any other action plays the puzzle. */
   public void run(String action, RaftOptions options) throws IOException {
     switch (action) {
-      case "hint" -> context.result("exercise", Map.of("hint", rule.hint()), rule.hint());
+      case "hint" -> context.result(new ExerciseFields.Hint(rule.hint()), rule.hint());
       case "solution" -> play(rule.solution().stream().map(String::valueOf).toList());
       default -> {
         if (play(
@@ -39,6 +39,10 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
       }
     }
   }
+
+  /** A puzzle about a missing rule. */
+  @ResultKind("raft-puzzle")
+  record Game(List<String> moves, String name, int par, boolean solved) {}
 
   /** Prints the game after these moves, and returns whether they solve the puzzle. */
   private boolean play(List<String> moves) {
@@ -80,16 +84,7 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
         moves.isEmpty()
             ? new ScreenResult.OpenPuzzle(rule.toString())
             : new ScreenResult.PrintOnly(),
-        "raft-puzzle",
-        Map.of(
-            "name",
-            rule.toString(),
-            "moves",
-            moves,
-            "par",
-            rule.solution().size(),
-            "solved",
-            game.verdict().isPresent()),
+        new Game(moves, rule.toString(), rule.solution().size(), game.verdict().isPresent()),
         lines);
     return game.verdict().isPresent();
   }

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
@@ -38,6 +38,30 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
   /** The actions that no other exercise has. */
   public static final List<String> OWN_ACTIONS = List.of("task", "walk", "replay", "grade");
 
+  /**
+   * {@code exercise task}, and the start of a stage of {@code raft}.
+   *
+   * @param task in Markdown
+   */
+  @ResultKind("exercise")
+  record Task(String task) {}
+
+  /**
+   * {@code exercise walk}.
+   *
+   * @param file the recording
+   */
+  @ResultKind("raft-walk")
+  record Walk(Path file) {}
+
+  /**
+   * {@code exercise replay}.
+   *
+   * @param repeated whether the processes broke a property
+   */
+  @ResultKind("raft-replay")
+  record Replayed(boolean repeated, List<String> steps) {}
+
   /** The name of a passed stage in {@link sandstore.lessons.work.PracticeProgress}. */
   public static String progressName(RaftStage stage) {
     return NAME + "/" + stage;
@@ -59,8 +83,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
       case "task" -> showTask(context, stage());
       case "hint" ->
           context.result(
-              "exercise",
-              Map.of("hint", RaftTexts.hints(stage())),
+              new ExerciseFields.Hint(RaftTexts.hints(stage())),
               MarkdownText.lines(RaftTexts.hints(stage()), context.lab().columns()));
       case "run" -> test(watch);
       case "walk" -> walk();
@@ -83,7 +106,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
   static void showTask(CommandContext context, RaftStage stage) throws IOException {
     List<String> lines = new ArrayList<>(List.of(""));
     lines.addAll(MarkdownText.lines(RaftTexts.task(stage), context.lab().columns()));
-    context.result("exercise", Map.of("task", RaftTexts.task(stage)), lines);
+    context.result(new Task(RaftTexts.task(stage)), lines);
   }
 
   private void start() throws IOException {
@@ -96,8 +119,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     }
     Files.writeString(file, RaftTexts.skeleton(language), StandardOpenOption.CREATE_NEW);
     context.result(
-        "exercise",
-        Map.of("file", file.toString()),
+        new ExerciseFields.Started(file),
         "wrote " + file,
         "Fill in its functions from Figure 2 of the paper: https://raft.github.io/raft.pdf",
         Style.NODE.of("exercise run raft")
@@ -119,8 +141,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
       if (problem.isEmpty()) {
         String quoted = Style.sanitize(CommandLineParser.quoted(command));
         context.result(
-            "exercise",
-            Map.of("name", NAME, "passed", true),
+            new ExerciseFields.Judged(NAME, true),
             Style.GOOD.of("passed")
                 + ": the search in memory found no failure. That is no proof; --steps and --seed search further.",
             options.stage == null
@@ -132,8 +153,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
         throw new ExpectationFailedException(problem.get());
       }
       context.result(
-          "exercise",
-          Map.of("name", NAME, "passed", false),
+          new ExerciseFields.Judged(NAME, false),
           Style.BAD.of("not yet: ") + problem.get(),
           "waiting until you save your program; Ctrl-C ends this");
       saves.await();
@@ -173,8 +193,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     }
     context.result(
         new ScreenResult.OpenWalk(file.toString(), hasProgram ? folder().command(options) : ""),
-        "raft-walk",
-        Map.of("file", file.toString()),
+        new Walk(file),
         text);
   }
 
@@ -193,8 +212,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     }
     List<String> steps = failure.map(run -> new FailureText(run).steps()).orElse(List.of());
     context.result(
-        "raft-replay",
-        Map.of("repeated", failure.isPresent(), "steps", steps),
+        new Replayed(failure.isPresent(), steps),
         failure.isPresent()
             ? RaftVerdict.numbered(steps)
             : List.of(

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.contract.ProgramException;
@@ -75,6 +76,44 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     }
   }
 
+  /** The search found no failure in a stage of a learner's Raft. */
+  @ResultKind("raft-stage")
+  record Passed(long runs, String stage, long steps) {}
+
+  /**
+   * The search found a failure.
+   *
+   * @param differences where the steps differ from the paper
+   * @param moves the saved moves
+   * @param property for a crash it is {@code The contract}, and a {@code raft-error} follows
+   * @param steps a sentence for each step
+   */
+  @ResultKind("raft-failure")
+  record Failed(
+      List<String> differences,
+      String facts,
+      List<String> moves,
+      int nodes,
+      String property,
+      String stage,
+      List<String> steps) {}
+
+  /**
+   * The program passed, but broke rules of Figure 2.
+   *
+   * @param warnings an example for each rule
+   */
+  @ResultKind("raft-warnings")
+  record Warnings(List<String> warnings) {}
+
+  /**
+   * The program broke the contract.
+   *
+   * @param details its input, output and standard error
+   */
+  @ResultKind("raft-error")
+  record BrokenContract(List<String> details) {}
+
   /** If the run still fails, a failure of an earlier stage is the simpler one to show. */
   private Optional<FailedRun> replay(RaftSearch search, RunScript saved)
       throws IOException, InterruptedException {
@@ -95,7 +134,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
   }
 
   private static void showDetails(CommandContext context, List<String> details) {
-    context.result("raft-error", Map.of("details", details), details);
+    context.result(new BrokenContract(details), details);
   }
 
   private RaftSearch.Outcome search(RaftSearch search, RaftStage stage)
@@ -112,8 +151,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         new PracticeProgress(context.lab().home()).finish(RaftExercise.progressName(stage));
       }
       context.result(
-          "raft-stage",
-          Map.of("stage", stage.toString(), "runs", outcome.runs(), "steps", outcome.steps()),
+          new Passed(outcome.runs(), stage.toString(), outcome.steps()),
           RaftTexts.title(stage)
               + ": "
               + Style.GOOD.of("passed")
@@ -138,9 +176,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     }
     lines.add("The search found no run in which such a step does harm.");
     context.result(
-        "raft-warnings",
-        Map.of(
-            "warnings", warnings.stream().map(warning -> warning.difference().toString()).toList()),
+        new Warnings(warnings.stream().map(warning -> warning.difference().toString()).toList()),
         lines);
   }
 
@@ -191,22 +227,14 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         Style.DIM.of(
             RaftFolder.SCRIPT + " has the JSON of each step; exercise replay uses real processes"));
     context.result(
-        "raft-failure",
-        Map.of(
-            "stage",
-            failure.stage().toString(),
-            "nodes",
-            script.nodes(),
-            "property",
-            failure.violation().property().title(),
-            "facts",
+        new Failed(
+            text.leads(),
             failure.violation().facts(),
-            "moves",
             script.moves().stream().map(String::valueOf).toList(),
-            "steps",
-            steps,
-            "differences",
-            text.leads()),
+            script.nodes(),
+            failure.violation().property().title(),
+            failure.stage().toString(),
+            steps),
         lines);
     if (failure.crashed()) {
       showDetails(context, failure.run().crashDetails());

@@ -6,14 +6,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -38,6 +39,12 @@ public final class Review implements CardSequence {
 
   /** The cards of the present prediction that the learner has not reached. */
   private final Deque<Card> coming = new ArrayDeque<>();
+
+  /**
+   * @param onCard whether a card shows the same text
+   */
+  @ResultKind("review")
+  record Shown(@Nullable Boolean onCard, List<String> text) {}
 
   /** {@code missed} must not be empty. */
   Review(Lab lab, List<MissedPrediction> missed) {
@@ -160,8 +167,7 @@ public final class Review implements CardSequence {
     text.add("");
     context.result(
         new ScreenResult.LessonProse(true),
-        "review",
-        Map.of("text", text.stream().map(Style::strip).toList(), Card.ON_CARD, true),
+        new Shown(true, text.stream().map(Style::strip).toList()),
         text);
   }
 

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -81,6 +80,6 @@ public final class ReviewCommand implements ImmediateCommand {
   }
 
   private static void print(CommandContext context, String line) {
-    context.result("review", Map.of("text", List.of(line)), line);
+    context.result(new Review.Shown(null, List.of(line)), line);
   }
 }

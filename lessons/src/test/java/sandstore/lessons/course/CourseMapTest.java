@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.reply.JsonLines;
+import sandstore.lab.reply.ReceivedFields;
+import sandstore.lab.reply.Reply;
 import sandstore.lessons.Learner;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.ownraft.puzzle.MissingRule;
@@ -45,7 +48,9 @@ class CourseMapTest {
             "exercise/raft",
             "drill",
             "review");
-    assertThat(CourseMap.fromFields(map.toFields())).isEqualTo(map);
+    var received =
+        new Reply.Result("course", new ReceivedFields(JsonLines.fields(map)), List.of(), false);
+    assertThat(received.as(CourseMap.class)).contains(map);
   }
 
   @ParameterizedTest

@@ -6,7 +6,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -318,7 +317,7 @@ public final class CommandContext {
   public void repeatResults(Job job) {
     if (isRemote()) {
       job.resultsMissedBy(source.replies())
-          .forEach(reply -> result(reply.kind(), reply.fields(), reply.text()));
+          .forEach(reply -> result(reply.kind(), reply.value(), reply.text()));
     }
   }
 
@@ -329,17 +328,23 @@ public final class CommandContext {
     }
   }
 
-  public void result(String kind, Map<String, ?> fields, String... text) {
-    result(kind, fields, List.of(text));
+  /** Replies with a record that has {@link sandstore.lab.reply.ResultKind}, and with its text. */
+  public void result(Record value, String... text) {
+    result(value, List.of(text));
   }
 
-  public void result(String kind, Map<String, ?> fields, List<String> text) {
-    reply(new Reply.Result(kind, fields, List.copyOf(text), json()));
+  public void result(Record value, List<String> text) {
+    reply(new Reply.Result(value, text, json()));
+  }
+
+  /** The same for a record that serves several kinds. */
+  public void result(String kind, Record value, List<String> text) {
+    reply(new Reply.Result(kind, value, text, json()));
   }
 
   /** Replies with a result that also steers an interactive screen. */
-  public void result(ScreenResult screen, String kind, Map<String, ?> fields, List<String> text) {
-    reply(new Reply.Result(kind, fields, text, json(), screen));
+  public void result(ScreenResult screen, Record value, List<String> text) {
+    reply(new Reply.Result(Reply.Result.kindOf(value.getClass()), value, text, json(), screen));
   }
 
   public void reply(Reply reply) {

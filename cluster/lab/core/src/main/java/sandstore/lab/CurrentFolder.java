@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.google.common.base.Splitter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import sandstore.lab.reply.ResultKind;
 
 /**
  * The folder of the store that {@code cd} has chosen for one terminal.
@@ -13,6 +15,8 @@ import java.util.List;
  * @param cluster the id of its cluster; in any other cluster, the terminal is in the root folder
  * @param previous the folder for {@code cd -}
  */
+@ResultKind("cd")
+@JsonPropertyOrder(alphabetic = true)
 public record CurrentFolder(String cluster, String path, String previous) {
   public static final CurrentFolder ROOT = new CurrentFolder("", "/", "/");
 

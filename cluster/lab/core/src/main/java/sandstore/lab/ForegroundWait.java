@@ -3,11 +3,11 @@ package sandstore.lab;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
@@ -32,6 +32,16 @@ final class ForegroundWait {
   private int blockedPolls;
   private int slowPolls;
   private boolean cancelled;
+
+  /**
+   * Any command gives this result if it becomes a job because the clock is stopped. Its own result
+   * follows when the job ends.
+   *
+   * @param running always true
+   * @param waitsFor always {@code clock}
+   */
+  @ResultKind("job")
+  record BecameJob(String command, int number, boolean running, String waitsFor) {}
 
   /** Create it before the command starts. */
   ForegroundWait(Jobs jobs, Supplier<ClusterView> view) {
@@ -108,9 +118,7 @@ final class ForegroundWait {
 
   private static Reply.Result announcement(Job job, boolean json) {
     return new Reply.Result(
-        "job",
-        Map.of(
-            "number", job.number(), "command", job.source(), "running", true, "waitsFor", "clock"),
+        new BecameJob(job.source(), job.number(), true, "clock"),
         List.of(
             "job " + job.number() + " waits for the stopped clock: " + Style.sanitize(job.source()),
             Style.DIM.of(ClockAdvice.HOW_TO_CONTINUE)),

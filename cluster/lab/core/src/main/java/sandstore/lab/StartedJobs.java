@@ -59,11 +59,14 @@ public final class StartedJobs<T> {
       } else if (withAmpersand) {
         lines.put(job.number(), line);
       }
-    } else if (reply instanceof Reply.Result result
-        && isAboutJob(result)
-        && result.fields().get("number") instanceof Number number) {
-      lines.put(number.intValue(), line);
-      byClock.add(number.intValue());
+    } else if (reply instanceof Reply.Result result) {
+      result
+          .as(ForegroundWait.BecameJob.class)
+          .ifPresent(
+              job -> {
+                lines.put(job.number(), line);
+                byClock.add(job.number());
+              });
     }
   }
 

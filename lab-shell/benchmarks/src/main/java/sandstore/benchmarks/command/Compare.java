@@ -4,16 +4,17 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.benchmarks.compare.Comparison;
+import sandstore.benchmarks.compare.TaskFields;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.REFUSED)
@@ -62,6 +63,12 @@ public final class Compare implements ImmediateCommand {
       description = "only tasks with one of these words in their names: put, get, create, stat")
   private List<String> words = List.of();
 
+  /**
+   * @param promise what an acknowledgement guarantees in each store
+   */
+  @ResultKind("compare")
+  record Compared(String promise, List<TaskFields> tasks) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     Comparison.Table table =
@@ -72,7 +79,6 @@ public final class Compare implements ImmediateCommand {
                 maxWarmUp,
                 context::note)
             .run(words, coded);
-    context.result(
-        "compare", Map.of("promise", table.guarantees(), "tasks", table.rows()), table.text());
+    context.result(new Compared(table.guarantees(), table.rows()), table.text());
   }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.LabSettings;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -38,6 +38,10 @@ import sandstore.lab.syntax.UsageException;
       "  lab -c 'figures --only memory'      (by itself: three copies of 4 GiB, 12 GiB of disk)"
     })
 public final class Figures implements ImmediateCommand {
+
+  @ResultKind("figures")
+  record Measured(List<MeasuredFigure.Fields> figures) {}
+
   @Option(
       names = "--times",
       paramLabel = "N",
@@ -97,8 +101,7 @@ public final class Figures implements ImmediateCommand {
       }
     }
     context.result(
-        "figures",
-        Map.of("figures", figures.stream().map(MeasuredFigure::fields).toList()),
+        new Measured(figures.stream().map(MeasuredFigure::fields).toList()),
         figures.stream().map(MeasuredFigure::describe).toList());
   }
 

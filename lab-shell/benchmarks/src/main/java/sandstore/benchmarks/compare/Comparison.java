@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import sandstore.lab.LabSettings;
 
@@ -32,7 +31,7 @@ public record Comparison(
       "written: 3 data and 2 parity parts on 5 nodes, each fsynced before the answer; ours also hashes (SHA-256) and fsyncs metadata on 3 of 5 nodes; read: checksums verified";
 
   /** The result, as text and as JSON fields. */
-  public record Table(List<String> text, List<Map<String, Object>> rows, String guarantees) {}
+  public record Table(List<String> text, List<TaskFields> rows, String guarantees) {}
 
   /**
    * Runs the comparison.

@@ -1,9 +1,7 @@
 package sandstore.benchmarks.compare;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import sandstore.benchmarks.compare.ComparisonRound.Trial;
@@ -69,20 +67,18 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
         cpuRatio());
   }
 
-  Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("task", task.name());
-    fields.put("clients", task.clients());
-    fields.put("unit", task.movesBytes() ? "bytes/s" : "operations/s");
-    fields.put("ours", ours.stream().map(Trial::rate).toList());
-    fields.put("hdfs", theirs.stream().map(Trial::rate).toList());
-    fields.put("ratio", ratio());
-    fields.put("wanted", task.wanted());
-    if (!Double.isNaN(cpuRatio())) {
-      fields.put("oursCpuSeconds", ours.stream().map(Trial::cpu).toList());
-      fields.put("hdfsCpuSeconds", theirs.stream().map(Trial::cpu).toList());
-      fields.put("cpuRatio", cpuRatio());
-    }
-    return fields;
+  TaskFields fields() {
+    boolean hasCpu = !Double.isNaN(cpuRatio());
+    return new TaskFields(
+        task.name(),
+        task.clients(),
+        task.movesBytes() ? "bytes/s" : "operations/s",
+        ours.stream().map(Trial::rate).toList(),
+        theirs.stream().map(Trial::rate).toList(),
+        ratio(),
+        task.wanted(),
+        hasCpu ? ours.stream().map(Trial::cpu).toList() : null,
+        hasCpu ? theirs.stream().map(Trial::cpu).toList() : null,
+        hasCpu ? cpuRatio() : null);
   }
 }

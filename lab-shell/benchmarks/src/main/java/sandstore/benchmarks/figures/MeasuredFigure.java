@@ -1,10 +1,10 @@
 package sandstore.benchmarks.figures;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One measured quantity.
@@ -17,6 +17,20 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
   public MeasuredFigure {
     samples = samples.stream().filter(sample -> !sample.isNaN()).toList();
   }
+
+  /**
+   * A figure for {@code --json}.
+   *
+   * @param spread if there are samples
+   */
+  public record Fields(
+      String name,
+      String unit,
+      int samples,
+      @JsonUnwrapped @Nullable Spread spread,
+      @Nullable Double goal) {}
+
+  record Spread(double min, double median, double p99, double max) {}
 
   double median() {
     return quantile(0.5);
@@ -40,21 +54,9 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
     return sorted[Math.max(0, Math.min(sorted.length - 1, at))];
   }
 
-  public Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", name);
-    fields.put("unit", unit);
-    fields.put("samples", samples.size());
-    if (!samples.isEmpty()) {
-      fields.put("min", min());
-      fields.put("median", median());
-      fields.put("p99", quantile(0.99));
-      fields.put("max", max());
-    }
-    if (!Double.isNaN(goal)) {
-      fields.put("goal", goal);
-    }
-    return fields;
+  public Fields fields() {
+    Spread spread = samples.isEmpty() ? null : new Spread(min(), median(), quantile(0.99), max());
+    return new Fields(name, unit, samples.size(), spread, Double.isNaN(goal) ? null : goal);
   }
 
   /** {@code up raft, 3 nodes median 1.21 s (1.10 .. 1.40, 5 samples, goal 1.50 s)}. */

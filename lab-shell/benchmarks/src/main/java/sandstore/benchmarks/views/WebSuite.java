@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.benchmarks.views;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
 import com.google.common.io.ByteStreams;
@@ -19,6 +18,7 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
+import sandstore.lab.bench.BenchmarkResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -102,7 +102,12 @@ public final class WebSuite implements BenchmarkSuite {
   }
 
   private static double putRate(Lab lab) throws IOException {
-    return new ObjectMapper().valueToTree(run(lab, PUTS).fields()).findPath("perSecond").asDouble();
+    return run(lab, PUTS)
+        .as(BenchmarkResult.Fields.class)
+        .orElseThrow()
+        .operations()
+        .get(0)
+        .perSecond();
   }
 
   private static Reply.Result run(Lab lab, String line) throws IOException {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.benchmarks.compare.ComparisonRound.Trial;
 import sandstore.lab.bench.OperationKind;
+import sandstore.lab.reply.JsonLines;
 
 final class TaskResultTest {
   private static final ComparisonTask PUT =
@@ -34,7 +35,9 @@ final class TaskResultTest {
         .isEqualTo(
             "put 100 MB                      200.0      100.0 MB/s     2.00 (2.00 .. 2.20)   1.50 |"
                 + " 4.00, 8.00 s per GB, 0.50");
-    assertThat(result.fields()).containsEntry("ratio", 2.0).containsEntry("wanted", 1.5);
+    assertThat(JsonLines.fields(result.fields()))
+        .containsEntry("ratio", 2.0)
+        .containsEntry("wanted", 1.5);
   }
 
   @Test

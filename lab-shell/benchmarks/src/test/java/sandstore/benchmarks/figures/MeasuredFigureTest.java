@@ -4,13 +4,16 @@ package sandstore.benchmarks.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import sandstore.lab.reply.JsonLines;
 
 class MeasuredFigureTest {
   @Test
   void aValueThatTheSystemDoesNotReportIsNoNumber() {
     MeasuredFigure figure = MeasuredFigure.of("processor time", "s", Double.NaN, Double.NaN);
     assertThat(figure.describe()).endsWith("not measured: this system does not report it");
-    assertThat(figure.fields()).containsEntry("samples", 0).doesNotContainKey("median");
+    assertThat(JsonLines.fields(figure.fields()))
+        .containsEntry("samples", 0)
+        .doesNotContainKey("median");
   }
 
   @Test

@@ -2,12 +2,13 @@ package sandstore.shell.view.command;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.shell.view.network.NodeBelief;
 
@@ -32,16 +33,22 @@ public final class AsCommand implements LabCommand {
       description = "node2, leader ..; or lab, to return to the lab's own view")
   private String target = "";
 
+  /**
+   * @param believes that node's view of the cluster, in sentences
+   * @param node empty for the lab's own view
+   */
+  @ResultKind("as")
+  record Beliefs(@Nullable List<String> believes, String node) {}
+
   @Override
   public void run(CommandContext context) {
     if (target.equals(LAB)) {
-      context.result(new ScreenResult.ShowBeliefs(""), "as", Map.of("node", ""), List.of());
+      context.result(new ScreenResult.ShowBeliefs(""), new Beliefs(null, ""), List.of());
       return;
     }
     String node = context.nodes(List.of(target)).get(0).name();
     List<String> lines =
         NodeBelief.of(context.view(), node).stream().map(NodeBelief::text).toList();
-    context.result(
-        new ScreenResult.ShowBeliefs(node), "as", Map.of("node", node, "believes", lines), lines);
+    context.result(new ScreenResult.ShowBeliefs(node), new Beliefs(lines, node), lines);
   }
 }

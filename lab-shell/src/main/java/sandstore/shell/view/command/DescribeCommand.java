@@ -2,12 +2,12 @@ package sandstore.shell.view.command;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 
@@ -27,10 +27,14 @@ public final class DescribeCommand implements LabCommand {
       description = "all, overview, log, messages, chunks, events, metrics")
   private String view = "overview";
 
+  /** {@code describe}. */
+  @ResultKind("description")
+  record Description(List<String> sentences, String view) {}
+
   @Override
   public void run(CommandContext context) {
     context.cluster().survey().refresh();
     List<String> lines = ViewCatalog.named(view).describe(Moment.live(context.lab()));
-    context.result("description", Map.of("view", view, "sentences", lines), lines);
+    context.result(new Description(lines, view), lines);
   }
 }

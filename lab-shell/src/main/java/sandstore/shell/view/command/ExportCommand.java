@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
@@ -77,6 +77,19 @@ public final class ExportCommand implements LabCommand {
       description = "do not include the contents of short files in a replay")
   private boolean noContents;
 
+  /** A picture. */
+  @ResultKind("export")
+  record Picture(Path file, String view) {}
+
+  /**
+   * A replay.
+   *
+   * @param contents whether it includes short files
+   * @param from in seconds
+   */
+  @ResultKind("export")
+  record Replay(long bytes, boolean contents, Path file, double from, double to, String view) {}
+
   @Override
   public void run(CommandContext context) throws IOException {
     Path path = context.local(file);
@@ -96,7 +109,7 @@ public final class ExportCommand implements LabCommand {
     } catch (NoSuchFileException e) {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");
     }
-    context.result("export", Map.of("file", path.toString(), "view", view), "wrote " + path);
+    context.result(new Picture(path, view), "wrote " + path);
   }
 
   private void writeReplay(CommandContext context, Path path) throws IOException {
@@ -112,20 +125,7 @@ public final class ExportCommand implements LabCommand {
       context.note("the lab no longer has the events before " + written.from() + " s");
     }
     context.result(
-        "export",
-        Map.of(
-            "file",
-            path.toString(),
-            "view",
-            view,
-            "from",
-            written.from(),
-            "to",
-            written.to(),
-            "bytes",
-            written.bytes(),
-            "contents",
-            !noContents),
+        new Replay(written.bytes(), !noContents, path, written.from(), written.to(), view),
         written.describe(path, !noContents));
   }
 }

@@ -3,7 +3,6 @@ package sandstore.shell.view.command;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,6 +12,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.NoteAdded;
 
@@ -35,6 +35,14 @@ public final class NoteCommand implements ImmediateCommand {
       description = "an earlier time, as the clock of the views shows it")
   private @Nullable String at;
 
+  /**
+   * The command {@code note}.
+   *
+   * @param seconds the note's position on the timeline
+   */
+  @ResultKind("pinned")
+  record Pinned(double seconds, String text) {}
+
   @Override
   public void run(CommandContext context) {
     String text = String.join(" ", words).strip();
@@ -53,9 +61,6 @@ public final class NoteCommand implements ImmediateCommand {
             .setNanos(cluster.events().originNanos() + millis * 1_000_000)
             .build());
     cluster.settle();
-    context.result(
-        "pinned",
-        Map.of("seconds", millis / 1e3, "text", text),
-        "pinned to " + millis / 1e3 + " s");
+    context.result(new Pinned(millis / 1e3, text), "pinned to " + millis / 1e3 + " s");
   }
 }

@@ -1,8 +1,8 @@
 package sandstore.shell.view.command;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,8 +13,8 @@ import sandstore.lab.LabSession;
 import sandstore.lab.Rights;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
-import sandstore.shell.reply.PlainSentences;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -78,6 +78,14 @@ public final class WatchCommand implements LabCommand {
           "dark, light, neutral, basic, colour-blind or mono (default: fits the terminal)")
   private @Nullable String theme;
 
+  /**
+   * @param lines one frame
+   * @param sentences the frame in words
+   */
+  @ResultKind("watch")
+  record Still(
+      @JsonUnwrapped ScreenResult.OpenView options, List<String> lines, List<String> sentences) {}
+
   @Override
   public void run(CommandContext context) {
     Card card = context.lab().card();
@@ -90,12 +98,10 @@ public final class WatchCommand implements LabCommand {
     ViewOptions options = ViewSettings.options(view, look);
     Moment moment = Moment.live(context.lab());
     var asked = new ScreenResult.OpenView(view, named, once, ascii, look, size != null);
-    Map<String, Object> fields = asked.toFields();
+
     List<String> lines =
         CardScreen.still(frameSize, moment, options.showing("", card)).lines(ascii);
-    fields.put("lines", lines);
-    fields.put(PlainSentences.FIELD, sentences(moment, view));
-    context.result(asked, ScreenResult.OpenView.KIND, fields, lines);
+    context.result(asked, new Still(asked, lines, sentences(moment, view)), lines);
   }
 
   static List<String> sentences(Moment moment, String view) {

@@ -157,7 +157,7 @@ final class CommandOutput {
     if (reply instanceof Reply.Result result) {
       progress = ""; // its task has ended
       ScreenResult asked =
-          CourseMap.in(result).map(ScreenResult.class::cast).orElse(ScreenResult.of(result));
+          result.as(CourseMap.class).map(ScreenResult.class::cast).orElse(ScreenResult.of(result));
       if (asked instanceof ScreenResult.OpenView
           || asked instanceof ScreenResult.ShowBeliefs
           || asked instanceof CourseMap) {

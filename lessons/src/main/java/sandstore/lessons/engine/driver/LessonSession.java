@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -19,6 +18,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.Statement;
@@ -68,6 +68,14 @@ public final class LessonSession implements CardSequence {
 
   /** Counts the beginnings and the ends of moves, so it is odd during a move. */
   private final AtomicInteger moves = new AtomicInteger();
+
+  /**
+   * A lesson or a puzzle starts.
+   *
+   * @param lesson its id
+   */
+  @ResultKind("lesson")
+  record Begun(String lesson, boolean onCard) {}
 
   private LessonSession(LessonCluster cluster, LessonDriver driver) {
     this.lab = cluster.lab();
@@ -143,8 +151,7 @@ public final class LessonSession implements CardSequence {
   private void begin(CommandContext context) throws InterruptedException, IOException {
     context.result(
         new ScreenResult.LessonProse(!lesson.isPuzzle()),
-        "lesson",
-        Map.of("lesson", lesson.id(), Card.ON_CARD, !lesson.isPuzzle()),
+        new Begun(lesson.id(), !lesson.isPuzzle()),
         LessonText.title(lesson));
     List<String> missing = Course.missing(lesson, cluster.progress());
     if (!missing.isEmpty()) {

@@ -2,9 +2,9 @@
 package sandstore.lessons.engine.driver;
 
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.PuzzleText;
 import sandstore.lessons.engine.checks.CheckEvent;
@@ -29,7 +29,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
         driver.checks.help(
             openTask("nothing is checked here", LessonStep.Kind.TASK, LessonStep.Kind.EXPECT));
     List<String> text = driver.texts.checked(help.statuses());
-    context.result("standing", Map.of("text", LessonText.plain(text)), text);
+    context.result(new Aside(LessonText.plain(text)), text);
     if (help.statuses().stream().anyMatch(TaskWatch.CheckStatus::broken)) {
       throw new ExpectationFailedException(
           "a rule of this task was broken: retry starts the task again");
@@ -38,6 +38,10 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
       throw new ExpectationFailedException("not yet: " + help.openChecks());
     }
   }
+
+  /** {@code lesson check} and {@code solution}. */
+  @ResultKind({"standing", "solution"})
+  record Aside(List<String> text) {}
 
   /**
    * Shows the next hint; in a dead end, the way out.
@@ -76,7 +80,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
                     lesson, task, line -> driver.checks.evaluator().filled(task.id(), line))
                 : help.solution());
     driver.hints.solutionShown(task.id());
-    context.result("solution", Map.of("text", LessonText.plain(text)), text);
+    context.result("solution", new Aside(LessonText.plain(text)), text);
   }
 
   void show() throws InterruptedException {

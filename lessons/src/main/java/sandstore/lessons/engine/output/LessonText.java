@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.card.CardSplitter;
@@ -32,26 +34,47 @@ public record LessonText(CardPrinter printer, String kind) {
   /** Prints lines as the reply to a command. */
   public void print(CommandContext context, List<String> text) {
     if (!text.isEmpty()) {
-      context.result(
-          new ScreenResult.LessonProse(false), "lesson", Map.of("text", plain(text)), text);
+      context.result(new ScreenResult.LessonProse(false), new Prose(null, plain(text)), text);
     }
   }
+
+  /**
+   * A part of a lesson, from {@code lesson}, {@code puzzle}, {@code next}, {@code back}, {@code
+   * skip}, {@code show}, {@code task}, {@code answer} and {@code hint}.
+   *
+   * @param onCard whether the card in the picture shows the same text
+   */
+  @ResultKind("lesson")
+  record Prose(@Nullable Boolean onCard, List<String> text) {}
+
+  /**
+   * A lesson or an exercise ran a command.
+   *
+   * @param message in a lesson
+   * @param outcome {@code ok}, or as in {@code failure}
+   */
+  @ResultKind("typed")
+  public record Typed(String line, @Nullable String message, String outcome) {}
+
+  /**
+   * The reply of {@code retry}.
+   *
+   * @param newCluster whether the task could be restored only on a new cluster
+   */
+  @ResultKind("retry")
+  public record Retried(boolean newCluster) {}
 
   /** Prints lines that a card shows, too. */
   public void printCard(CommandContext context, List<String> text) {
     if (!text.isEmpty()) {
-      context.result(new ScreenResult.LessonProse(true), "lesson", cardFields(text), text);
+      context.result(new ScreenResult.LessonProse(true), new Prose(true, plain(text)), text);
     }
   }
 
   /** The same lines as a reply that belongs to no command. */
   public static Reply onCard(List<String> text) {
     return new Reply.Result(
-        "lesson", cardFields(text), text, false, new ScreenResult.LessonProse(true));
-  }
-
-  private static Map<String, Object> cardFields(List<String> text) {
-    return Map.of("text", plain(text), Card.ON_CARD, true);
+        "lesson", new Prose(true, plain(text)), text, false, new ScreenResult.LessonProse(true));
   }
 
   /** The cards of one step, and what to type at the last one. */
@@ -135,11 +158,7 @@ public record LessonText(CardPrinter printer, String kind) {
   public void reportFailure(CommandContext context, TypedLine line, CommandResult outcome) {
     Style style = outcome.status() == 3 ? Style.WARN : Style.BAD;
     context.result(
-        "typed",
-        Map.of(
-            "line", line.text(),
-            "outcome", outcome.outcome(),
-            "message", Style.strip(outcome.message())),
+        new Typed(line.text(), Style.strip(outcome.message()), outcome.outcome()),
         "  " + style.of(outcome.outcome()) + ": " + outcome.message());
   }
 
@@ -192,8 +211,7 @@ public record LessonText(CardPrinter printer, String kind) {
   /** The reply of {@code retry}. */
   public void reportRetry(CommandContext context, boolean newCluster) {
     context.result(
-        "retry",
-        Map.of("newCluster", newCluster),
+        new Retried(newCluster),
         "you are back at the start of this task"
             + (newCluster ? ", on a new cluster" : "")
             + "; task shows it again");

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -25,6 +24,7 @@ import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.engine.machine.Phase;
+import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.Guidance;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -122,11 +122,12 @@ final class Detour implements LearnerScreen {
         line,
         reply -> {
           if (reply instanceof Reply.Result result) {
-            Map<String, ?> fields = result.fields();
-            newClusters += Boolean.TRUE.equals(fields.get("newCluster")) ? 1 : 0;
-            if (result.kind().equals("typed")) {
-              typed.add("(the lesson) " + fields.get("line") + ": " + fields.get("message"));
-            }
+            result
+                .as(LessonText.Retried.class)
+                .ifPresent(retry -> newClusters += retry.newCluster() ? 1 : 0);
+            result
+                .as(LessonText.Typed.class)
+                .ifPresent(own -> typed.add("(the lesson) " + own.line() + ": " + own.message()));
           }
         });
   }

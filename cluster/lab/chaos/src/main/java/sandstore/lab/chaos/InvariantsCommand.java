@@ -6,8 +6,6 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,6 +16,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -51,6 +50,12 @@ public final class InvariantsCommand implements LabCommand {
       description = "run the final checks")
   private @Nullable String verb;
 
+  /**
+   * @param remarks as in {@code check}
+   */
+  @ResultKind("invariants")
+  record Verdicts(List<InvariantMonitor.Report> invariants, List<String> remarks) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return verb == null ? ClockUse.JOB : ClockUse.FULL_SPEED;
@@ -66,10 +71,10 @@ public final class InvariantsCommand implements LabCommand {
       monitor.catchUp();
     }
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<InvariantMonitor.Report> reports = monitor.reports();
     boolean broken = false;
     boolean unknown = false;
-    for (InvariantMonitor.Report report : monitor.reports()) {
+    for (InvariantMonitor.Report report : reports) {
       broken |= report.state() == InvariantMonitor.State.BROKEN;
       unknown |= report.state() == InvariantMonitor.State.UNKNOWN;
       text.add(line(report));
@@ -81,22 +86,10 @@ public final class InvariantsCommand implements LabCommand {
                     Joiner.on(", ").join(Iterables.limit(report.unjudgedPaths(), MAX_PATHS)))
                 + (report.unjudgedPaths().size() > MAX_PATHS ? ", and more" : ""));
       }
-      fields.add(
-          Map.of(
-              "id",
-              report.id(),
-              "says",
-              report.says(),
-              "state",
-              report.state().name().toLowerCase(Locale.ROOT),
-              "sentences",
-              report.sentences(),
-              "unjudgedPaths",
-              report.unjudgedPaths()));
     }
     List<String> remarks = monitor.historyRemarks();
     remarks.forEach(remark -> text.add(Style.DIM.of("I1 and I2: " + remark)));
-    context.result("invariants", Map.of("invariants", fields, "remarks", remarks), text);
+    context.result(new Verdicts(reports, remarks), text);
     if (broken) {
       throw new ExpectationFailedException("an invariant is broken");
     }

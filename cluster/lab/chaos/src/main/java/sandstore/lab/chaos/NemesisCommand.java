@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,6 +27,7 @@ import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -56,6 +55,28 @@ import sandstore.wire.settings.TopologyKind;
       "Related words: chaos, monkey, random."
     })
 public final class NemesisCommand implements LabCommand {
+
+  /**
+   * @param lasts whether the fault is still active
+   * @param seen whether an event showed its effect
+   * @param problem why it could not begin or end, or empty
+   */
+  record Fault(String nemesis, String what, boolean lasts, boolean seen, String problem) {}
+
+  /** The faults so far. */
+  @ResultKind("nemesis")
+  record Played(List<Fault> faults, @Nullable Long seed) {}
+
+  /** A new schedule. */
+  @ResultKind("nemesis")
+  record Started(int faults, List<String> nemeses, double seconds, long seed) {}
+
+  record Listed(String about, String name) {}
+
+  /** {@code nemesis list}. */
+  @ResultKind("nemeses")
+  record Nemeses(List<Listed> nemeses) {}
+
   enum Verb {
     START,
     REPLAY,
@@ -116,12 +137,12 @@ public final class NemesisCommand implements LabCommand {
 
   private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Listed> fields = new ArrayList<>();
     for (Nemesis n : Nemesis.CATALOG.all()) {
       text.add(Style.STRONG.of(String.format("%-13s", n.name())) + n.description());
-      fields.add(Map.of("name", n.name(), "about", n.description()));
+      fields.add(new Listed(n.description(), n.name()));
     }
-    context.result("nemeses", Map.of("nemeses", fields), text);
+    context.result(new Nemeses(fields), text);
   }
 
   private void start(CommandContext context) throws IOException {
@@ -192,12 +213,7 @@ public final class NemesisCommand implements LabCommand {
         ": %s faults in %s s, seed %s"
             .formatted(faults, Math.round(schedule.seconds()), schedule.seed());
     context.result(
-        "nemesis",
-        Map.of(
-            "nemeses", schedule.nemeses(),
-            "seed", schedule.seed(),
-            "seconds", schedule.seconds(),
-            "faults", schedule.steps().size()),
+        new Started(faults, schedule.nemeses(), schedule.seconds(), schedule.seed()),
         title(schedule) + summary + (save == null ? "" : "; saved as " + save));
   }
 
@@ -227,7 +243,7 @@ public final class NemesisCommand implements LabCommand {
   private static void status(CommandContext context) {
     var player = ChaosSession.of(context.lab(), context.cluster()).player();
     if (player.isEmpty()) {
-      context.result("nemesis", Map.of("faults", List.of()), "no nemesis has run since up");
+      context.result(new Played(List.of(), null), "no nemesis has run since up");
     } else {
       show(context, player.get());
     }
@@ -235,7 +251,7 @@ public final class NemesisCommand implements LabCommand {
 
   private static void show(CommandContext context, SchedulePlayer player) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> faults = new ArrayList<>();
+    List<Fault> faults = new ArrayList<>();
     Schedule schedule = player.schedule();
     List<StepResult> played = player.played();
     String count = played.size() + " of " + schedule.steps().size() + " faults";
@@ -243,19 +259,14 @@ public final class NemesisCommand implements LabCommand {
     text.add(title(schedule) + ", seed " + schedule.seed() + ": " + count + soFar);
     for (StepResult result : played) {
       ScheduleStep step = result.step();
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("nemesis", step.nemesis());
-      fields.put("what", step.what());
-      fields.put("lasts", result.active());
-      fields.put("seen", result.seen());
-      fields.put("problem", result.problem());
-      faults.add(fields);
+      faults.add(
+          new Fault(step.nemesis(), step.what(), result.active(), result.seen(), result.problem()));
       String effect = result.seen() ? Style.GOOD.of("seen") : Style.BAD.of("no effect was seen");
       String state = result.active() ? Style.WARN.of("active") : effect;
       String problem = result.problem().isEmpty() ? "" : "; " + Style.sanitize(result.problem());
       text.add("  %-13s %-40s %s%s".formatted(step.nemesis(), step.what(), state, problem));
     }
-    context.result("nemesis", Map.of("seed", schedule.seed(), "faults", faults), text);
+    context.result(new Played(faults, schedule.seed()), text);
   }
 
   /** For completion. */

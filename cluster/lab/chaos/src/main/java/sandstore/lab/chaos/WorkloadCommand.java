@@ -4,10 +4,8 @@ import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,6 +17,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.clock.ClusterClock;
@@ -43,6 +42,48 @@ import sandstore.wire.text.English;
       "  workload stop; check"
     })
 public final class WorkloadCommand implements LabCommand {
+
+  /**
+   * {@code workload start}.
+   *
+   * @param answered operations that succeeded
+   * @param acknowledged the writes among them
+   * @param refused operations that did not happen
+   * @param unknown operations that may have happened
+   */
+  @ResultKind("workload")
+  record WorkloadFields(
+      String name,
+      boolean running,
+      int clients,
+      double seconds,
+      long answered,
+      long acknowledged,
+      long refused,
+      long unknown) {
+    static WorkloadFields of(RunningWorkload.Status s) {
+      return new WorkloadFields(
+          s.name(),
+          s.running(),
+          s.clients(),
+          Math.round(s.seconds() * 10) / 10.0,
+          s.ok(),
+          s.acknowledged(),
+          s.refused(),
+          s.unknown());
+    }
+  }
+
+  /** {@code workload status} and {@code workload stop}. */
+  @ResultKind("workloads")
+  record Started(List<WorkloadFields> workloads) {}
+
+  record Listed(String about, int clients, String name) {}
+
+  /** {@code workload list}. */
+  @ResultKind("workloads")
+  record Available(List<Listed> workloads) {}
+
   enum Verb {
     START,
     STOP,
@@ -114,12 +155,12 @@ public final class WorkloadCommand implements LabCommand {
 
   private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Listed> fields = new ArrayList<>();
     for (Workload w : Workload.CATALOG.all()) {
       text.add(Style.STRONG.of(String.format("%-11s", w.name())) + w.description());
-      fields.add(Map.of("name", w.name(), "about", w.description(), "clients", w.clients()));
+      fields.add(new Listed(w.description(), w.clients(), w.name()));
     }
-    context.result("workloads", Map.of("workloads", fields), text);
+    context.result(new Available(fields), text);
   }
 
   private void start(CommandContext context) throws InterruptedException {
@@ -142,7 +183,7 @@ public final class WorkloadCommand implements LabCommand {
           "%s: %s in /%s, until workload stop"
               .formatted(
                   Style.STRONG.of(load.name()), English.count(number, "client"), load.name());
-      context.result("workload", fields(load.status()), text);
+      context.result(WorkloadFields.of(load.status()), text);
       return;
     }
     try {
@@ -154,7 +195,7 @@ public final class WorkloadCommand implements LabCommand {
         Thread.currentThread().interrupt();
       }
     }
-    context.result("workload", fields(load.status()), describe(load.status()));
+    context.result(WorkloadFields.of(load.status()), describe(load.status()));
   }
 
   private static void showProgress(CommandContext context, RunningWorkload load, Duration duration)
@@ -192,8 +233,7 @@ public final class WorkloadCommand implements LabCommand {
   private static void show(CommandContext context, List<RunningWorkload> loads) {
     List<String> text = loads.stream().map(l -> describe(l.status())).toList();
     context.result(
-        "workloads",
-        Map.of("workloads", loads.stream().map(l -> fields(l.status())).toList()),
+        new Started(loads.stream().map(l -> WorkloadFields.of(l.status())).toList()),
         loads.isEmpty() ? List.of("no workload has run since up") : text);
   }
 
@@ -211,19 +251,6 @@ public final class WorkloadCommand implements LabCommand {
         s.acknowledged() / Math.max(0.001, s.seconds()),
         s.refused(),
         s.unknown());
-  }
-
-  private static Map<String, Object> fields(RunningWorkload.Status s) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("name", s.name());
-    fields.put("running", s.running());
-    fields.put("clients", s.clients());
-    fields.put("seconds", Math.round(s.seconds() * 10) / 10.0);
-    fields.put("answered", s.ok());
-    fields.put("acknowledged", s.acknowledged());
-    fields.put("refused", s.refused());
-    fields.put("unknown", s.unknown());
-    return fields;
   }
 
   /** For completion. */

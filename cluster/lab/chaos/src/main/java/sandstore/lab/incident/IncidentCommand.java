@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
@@ -49,6 +49,37 @@ import sandstore.wire.text.English;
       "  incident give-up"
     })
 public final class IncidentCommand implements LabCommand {
+
+  /**
+   * The score of an incident.
+   *
+   * @param wrong wrong answers
+   */
+  @ResultKind("incident")
+  record Score(long commands, boolean open, int points, double seconds, long seed, int wrong) {
+    static Score of(IncidentScore score, boolean open, long seed) {
+      return new Score(
+          score.commands(), open, score.points(), score.seconds(), seed, score.wrong());
+    }
+  }
+
+  /** An incident has begun, or none is open. */
+  @ResultKind("incident")
+  record State(boolean open, @Nullable Long seed) {}
+
+  /** {@code hint} during an incident. */
+  @ResultKind("hint")
+  record Hint(String text) {}
+
+  /**
+   * @param traces the symptoms of the fault
+   */
+  record Listed(String about, String name, String traces) {}
+
+  /** {@code incident list}. */
+  @ResultKind("incidents")
+  record Incidents(List<Listed> incidents) {}
+
   enum Verb {
     LIST,
     START,
@@ -122,7 +153,7 @@ public final class IncidentCommand implements LabCommand {
       case STATUS -> status(context);
       case HINT -> {
         String hint = IncidentSession.on(context.lab(), context.cluster()).hint();
-        context.result("hint", Map.of("text", hint), hint);
+        context.result(new Hint(hint), hint);
       }
       case ANSWER -> answer(context);
       case GIVE_UP -> giveUp(context);
@@ -131,13 +162,13 @@ public final class IncidentCommand implements LabCommand {
 
   private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Listed> fields = new ArrayList<>();
     for (Incident t : Incident.CATALOG.all()) {
       String name = Style.STRONG.of("%-16s".formatted(t.name()));
       text.add(name + t.description() + "; shown by " + t.evidence());
-      fields.add(Map.of("name", t.name(), "about", t.description(), "traces", t.evidence()));
+      fields.add(new Listed(t.description(), t.name(), t.evidence()));
     }
-    context.result("incidents", Map.of("incidents", fields), text);
+    context.result(new Incidents(fields), text);
   }
 
   private void start(CommandContext context) throws InterruptedException {
@@ -157,8 +188,7 @@ public final class IncidentCommand implements LabCommand {
     session.prepare();
     session.begin(chosen);
     context.result(
-        "incident",
-        Map.of("seed", chosen, "open", true),
+        new State(true, chosen),
         Style.WARN.of("something is wrong") + " with this cluster now; clients are running",
         "  find what and where: status, watch, events --all, metrics, logs node1",
         "  incident list shows the possible faults; hint helps, for 10 points",
@@ -169,24 +199,14 @@ public final class IncidentCommand implements LabCommand {
     IncidentSession session = IncidentSession.on(context.lab(), context.cluster());
     Optional<IncidentSession.Open> open = session.open();
     if (open.isEmpty()) {
-      context.result("incident", Map.of("open", false), "no incident is open: incident start");
+      context.result(new State(false, null), "no incident is open: incident start");
       return;
     }
     IncidentScore score = session.score();
     String text =
         "an incident is open: %s; it is worth %s points now"
             .formatted(describe(score), score.points());
-    context.result("incident", fields(score, true, open.get().seed()), text);
-  }
-
-  private static Map<String, Object> fields(IncidentScore score, boolean open, long seed) {
-    return Map.of(
-        "open", open,
-        "seed", seed,
-        "commands", score.commands(),
-        "seconds", score.seconds(),
-        "wrong", score.wrong(),
-        "points", score.points());
+    context.result(Score.of(score, true, open.get().seed()), text);
   }
 
   private static String describe(IncidentScore score) {
@@ -241,8 +261,7 @@ public final class IncidentCommand implements LabCommand {
     IncidentScore score = session.score();
     IncidentSession.Open open = end(context, session);
     context.result(
-        "incident",
-        fields(score, false, open.seed()),
+        Score.of(score, false, open.seed()),
         Style.GOOD.of("found: " + open.incident().explain(open.place())),
         "  " + describe(score) + ": " + score.points() + " of 100 points",
         "  the fault is shown from now on; heal removes it. Next incident: incident start");
@@ -253,8 +272,7 @@ public final class IncidentCommand implements LabCommand {
     IncidentScore score = session.score();
     IncidentSession.Open open = end(context, session);
     context.result(
-        "incident",
-        fields(score, false, open.seed()),
+        Score.of(score, false, open.seed()),
         "it was " + open.incident().name() + ": " + open.incident().explain(open.place()),
         "  the evidence to look for: " + open.incident().evidence(),
         "  once more: incident start --seed " + open.seed());

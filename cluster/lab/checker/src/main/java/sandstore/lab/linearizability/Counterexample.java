@@ -1,9 +1,6 @@
 package sandstore.lab.linearizability;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.Operation;
 import sandstore.wire.text.English;
@@ -43,38 +40,5 @@ public record Counterexample(
 
   String earlierText() {
     return "after " + English.count(earlier, "earlier operation");
-  }
-
-  /** The fields for {@code --json}. */
-  public Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("key", key);
-    fields.put("model", model);
-    fields.put("starts", starts);
-    fields.put("earlier", earlier);
-    fields.put("leftOut", leftOut);
-    fields.put("impossible", culprit.number());
-    fields.put("why", String.join(" ", sentences));
-    fields.put("order", order);
-    fields.put("operations", operations.stream().map(Counterexample::operationFields).toList());
-    fields.put("faults", faults.stream().map(Counterexample::faultFields).toList());
-    return fields;
-  }
-
-  private static Map<String, Object> operationFields(Operation o) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("number", o.number());
-    fields.put("client", o.client());
-    fields.put("key", o.key());
-    fields.put("operation", o.shown());
-    fields.put("outcome", o.outcome().name().toLowerCase(Locale.ROOT));
-    fields.put("invoked", o.invoked());
-    fields.put("returned", o.open() ? -1 : o.returned());
-    return fields;
-  }
-
-  private static Map<String, Object> faultFields(FaultPeriod fault) {
-    long to = fault.to() == Operation.NEVER ? -1 : fault.to();
-    return Map.of("what", fault.description(), "from", fault.from(), "to", to);
   }
 }

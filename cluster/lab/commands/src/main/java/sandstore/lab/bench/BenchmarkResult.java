@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.reply.ResultKind;
 
 /**
  * The measurements of a {@link BenchmarkLoad}, and their conditions.
@@ -29,6 +31,49 @@ public record BenchmarkResult(
   public static final String CSV_HEADER =
       "work,operation,threads,size_bytes,seconds,operations,failed,operations_per_s,bytes_per_s,"
           + "p50_ms,p90_ms,p99_ms,p999_ms,max_ms,cpu_s,cpu_s_per_gb,cpu_s_per_1000,promise";
+
+  /**
+   * The result of a measurement. The figures for the processor are absent if the system does not
+   * report them.
+   *
+   * @param work the kind of load
+   * @param size of each file
+   * @param promise what an acknowledgement guarantees
+   * @param failures failed operations, by error code
+   * @param cpuSeconds by process
+   * @param cpuSecondsPerGB for 10⁹ bytes
+   * @param cpuSecondsPer1000 for 1,000 operations
+   * @param threadSwitches voluntary context switches
+   * @param residentMiB by process
+   */
+  @ResultKind("bench")
+  public record Fields(
+      String work,
+      int threads,
+      long size,
+      double warmUpSeconds,
+      double seconds,
+      String promise,
+      List<Rate> operations,
+      Map<String, Long> failures,
+      Map<String, Double> cpuSeconds,
+      @Nullable Double cpuSecondsPerGB,
+      @Nullable Double cpuSecondsPer1000,
+      @Nullable Double threadSwitches,
+      Map<String, Double> residentMiB) {}
+
+  /** The rate of one kind of operation, and percentiles of its latency. */
+  public record Rate(
+      String operation,
+      long count,
+      long bytes,
+      double perSecond,
+      double bytesPerSecond,
+      double p50Millis,
+      double p90Millis,
+      double p99Millis,
+      double p999Millis,
+      double maxMillis) {}
 
   private double cpu() {
     return cpuSeconds.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -80,45 +125,37 @@ public record BenchmarkResult(
   }
 
   /** The result for {@code --json}. */
-  public Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("work", load.work().word());
-    fields.put("threads", load.threads());
-    fields.put("size", load.size());
-    fields.put("warmUpSeconds", load.warmUp().toMillis() / 1e3);
-    fields.put("seconds", seconds);
-    fields.put("promise", guarantee);
-    List<Map<String, Object>> kinds = new ArrayList<>();
-    latencies.forEach((kind, latency) -> kinds.add(fields(kind, latency)));
-    fields.put("operations", kinds);
-    fields.put("failures", failures);
-    fields.put("cpuSeconds", known(cpuSeconds));
-    if (hasCpu() && bytes() > 0) {
-      fields.put("cpuSecondsPerGB", cpu() / (bytes() / 1e9));
-    }
-    if (hasCpu() && operations() > 0) {
-      fields.put("cpuSecondsPer1000", cpu() / (operations() / 1e3));
-    }
-    if (threadSwitches > 0) {
-      fields.put("threadSwitches", threadSwitches);
-    }
-    fields.put("residentMiB", known(residentMiB));
-    return fields;
+  public Fields fields() {
+    List<Rate> rates = new ArrayList<>();
+    latencies.forEach((kind, latency) -> rates.add(rate(kind, latency)));
+    return new Fields(
+        load.work().word(),
+        load.threads(),
+        load.size(),
+        load.warmUp().toMillis() / 1e3,
+        seconds,
+        guarantee,
+        rates,
+        failures,
+        known(cpuSeconds),
+        hasCpu() && bytes() > 0 ? cpu() / (bytes() / 1e9) : null,
+        hasCpu() && operations() > 0 ? cpu() / (operations() / 1e3) : null,
+        threadSwitches > 0 ? threadSwitches : null,
+        known(residentMiB));
   }
 
-  private Map<String, Object> fields(OperationKind kind, LatencyHistogram latency) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("operation", kind.word());
-    fields.put("count", latency.count());
-    fields.put("bytes", latency.bytes());
-    fields.put("perSecond", latency.count() / seconds);
-    fields.put("bytesPerSecond", latency.bytes() / seconds);
-    fields.put("p50Millis", latency.millis(50));
-    fields.put("p90Millis", latency.millis(90));
-    fields.put("p99Millis", latency.millis(99));
-    fields.put("p999Millis", latency.millis(99.9));
-    fields.put("maxMillis", latency.millis(100));
-    return fields;
+  private Rate rate(OperationKind kind, LatencyHistogram latency) {
+    return new Rate(
+        kind.word(),
+        latency.count(),
+        latency.bytes(),
+        latency.count() / seconds,
+        latency.bytes() / seconds,
+        latency.millis(50),
+        latency.millis(90),
+        latency.millis(99),
+        latency.millis(99.9),
+        latency.millis(100));
   }
 
   /** The result as text: one line for each kind of operation, then the costs. */

@@ -1,12 +1,16 @@
 package sandstore.lab.doctor;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+
 /**
  * What one check found.
  *
+ * @param level {@code ok}, {@code warn} or {@code problem}
  * @param about the subject of the check, in a word or two
  * @param found the observation, in a few words
  * @param remedy what to do; empty when all is well
  */
+@JsonPropertyOrder(alphabetic = true)
 public record CheckFinding(Level level, String about, String found, String remedy) {
   /** How bad it is. */
   public enum Level {

@@ -5,7 +5,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -14,6 +13,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClockView;
@@ -37,6 +37,20 @@ import sandstore.proto.LoadMeasured;
       "  users stop"
     })
 public final class UsersCommand implements LabCommand {
+
+  /**
+   * @param attempts uploads that began
+   * @param ok uploads that succeeded
+   * @param retrying users whose last attempt failed
+   */
+  record Second(int attempts, int ok, int retrying) {}
+
+  /**
+   * @param seconds each of the last seconds
+   */
+  @ResultKind("users")
+  record Load(boolean running, List<Second> seconds) {}
+
   private static final int SECONDS_SHOWN = 10;
   private static final int MAX_BAR = 40;
 
@@ -84,13 +98,8 @@ public final class UsersCommand implements LabCommand {
     for (int i = 0; i < seconds.size(); i++) {
       text.add(row(seconds.size() - i, seconds.get(i)));
     }
-    var fields =
-        seconds.stream()
-            .map(
-                s ->
-                    Map.of(
-                        "attempts", s.getAttempts(), "ok", s.getOk(), "retrying", s.getRetrying()));
-    context.result("users", Map.of("running", users.running(), "seconds", fields.toList()), text);
+    var fields = seconds.stream().map(s -> new Second(s.getAttempts(), s.getOk(), s.getRetrying()));
+    context.result(new Load(users.running(), fields.toList()), text);
   }
 
   private static List<LoadMeasured> lastSeconds(Cluster cluster) {

@@ -6,7 +6,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,6 +16,7 @@ import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -44,6 +44,10 @@ public final class RecordCommand implements LabCommand {
   @Option(names = "--force", description = "replace the file if it exists")
   private boolean force;
 
+  /** {@code record}. */
+  @ResultKind("recording")
+  record Saved(long bytes, long events, Path file) {}
+
   @Override
   public void run(CommandContext context) throws IOException {
     EventLog log = context.cluster().events();
@@ -61,8 +65,7 @@ public final class RecordCommand implements LabCommand {
     }
     long bytes = Files.size(path);
     context.result(
-        "recording",
-        Map.of("file", path.toString(), "events", events, "bytes", bytes),
+        new Saved(bytes, events, path),
         events + " events in " + path + " (" + ByteSizes.of(bytes) + ")");
   }
 

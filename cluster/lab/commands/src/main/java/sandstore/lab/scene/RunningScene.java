@@ -3,14 +3,13 @@ package sandstore.lab.scene;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.LogPicture;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.MarkedLine;
@@ -32,6 +31,18 @@ final class RunningScene implements AutoCloseable {
   private String current = "";
   private long baseIndex;
   private long baseTerm;
+
+  /**
+   * @param says the description of the act
+   * @param lines the commands that it ran
+   */
+  @ResultKind("scene")
+  record Act(String scene, String act, String says, List<String> lines, List<Claim> claims) {}
+
+  /**
+   * @param says what should be true after the act
+   */
+  record Claim(boolean holds, String says) {}
 
   static RunningScene on(Cluster cluster) {
     return cluster.resource(RunningScene.class, c -> new RunningScene());
@@ -154,26 +165,20 @@ final class RunningScene implements AutoCloseable {
     context.note(Style.STRONG.of("(" + step.name() + ")") + " " + step.description());
     run(context, act.lines.toArray(String[]::new));
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Claim> fields = new ArrayList<>();
     List<String> failed = new ArrayList<>();
     for (ActScript.Claim claim : act.claims) {
       // After the first failure, the other claims are checked without waiting.
       Duration timeout = failed.isEmpty() ? TIMEOUT : Duration.ZERO;
       boolean holds = context.awaitInClusterTime(v -> claim.holds().test(new NodeLogs(v)), timeout);
       text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✗ ")) + claim.text());
-      fields.add(Map.of("says", claim.text(), "holds", holds));
+      fields.add(new Claim(holds, claim.text()));
       if (!holds) {
         failed.add(claim.text());
       }
     }
     text.addAll(LogPicture.draw(context.view(), WIDTH));
-    Map<String, Object> result = new LinkedHashMap<>();
-    result.put("scene", scene.name());
-    result.put("act", step.name());
-    result.put("says", step.description());
-    result.put("lines", act.lines);
-    result.put("claims", fields);
-    context.result("scene", result, text);
+    context.result(new Act(scene.name(), step.name(), step.description(), act.lines, fields), text);
     if (!failed.isEmpty()) {
       current = "";
       throw new ExpectationFailedException(

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,6 +11,7 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 /** Plays situations from papers. */
@@ -52,6 +52,15 @@ public final class SceneCommand implements LabCommand {
       description = "next: play one act; a, b ..: play up to that act; the default is all acts")
   private @Nullable String act;
 
+  /** {@code scene} alone. */
+  @ResultKind("scenes")
+  record Scenes(List<Listed> scenes) {}
+
+  /**
+   * @param standsAt the last act that was played, or empty
+   */
+  record Listed(List<String> acts, String name, String standsAt, String title) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return name == null ? ClockUse.JOB : ClockUse.FULL_SPEED;
@@ -77,17 +86,16 @@ public final class SceneCommand implements LabCommand {
 
   private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Listed> fields = new ArrayList<>();
     for (Scene scene : Scene.CATALOG.all()) {
       String at = context.lab().cluster().map(c -> RunningScene.on(c).lastAct(scene)).orElse("");
       List<String> acts = scene.actNames();
       String title = Style.STRONG.of(scene.name()) + "  " + scene.description();
       String state = at.isEmpty() ? "" : Style.GOOD.of("; now at act " + at);
       text.add(title + "; acts " + String.join(" ", acts) + state);
-      fields.add(
-          Map.of("name", scene.name(), "title", scene.description(), "acts", acts, "standsAt", at));
+      fields.add(new Listed(acts, scene.name(), at, scene.description()));
     }
-    context.result("scenes", Map.of("scenes", fields), text);
+    context.result(new Scenes(fields), text);
   }
 
   /** For completion. */

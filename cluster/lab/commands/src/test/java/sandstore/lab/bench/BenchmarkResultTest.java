@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.reply.JsonLines;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.TopologyKind;
@@ -96,7 +97,8 @@ final class BenchmarkResultTest {
     BenchmarkResult none =
         new BenchmarkResult(
             PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of(), Double.NaN);
-    assertThat(none.fields()).doesNotContainKeys("cpuSecondsPerGB", "cpuSecondsPer1000");
+    assertThat(JsonLines.fields(none.fields()))
+        .doesNotContainKeys("cpuSecondsPerGB", "cpuSecondsPer1000");
     assertThat(none.describe()).contains("processor: node1 1.00 s");
   }
 }

@@ -202,13 +202,8 @@ public final class AttachedLab implements LabSession {
   }
 
   private void followCd(Reply reply) {
-    if (reply instanceof Reply.Result result && result.kind().equals("cd")) {
-      var fields = result.fields();
-      currentFolder =
-          new CurrentFolder(
-              String.valueOf(fields.get("cluster")),
-              String.valueOf(fields.get("path")),
-              String.valueOf(fields.get("previous")));
+    if (reply instanceof Reply.Result result) {
+      result.as(CurrentFolder.class).ifPresent(folder -> currentFolder = folder);
     }
   }
 

@@ -3,6 +3,7 @@ package sandstore.lab.attach;
 import java.util.Optional;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JobStatus;
+import sandstore.lab.reply.ReceivedFields;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.Ending;
 import sandstore.proto.Progress;
@@ -69,7 +70,7 @@ final class ReplyCodec {
         yield Optional.of(
             new Reply.Result(
                 r.getKind(),
-                fields,
+                new ReceivedFields(fields),
                 r.getTextList(),
                 r.getJson(),
                 ScreenResultCodec.decode(r.getKind(), fields)));

@@ -19,7 +19,7 @@ final class ScreenResultCodec {
       return new ScreenResult.LessonProse(true);
     }
     return switch (kind) {
-      case ScreenResult.OpenView.KIND ->
+      case "watch" ->
           new ScreenResult.OpenView(
               text(fields, "view"),
               flag(fields, "named", true),

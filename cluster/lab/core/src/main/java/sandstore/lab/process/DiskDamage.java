@@ -1,5 +1,6 @@
 package sandstore.lab.process;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -75,6 +76,7 @@ public record DiskDamage(
    * @param offset of the first changed byte
    * @param bytes how many were flipped or removed
    */
+  @JsonPropertyOrder(alphabetic = true)
   public record Place(String file, long offset, long bytes) {}
 
   /** The files of those chunks that are on the node. */

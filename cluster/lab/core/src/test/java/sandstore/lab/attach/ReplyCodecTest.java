@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JobStatus;
+import sandstore.lab.reply.ReceivedFields;
 import sandstore.lab.reply.Reply;
 
 /** Replies survive encoding and decoding. */
@@ -33,7 +34,9 @@ class ReplyCodecTest {
     fields.put("list", Arrays.asList("a", null, List.of(), Map.of("deep", 2)));
 
     Reply.Result result =
-        (Reply.Result) heard(new Reply.Result("kind", fields, List.of("one", "two"), true));
+        (Reply.Result)
+            heard(
+                new Reply.Result("kind", new ReceivedFields(fields), List.of("one", "two"), true));
 
     assertThat(result.fields()).hasToString(fields.toString());
     assertThat(result.fields().get("a")).isEqualTo(Long.MAX_VALUE);
@@ -45,7 +48,8 @@ class ReplyCodecTest {
 
   @Test
   void whatProgramsCannotReadIsNotSent() {
-    Reply odd = new Reply.Result("odd", Map.of("x", new Object()), List.of());
+    Reply odd =
+        new Reply.Result("odd", new ReceivedFields(Map.of("x", new Object())), List.of(), false);
     assertThatThrownBy(() -> ReplyCodec.of(odd)).isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
@@ -9,6 +11,7 @@ import sandstore.wire.NodeId;
 /**
  * One thing that is wrong with the cluster. All texts are free of styles and control characters.
  *
+ * @param kind the name of the problem
  * @param headline a few words for a top line, such as {@code node2 is dead}
  * @param consequence a sentence that says what the problem means for the user; it needs no headline
  * @param causes one clause for each known cause
@@ -18,8 +21,9 @@ import sandstore.wire.NodeId;
  * @param discards the data that following the advice gives up, as a noun phrase; empty if none
  * @param nodes the nodes that have or cause the problem
  */
+@JsonPropertyOrder(alphabetic = true)
 public record Problem(
-    ProblemKind kind,
+    @JsonProperty("problem") ProblemKind kind,
     String headline,
     String consequence,
     List<String> causes,
@@ -46,6 +50,7 @@ public record Problem(
   }
 
   /** The severity of its kind. */
+  @JsonProperty
   public ProblemKind.Severity severity() {
     return kind.severity();
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** The kinds of problems, worst first. */
@@ -59,6 +60,7 @@ public enum ProblemKind {
     NOTICE;
 
     /** The name in JSON and in metrics, such as {@code data_loss}. */
+    @JsonValue
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -76,6 +78,7 @@ public enum ProblemKind {
   }
 
   /** The name in JSON and in metrics, such as {@code no_majority}. */
+  @JsonValue
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

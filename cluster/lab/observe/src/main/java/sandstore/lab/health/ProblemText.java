@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
-import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import sandstore.lab.reply.Style;
-import sandstore.wire.NodeId;
 
 /** Prints a list of problems, in the same way for each command. */
 public final class ProblemText {
@@ -55,32 +52,5 @@ public final class ProblemText {
       case DATA_LOSS, UNAVAILABLE -> Style.BAD;
       case DEGRADED, NOTICE -> Style.WARN;
     };
-  }
-
-  /** The value of the field {@code problems} in JSON. */
-  public static List<Map<String, Object>> fields(List<Problem> problems) {
-    return problems.stream().map(ProblemText::fields).toList();
-  }
-
-  private static Map<String, Object> fields(Problem problem) {
-    return ImmutableMap.of(
-        "problem",
-        problem.kind().word(),
-        "severity",
-        problem.severity().word(),
-        "headline",
-        problem.headline(),
-        "consequence",
-        problem.consequence(),
-        "causes",
-        problem.causes(),
-        "advice",
-        problem.advice(),
-        "remedy",
-        problem.remedy(),
-        "discards",
-        problem.discards(),
-        "nodes",
-        NodeId.names(problem.nodes()));
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.view;
 
-import com.google.common.collect.ImmutableMap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -63,13 +62,9 @@ public record Survival(FaultTolerance bytes, FaultTolerance metadata) {
     return bytes.and(metadata);
   }
 
-  /** For {@code --json}: both answers, each in nodes and in zones. -1 means "not even now". */
-  public Map<String, Object> fields(ClusterView view) {
+  /** For {@code --json}. */
+  public SurvivalFields fields(ClusterView view) {
     var all = new FaultTolerance(view.nodes().size(), Set.copyOf(view.zones().values()).size());
-    return ImmutableMap.of("bytes", fields(bytes.and(all)), "available", fields(available()));
-  }
-
-  private static Map<String, Object> fields(FaultTolerance tolerance) {
-    return ImmutableMap.of("nodes", tolerance.nodes(), "zones", tolerance.zones());
+    return new SurvivalFields(available(), bytes.and(all));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Trace;
 
@@ -191,7 +192,7 @@ class ConditionTest {
 
   @Test
   void aProgramReadsTheSameValues() {
-    assertThat(StatusDocument.of(view()).toString())
+    assertThat(JsonLines.fields(StatusDocument.of(view())).toString())
         .isEqualTo(
             "{topology=raft, leader=node3, term=2, nodes=["
                 + "{id=node1, pid=null, zone=, role=, alive=false, process=exited, slow=false,"

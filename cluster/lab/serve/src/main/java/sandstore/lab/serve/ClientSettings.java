@@ -6,12 +6,14 @@ import com.google.common.io.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.http.HostNames;
+import sandstore.lab.reply.ResultKind;
 import sandstore.wire.TlsCredentials;
 
 /**
@@ -26,6 +28,29 @@ record ClientSettings(RunningServer server, AccessKey key, boolean act) {
     }
     return text + of("names");
   }
+
+  /**
+   * In a lesson and on the network, only the addresses are given.
+   *
+   * @param addresses by interface; empty if no server runs
+   * @param hosts the host names that the server accepts
+   * @param keys the S3 keys {@code main}, {@code second} and {@code reader}
+   * @param tokens the keys of the other interfaces
+   * @param lines the text that the command prints
+   */
+  @ResultKind("serve")
+  record Served(
+      Map<String, String> addresses,
+      @Nullable List<String> hosts,
+      @Nullable Map<String, Key> keys,
+      @Nullable Map<String, String> tokens,
+      @Nullable List<String> lines) {
+    Served(Map<String, String> addresses) {
+      this(addresses, null, null, null, null);
+    }
+  }
+
+  record Key(String id, boolean readOnly, String secret) {}
 
   String of(String name) throws IOException {
     String text =
@@ -63,19 +88,13 @@ record ClientSettings(RunningServer server, AccessKey key, boolean act) {
         .replace("@AUTHORITY@", authority.map(Path::toString).orElse(""));
   }
 
-  Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("addresses", server.addresses());
-    fields.put("hosts", server.names().names());
-    fields.put(
-        "keys",
-        Maps.toMap(
-            ServerSettings.PAIRS,
-            name -> {
-              AccessKey pair = server.settings.pair(name);
-              return Map.of("id", pair.id(), "secret", pair.secret(), "readOnly", pair.readOnly());
-            }));
-    fields.put("tokens", Maps.toMap(ServerSettings.TOKENS, server.settings::token));
-    return fields;
+  Served fields(List<String> lines) {
+    Map<String, Key> keys = new TreeMap<>();
+    for (String name : ServerSettings.PAIRS) {
+      AccessKey pair = server.settings.pair(name);
+      keys.put(name, new Key(pair.id(), pair.readOnly(), pair.secret()));
+    }
+    var tokens = new TreeMap<>(Maps.toMap(ServerSettings.TOKENS, server.settings::token));
+    return new Served(server.addresses(), server.names().names(), keys, tokens, lines);
   }
 }

@@ -136,8 +136,7 @@ public final class ServeCommand implements ImmediateCommand {
       Optional<RunningServer> running = RunningServer.of(context.lab());
       running.ifPresent(RunningServer::close);
       context.result(
-          "serve",
-          Map.of("addresses", Map.of()),
+          new ClientSettings.Served(Map.of()),
           running.isPresent() ? "the server has stopped" : "no server runs");
       return;
     }
@@ -170,17 +169,15 @@ public final class ServeCommand implements ImmediateCommand {
     var settings = new ClientSettings(server, server.settings.pair(pair), act);
     if (!context.isTrusted()) { // a lesson may be on a projector
       context.result(
-          "serve",
-          Map.of("addresses", server.addresses()),
+          new ClientSettings.Served(server.addresses()),
           "serving " + what + " at " + server.names().address());
     } else {
-      Map<String, Object> fields = settings.fields();
+
       List<String> text =
           isForRoom()
               ? invitation
               : (client == null ? settings.overview(kinds) : settings.of(client)).lines().toList();
-      fields.put("lines", text);
-      context.result("serve", fields, text);
+      context.result(settings.fields(text), text);
     }
     if (context.lab().cluster().isEmpty()) {
       context.note(

@@ -31,6 +31,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.command.file.LocalSource;
 import sandstore.lab.command.file.LocalTarget;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -53,6 +54,30 @@ record TypedRequests(
   private static final int PAGE = 1000;
   private static final int PART_BYTES = 8 << 20;
   private static final int PROGRESS_BYTES = 4 << 20;
+
+  /**
+   * A request.
+   *
+   * @param request the request id
+   * @param status the HTTP status
+   * @param text the content, if it is printed
+   */
+  @ResultKind("s3")
+  record Answer(String etag, String request, int status, String text) {}
+
+  /** A list of buckets. */
+  @ResultKind("s3")
+  record Buckets(List<String> buckets) {}
+
+  /** A list of objects. */
+  @ResultKind("s3")
+  record Listing(List<Listed> objects) {}
+
+  record Listed(long bytes, String etag, String key) {}
+
+  /** A list of versions. */
+  @ResultKind("s3")
+  record Versions(List<VersionPage.Entry> versions) {}
 
   /**
    * The same requests for one version.
@@ -94,21 +119,10 @@ record TypedRequests(
   void listVersions() throws IOException, InterruptedException {
     for (String next = VersionPage.query(key, PAGE); !next.isEmpty(); ) {
       VersionPage page = versionPage(next);
-      List<Map<String, Object>> rows = new ArrayList<>();
+
       List<String> lines = new ArrayList<>();
       for (VersionPage.Entry entry : page.entries()) {
-        rows.add(
-            Map.of(
-                "key",
-                entry.key(),
-                "id",
-                entry.id(),
-                "marker",
-                entry.marker(),
-                "latest",
-                entry.latest(),
-                "bytes",
-                entry.bytes()));
+
         lines.add(
             String.format(
                 Locale.ROOT,
@@ -119,7 +133,7 @@ record TypedRequests(
                 Style.sanitize(entry.key())));
       }
       context.result(
-          "s3", Map.of("versions", rows), lines.isEmpty() ? List.of("no versions") : lines);
+          new Versions(page.entries()), lines.isEmpty() ? List.of("no versions") : lines);
       next = page.nextQuery();
     }
   }
@@ -280,8 +294,7 @@ record TypedRequests(
           XmlElement.parse(body(open("GET")), "ListAllMyBucketsResult").all("Buckets").get(0);
       List<String> names = all.children().stream().map(b -> b.textOf("Name")).toList();
       context.result(
-          "s3",
-          Map.of("buckets", names),
+          new Buckets(names),
           names.isEmpty()
               ? List.of("no buckets; s3 mb s3://demo makes one")
               : names.stream().map(name -> "s3://" + Style.sanitize(name)).toList());
@@ -297,16 +310,15 @@ record TypedRequests(
     do {
       XmlElement page =
           XmlElement.parse(body(connect("GET", target + token, Map.of())), "ListBucketResult");
-      List<Map<String, Object>> objects = new ArrayList<>();
+      List<Listed> objects = new ArrayList<>();
       List<String> lines = new ArrayList<>();
       for (XmlElement object : page.all("Contents")) {
         String name = UriText.decode(object.textOf("Key"));
         long bytes = Long.parseLong(object.textOf("Size"));
-        objects.add(Map.of("key", name, "bytes", bytes, "etag", object.textOf("ETag")));
+        objects.add(new Listed(bytes, object.textOf("ETag"), name));
         lines.add("%10s  %s".formatted(ByteSizes.of(bytes), Style.sanitize(name)));
       }
-      context.result(
-          "s3", Map.of("objects", objects), lines.isEmpty() ? List.of("no objects") : lines);
+      context.result(new Listing(objects), lines.isEmpty() ? List.of("no objects") : lines);
       token = page.textOf("NextContinuationToken");
     } while (!token.isEmpty());
   }
@@ -391,17 +403,6 @@ record TypedRequests(
             + "): "
             + what
             + (etag.isEmpty() ? "" : ", ETag " + etag));
-    context.result(
-        "s3",
-        Map.of(
-            "status",
-            request.getResponseCode(),
-            "request",
-            id(request),
-            "etag",
-            etag,
-            "text",
-            content),
-        lines);
+    context.result(new Answer(etag, id(request), request.getResponseCode(), content), lines);
   }
 }

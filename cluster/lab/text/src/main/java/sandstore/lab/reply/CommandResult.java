@@ -1,8 +1,6 @@
 package sandstore.lab.reply;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The final result of a command line.
@@ -17,6 +15,27 @@ public record CommandResult(int status, String message, String hint) {
 
   /** The message of a line that Ctrl-C has stopped begins with these words. */
   public static final String INTERRUPTED = "stopped by Ctrl-C";
+
+  /**
+   * Any command has failed. Failures go to standard output, like results.
+   *
+   * @param status the exit status
+   * @param outcome {@code failed} for status 1, {@code refused} for 2, {@code unknown} for 3, and
+   *     {@code mistake of the lab} for 70, an internal error
+   * @param hint what to do next, or empty
+   * @param file the script
+   * @param line the position in a script
+   * @param command the text of the failed command of a script
+   */
+  @ResultKind("failure")
+  public record Failed(
+      int status,
+      String outcome,
+      String message,
+      String hint,
+      @Nullable String file,
+      @Nullable Integer line,
+      @Nullable String command) {}
 
   /** Whether the line was tried and got no OK. A refused line was never tried. */
   public boolean hasFailed() {
@@ -40,11 +59,7 @@ public record CommandResult(int status, String message, String hint) {
 
   /** The failure for {@code --json}, as a result of kind {@code failure}. */
   public Reply.Result result() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("status", status);
-    fields.put("outcome", outcome());
-    fields.put("message", Style.strip(message));
-    fields.put("hint", Style.strip(hint));
-    return new Reply.Result("failure", fields, List.of(), true);
+    return new Reply.Result(
+        new Failed(status, outcome(), Style.strip(message), Style.strip(hint), null, null, null));
   }
 }

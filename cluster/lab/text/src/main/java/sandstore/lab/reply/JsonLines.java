@@ -1,57 +1,66 @@
 package sandstore.lab.reply;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import sandstore.wire.NodeId;
 
 /**
  * Formats replies for programs. Each reply is one line with one JSON object, which begins with
  * {@code "v"}, the version of this format, and {@code "kind"}. Thread-safe.
+ *
+ * <p>Loading Jackson takes a noticeable time, so a result that is shown as text must not use this
+ * class.
  */
 public final class JsonLines {
   /** Increases when a field is removed or changes its meaning, not when a field is added. */
   public static final int VERSION = 1;
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  /** Reads and writes records as {@link ResultKind} describes. */
+  public static final ObjectMapper MAPPER =
+      JsonMapper.builder()
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(NodeId.class, ToStringSerializer.instance)
+                  .addSerializer(Path.class, ToStringSerializer.instance))
+          .defaultPropertyInclusion(
+              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .disable(MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
+          .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .build();
 
   private JsonLines() {}
 
+  /** The line of a result, without a line end. */
   public static String line(Reply.Result result) {
-    return line(result.kind(), result.fields());
-  }
-
-  /** Sorts maps that have no order of their own, so that lines can be compared. */
-  private static Map<String, Object> inOrder(Map<?, ?> fields) {
-    boolean ordered = fields instanceof LinkedHashMap || fields instanceof SortedMap;
-    Map<String, Object> all = ordered ? new LinkedHashMap<>() : new TreeMap<>();
-    fields.forEach((key, value) -> all.put(String.valueOf(key), inOrder(value)));
-    return all;
-  }
-
-  private static Object inOrder(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return inOrder(map);
-    }
-    return value instanceof List<?> list
-        ? list.stream().map(JsonLines::inOrder).collect(Collectors.toList())
-        : value;
-  }
-
-  public static String line(String kind, Map<String, ?> fields) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("v", VERSION);
-    all.put("kind", kind);
-    inOrder(fields).forEach(all::putIfAbsent);
+    all.put("kind", result.kind());
+    result.fields().forEach(all::putIfAbsent);
     try {
       return MAPPER.writeValueAsString(all);
     } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("a reply of kind " + kind + " is not JSON", e);
+      throw new UncheckedIOException("a reply of kind " + result.kind() + " is not JSON", e);
     }
+  }
+
+  /** A record as strings, numbers, booleans, and lists and maps of these. */
+  public static Map<String, Object> fields(Record value) {
+    return MAPPER.convertValue(value, new TypeReference<>() {});
   }
 }

@@ -10,25 +10,53 @@ public sealed interface Reply {
    * A result, both as text and as fields.
    *
    * @param kind what it is, e.g. {@code status}; becomes {@code "kind"} in JSON
-   * @param fields for programs: strings, numbers, booleans, lists and maps of these
+   * @param value for programs: a record with {@link ResultKind}, or {@link ReceivedFields}
    * @param text for people: lines, which may hold the styles of {@link Style}
    * @param json the line asked for {@code --json}: show the fields, not the text
    * @param screen what it asks of an interactive screen
    */
-  record Result(
-      String kind, Map<String, ?> fields, List<String> text, boolean json, ScreenResult screen)
+  record Result(String kind, Record value, List<String> text, boolean json, ScreenResult screen)
       implements Reply {
     public Result {
       text = text.stream().map(Style::sanitizeStyled).toList();
     }
 
-    /** A result that is only printed. */
-    public Result(String kind, Map<String, ?> fields, List<String> text, boolean json) {
-      this(kind, fields, text, json, new ScreenResult.PrintOnly());
+    /** A result that asks nothing of the screen, unless the value is a {@link ScreenResult}. */
+    public Result(String kind, Record value, List<String> text, boolean json) {
+      this(
+          kind,
+          value,
+          text,
+          json,
+          value instanceof ScreenResult screen ? screen : new ScreenResult.PrintOnly());
     }
 
-    public Result(String kind, Map<String, ?> fields, List<String> text) {
-      this(kind, fields, text, false);
+    /** The same with the default kind of the value. */
+    public Result(Record value, List<String> text, boolean json) {
+      this(kindOf(value.getClass()), value, text, json);
+    }
+
+    /** A result that has no text. */
+    public Result(Record value) {
+      this(value, List.of(), true);
+    }
+
+    /** The default kind of a record with {@link ResultKind}. */
+    public static String kindOf(Class<? extends Record> type) {
+      return type.getAnnotation(ResultKind.class).value()[0];
+    }
+
+    /** The fields of {@code --json}: strings, numbers, booleans, and lists and maps of these. */
+    public Map<String, ?> fields() {
+      return value instanceof ReceivedFields received ? received.byName() : JsonLines.fields(value);
+    }
+
+    /** The value if it has this type, also if it comes from another process. */
+    public <T extends Record> Optional<T> as(Class<T> type) {
+      if (value instanceof ReceivedFields received && kind.equals(kindOf(type))) {
+        return Optional.of(JsonLines.MAPPER.convertValue(received.byName(), type));
+      }
+      return Optional.of(value).filter(type::isInstance).map(type::cast);
     }
   }
 
@@ -52,14 +80,19 @@ public sealed interface Reply {
     }
   }
 
+  /** A remark that is not part of a result. {@code lab --json} prints it to standard error. */
+  @ResultKind("note")
+  record Remark(String text) {}
+
   /**
-   * The progress of a long task.
+   * The progress of a long task. {@code lab --json} prints it to standard error.
    *
-   * @param task e.g. {@code put /big}; one task's replies follow each other
-   * @param done of {@code total}, in {@code unit}; {@code total} 0 = not known
-   * @param unit {@code bytes}, {@code nodes}, ..
-   * @param detail a few words that may change, e.g. which replicas
+   * @param task such as {@code put /big}; one task's replies follow each other
+   * @param total 0 if it is unknown
+   * @param unit of {@code done} and {@code total}, such as {@code bytes}
+   * @param detail a few words that may change, such as the replicas
    */
+  @ResultKind("progress")
   record Progress(String task, long done, long total, String unit, String detail) implements Reply {
     /** Whole percent, rounded down: 100 only when everything is done. */
     public int percent() {

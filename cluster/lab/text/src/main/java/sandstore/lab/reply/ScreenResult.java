@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.reply;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What a result asks of the screen. The command builds it, and passes it in its {@link
@@ -20,21 +18,7 @@ public sealed interface ScreenResult {
    */
   record OpenView(
       String view, boolean named, boolean once, boolean ascii, String theme, boolean sized)
-      implements ScreenResult {
-    public static final String KIND = "watch";
-
-    /** The fields of the result, in a new map to which the caller may add. */
-    public Map<String, Object> toFields() {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("view", view);
-      fields.put("named", named);
-      fields.put("once", once);
-      fields.put("ascii", ascii);
-      fields.put("theme", theme);
-      fields.put("sized", sized);
-      return fields;
-    }
-  }
+      implements ScreenResult {}
 
   /** {@code as} asks for what this node believes; if it is empty, for what the lab observes. */
   record ShowBeliefs(String node) implements ScreenResult {}
@@ -50,6 +34,7 @@ public sealed interface ScreenResult {
   record OpenPuzzle(String name) implements ScreenResult {}
 
   /** {@code pwd} names the current folder of the store. */
+  @ResultKind("pwd")
   record CurrentPath(String path) implements ScreenResult {}
 
   /**
@@ -61,6 +46,7 @@ public sealed interface ScreenResult {
   record ListedNames(List<String> names, boolean more) implements ScreenResult {}
 
   /** {@code clear} asks for an empty screen. */
+  @ResultKind("clear")
   record ClearScreen() implements ScreenResult {}
 
   /** The next text of a lesson or a quiz; {@code onCard} if a card shows it, too. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.gateway.s3;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.ArrayList;
 import java.util.List;
 import sandstore.gateway.http.UriText;
@@ -14,6 +15,7 @@ import sandstore.gateway.protocol.XmlElement;
  */
 public record VersionPage(List<Entry> entries, String nextQuery) {
   /** A version, or a delete marker with 0 bytes. */
+  @JsonPropertyOrder(alphabetic = true)
   public record Entry(String key, String id, boolean marker, boolean latest, long bytes) {}
 
   /** The query, with its question mark, for a first page of 1 to 1,000 entries. */

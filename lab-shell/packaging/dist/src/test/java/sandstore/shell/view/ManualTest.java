@@ -74,6 +74,14 @@ class ManualTest {
   }
 
   @Test
+  void thePageOfJsonFieldsSaysWhatTheRecordsSay() throws IOException, ClassNotFoundException {
+    matches(
+        "../../cluster/docs/json.md",
+        "<!-- results -->",
+        new JsonManual(DOCS.resolve("../..")).page());
+  }
+
+  @Test
   void thePageOfViewsExplainsEachSign() throws IOException {
     StringBuilder page = new StringBuilder();
     for (View view : ViewCatalog.ALL) {

@@ -1,5 +1,6 @@
 package sandstore.lab.chaos.invariant;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -54,9 +55,11 @@ public final class InvariantMonitor implements AutoCloseable {
   /**
    * The findings for one invariant.
    *
+   * @param state {@code holds}, {@code broken}, {@code unknown} or {@code pending}
    * @param sentences how it was broken, or why it could not be judged; the first twenty
    * @param unjudgedPaths the top-level files and folders that the verdict does not cover
    */
+  @JsonPropertyOrder(alphabetic = true)
   public record Report(
       String id, String says, State state, List<String> sentences, List<String> unjudgedPaths) {}
 

@@ -4,9 +4,7 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,6 +19,7 @@ import sandstore.lab.chaos.nemesis.ScriptedSchedules;
 import sandstore.lab.chaos.nemesis.SiteFaults;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.settings.TopologyKind;
@@ -128,6 +127,32 @@ public final class SoakCommand implements ImmediateCommand {
       description = "the output folder for the results and the report (default: soak)")
   private String folder = "soak";
 
+  /**
+   * @param acknowledged acknowledged writes
+   * @param during writes that were acknowledged during a fault
+   * @param lost a lower bound for the acknowledged writes that were lost
+   * @param unknown operations with an unknown outcome
+   * @param compared operations compared with the reference model
+   * @param broken trials that violated an invariant
+   * @param vain trials that could not have found a bug
+   * @param notJudged trials without a verdict
+   * @param bound the bound on the failure rate, in words
+   */
+  @ResultKind("soak")
+  record Totals(
+      int trials,
+      long acknowledged,
+      long during,
+      long lost,
+      long unknown,
+      long compared,
+      long faults,
+      int broken,
+      int vain,
+      int notJudged,
+      String bound,
+      Path report) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     validate(context);
@@ -214,21 +239,22 @@ public final class SoakCommand implements ImmediateCommand {
   }
 
   private static void printSummary(CommandContext context, SoakSummary summary, Path report) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("trials", summary.all().size());
-    fields.put("acknowledged", summary.sum(TrialResult::acknowledged));
-    fields.put("during", summary.sum(TrialResult::during));
-    fields.put("lost", summary.sum(TrialResult::lost));
-    fields.put("unknown", summary.sum(TrialResult::unknown));
-    fields.put("compared", summary.sum(TrialResult::compared));
-    fields.put("faults", summary.faults());
-    fields.put("broken", summary.violated().size());
-    fields.put("vain", summary.vacuous().size());
-    fields.put("notJudged", summary.inconclusive().size());
-    fields.put("bound", summary.bound());
-    fields.put("report", report.toString());
+    var totals =
+        new Totals(
+            summary.all().size(),
+            summary.sum(TrialResult::acknowledged),
+            summary.sum(TrialResult::during),
+            summary.sum(TrialResult::lost),
+            summary.sum(TrialResult::unknown),
+            summary.sum(TrialResult::compared),
+            summary.faults(),
+            summary.violated().size(),
+            summary.vacuous().size(),
+            summary.inconclusive().size(),
+            summary.bound(),
+            report);
     String where = Style.DIM.of("the report is " + report);
-    context.result("soak", fields, summary.describe(), summary.bound(), where);
+    context.result(totals, summary.describe(), summary.bound(), where);
     if (!summary.violated().isEmpty()) {
       throw new ExpectationFailedException(
           "an invariant was broken in " + summary.violated().size() + " trials");

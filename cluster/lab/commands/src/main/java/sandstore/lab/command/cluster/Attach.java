@@ -1,12 +1,12 @@
 package sandstore.lab.command.cluster;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
@@ -26,10 +26,17 @@ import sandstore.lab.reply.Style;
       "  lab watch --read-only          (for a projector: it changes nothing)"
     })
 public final class Attach implements ImmediateCommand {
+
+  /**
+   * @param line the shell command that opens a second terminal
+   */
+  @ResultKind("attach")
+  record Invitation(String line) {}
+
   @Override
   public void run(CommandContext context) {
     String line = "lab attach --home " + quoted(context.lab().home().toString());
-    context.result("attach", Map.of("line", line), "in another terminal: " + Style.STRONG.of(line));
+    context.result(new Invitation(line), "in another terminal: " + Style.STRONG.of(line));
   }
 
   private static String quoted(String path) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +21,7 @@ import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.deploy.Deployment;
 import sandstore.lab.deploy.GatewaySecrets;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
@@ -96,6 +96,13 @@ public final class Certs implements ImmediateCommand {
       description = "replace the certificates with these names, or all of them")
   private List<String> renew = List.of();
 
+  /**
+   * @param authority whether the certificate authority was {@code made} or {@code found}
+   * @param made the owners of the new certificates
+   */
+  @ResultKind("certs")
+  record Issued(String authority, Path folder, List<String> made, @Nullable List<String> renewed) {}
+
   @Override
   public void run(CommandContext context) throws IOException {
     List<NodeId> owners = owners();
@@ -131,9 +138,7 @@ public final class Certs implements ImmediateCommand {
       authority.issueServer(https, CertificateAuthority.hosts(https), Duration.ofDays(days));
     }
     context.result(
-        "certs",
-        Map.of(
-            "folder", path.toString(), "made", List.of(), "renewed", names, "authority", "found"),
+        new Issued("found", path, List.of(), names),
         "renewed %s, valid for %s"
             .formatted(English.count(names.size(), "certificate"), English.count(days, "day")),
         Style.DIM.of("a node loads its certificate at restart, and the lab at up"));
@@ -155,8 +160,7 @@ public final class Certs implements ImmediateCommand {
             ? "all certificates exist already"
             : "made " + made.size() + " certificates, valid for " + days + " days";
     context.result(
-        "certs",
-        Map.of("folder", path.toString(), "made", made, "authority", found ? "found" : "made"),
+        new Issued(found ? "found" : "made", path, made, null),
         (found ? "found the authority; " : "made an authority; ") + certificates,
         Style.DIM.of("up raft --tls " + typedFolder()));
   }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
@@ -16,6 +15,7 @@ import sandstore.lab.doctor.CheckFinding;
 import sandstore.lab.doctor.CheckFinding.Level;
 import sandstore.lab.doctor.HealthCheck;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -26,6 +26,10 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Cluster",
     description = "Says what is wrong with this machine, and what to do about it.")
 public final class Doctor implements ImmediateCommand {
+
+  @ResultKind("doctor")
+  record Findings(List<CheckFinding> findings) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     examine(context.lab().home(), context.json(), context::reply);
@@ -40,7 +44,7 @@ public final class Doctor implements ImmediateCommand {
       throws InterruptedException {
     List<CheckFinding> findings = new HealthCheck(home, System.getenv()).run();
     List<String> text = new ArrayList<>();
-    List<Map<String, String>> fields = new ArrayList<>();
+
     for (CheckFinding f : findings) {
       Style style =
           switch (f.level()) {
@@ -53,14 +57,8 @@ public final class Doctor implements ImmediateCommand {
       if (!f.remedy().isEmpty()) {
         text.add("         " + f.remedy());
       }
-      fields.add(
-          Map.of(
-              "level", level,
-              "about", f.about(),
-              "found", f.found(),
-              "remedy", f.remedy()));
     }
-    replies.accept(new Reply.Result("doctor", Map.of("findings", fields), text, json));
+    replies.accept(new Reply.Result(new Findings(findings), text, json));
     long problems = findings.stream().filter(f -> f.level() == Level.PROBLEM).count();
     if (problems > 0) {
       throw new UsageException(

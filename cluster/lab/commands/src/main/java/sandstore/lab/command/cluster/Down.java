@@ -2,13 +2,13 @@ package sandstore.lab.command.cluster;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.JoinedText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
@@ -27,6 +27,10 @@ import sandstore.wire.NodeId;
       "Related words: shutdown, teardown, halt, close, end, cluster."
     })
 public final class Down implements ImmediateCommand {
+
+  @ResultKind("down")
+  record Stopped(List<String> nodes) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<String> nodes = NodeId.names(context.cluster().nodes());
@@ -37,6 +41,6 @@ public final class Down implements ImmediateCommand {
             .map(JoinedText::leaving)
             .orElse("down; the data stays (up uses it again, reset deletes it)");
     context.lab().lifecycle().down();
-    context.result("down", Map.of("nodes", nodes), text);
+    context.result(new Stopped(nodes), text);
   }
 }

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.cluster;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -16,7 +16,8 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.joined.JoinedCluster;
-import sandstore.lab.command.shared.JoinedText;
+import sandstore.lab.command.shared.JoinedFields;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -46,6 +47,15 @@ import sandstore.wire.standalone.ClusterFile;
 public final class Join implements ImmediateCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "a cluster file, or its folder")
   private String file = "";
+
+  /**
+   * A cluster on other machines.
+   *
+   * @param leader empty if there is none
+   */
+  @ResultKind({"join", "init", "up"})
+  record Joined(
+      @JsonUnwrapped JoinedFields cluster, String topology, Set<NodeId> nodes, String leader) {}
 
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
@@ -88,10 +98,10 @@ public final class Join implements ImmediateCommand {
                 text.add(
                     Style.WARN.of(n.id() + " is " + n.process().name().toLowerCase(Locale.ROOT))
                         + (n.exitCause().isEmpty() ? "" : ": " + n.exitCause())));
-    Map<String, Object> fields = new LinkedHashMap<>(JoinedText.fields(joined));
-    fields.put("topology", view.topology());
-    fields.put("nodes", NodeId.names(view.nodes().keySet()));
-    fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
-    context.result(kind, fields, text);
+    String name = view.leader().map(l -> l.id().name()).orElse("");
+    context.result(
+        kind,
+        new Joined(JoinedFields.of(joined), view.topology(), view.nodes().keySet(), name),
+        text);
   }
 }

@@ -4,13 +4,13 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.proto.LogLevelRequest;
 import sandstore.wire.NodeId;
 
@@ -53,6 +53,9 @@ public final class LogLevel implements ImmediateCommand {
       description = "change only this subject or Java package (default: the whole store)")
   private String subject = "";
 
+  @ResultKind("loglevel")
+  record Changed(String level, String logger, List<NodeId> nodes) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String logger =
@@ -68,7 +71,6 @@ public final class LogLevel implements ImmediateCommand {
           "%s logs %s at %s (before: %s)"
               .formatted(node, logger, name, before.toLowerCase(Locale.ROOT)));
     }
-    context.result(
-        "loglevel", Map.of("nodes", NodeId.names(nodes), "logger", logger, "level", name), text);
+    context.result(new Changed(name, logger, nodes), text);
   }
 }

@@ -2,10 +2,8 @@ package sandstore.lab.command.cluster;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,6 +17,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.members.MembershipChanges;
 import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.MetadataLookup;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -78,6 +77,26 @@ public final class Member implements LabCommand {
       names = "--force",
       description = "remove: even if chunks become less safe or are lost, or writes stop")
   private boolean force;
+
+  /**
+   * {@code member add} and {@code member remove}.
+   *
+   * @param done {@code added} or {@code removed}
+   */
+  @ResultKind("member")
+  record Changed(
+      String done, NodeId node, List<String> steps, List<NodeId> voters, List<String> warnings) {}
+
+  /** {@code member} alone. */
+  @ResultKind("member")
+  record Members(List<Listed> members, List<String> voters) {}
+
+  /**
+   * @param generation increases when the node joins again with an empty folder
+   * @param vote {@code voter}, {@code learner} or {@code none}
+   * @param process as in {@code status}
+   */
+  record Listed(NodeId node, long generation, String vote, String zone, String process) {}
 
   @Override
   public ClockUse clockUse(CommandContext context) {
@@ -156,18 +175,15 @@ public final class Member implements LabCommand {
     ClusterView view = context.view();
     boolean added = verb.equals("add");
     String state = view.voters().contains(changed) ? " is a voter" : " is a learner";
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("done", added ? "added" : "removed");
-    fields.put("node", changed.name());
-    fields.put("steps", steps);
-    fields.put("voters", NodeId.names(view.voters()));
+
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
     String quorum = changes.quorumText();
     boolean reported = !steps.isEmpty() && steps.get(steps.size() - 1).endsWith(quorum);
-    fields.put("warnings", warnings);
+
     List<String> lines = new ArrayList<>(List.of(reported ? text : text + "; " + quorum));
     warnings.forEach(warning -> lines.add(Style.WARN.of("warning: " + warning)));
-    context.result("member", fields, lines);
+    context.result(
+        new Changed(added ? "added" : "removed", changed, steps, view.voters(), warnings), lines);
   }
 
   /** Explains a row whose node does not get the log, or does not have its role yet. */
@@ -189,7 +205,7 @@ public final class Member implements LabCommand {
         cluster.clock().state().isNormal()
             ? cluster.membershipChanges().table()
             : cluster.membershipChanges().tableOn(MetadataLookup.source(view));
-    List<Map<String, Object>> members = new ArrayList<>();
+    List<Listed> members = new ArrayList<>();
     List<String> text = new ArrayList<>();
     for (NodeId id : cluster.nodes()) {
       long generation =
@@ -201,22 +217,17 @@ public final class Member implements LabCommand {
       String peer = id.name() + ":" + generation;
       boolean votes = table.getVotersList().contains(peer);
       boolean learns = table.getLearnersList().contains(peer);
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("node", id.name());
-      fields.put("generation", generation);
-      fields.put("vote", votes ? "voter" : learns ? "learner" : "none");
-      fields.put("zone", cluster.zoneOf(id));
-      fields.put(
-          "process",
-          view.node(id).map(n -> n.process().name().toLowerCase(Locale.ROOT)).orElse("exited"));
-      members.add(fields);
+      String process =
+          view.node(id).map(n -> n.process().name().toLowerCase(Locale.ROOT)).orElse("exited");
+      String vote = votes ? "voter" : learns ? "learner" : "none";
+      members.add(new Listed(id, generation, vote, cluster.zoneOf(id), process));
       String name = Style.NODE.of("%-7s".formatted(id));
-      String place = "%-8s %s".formatted(fields.get("zone"), fields.get("process"));
+      String place = "%-8s %s".formatted(cluster.zoneOf(id), process);
       text.add(
-          "  %s %-8s generation %-3s %s".formatted(name, fields.get("vote"), generation, place)
+          "  %s %-8s generation %-3s %s".formatted(name, vote, generation, place)
               + attention(cluster, id, votes || learns));
     }
     text.add(cluster.membershipChanges().quorumText());
-    context.result("member", Map.of("members", members, "voters", table.getVotersList()), text);
+    context.result(new Members(members, table.getVotersList()), text);
   }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +18,7 @@ import sandstore.lab.cluster.ForcedRecovery;
 import sandstore.lab.cluster.members.RecoveryPlan;
 import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
@@ -55,6 +55,56 @@ public final class Recover implements LabCommand {
       names = "--confirm",
       description = "after the recovery: switch garbage collection on again")
   private boolean confirm;
+
+  /**
+   * The plan that {@code recover} prints first.
+   *
+   * @param files in the log that is kept
+   * @param lastIndex the end of that log
+   * @param lost the nodes that are given up
+   * @param lostEntries entries that the lab saw committed and that the source lacks
+   * @param lostPaths the files that those entries changed
+   * @param source the survivor whose log is kept
+   * @param survivors the nodes that remain members
+   * @param unreadable the first paths of the unreadable files
+   * @param unreadableFiles files with chunks that no survivor has
+   */
+  @ResultKind("recovery")
+  record Plan(
+      long files,
+      long lastIndex,
+      List<NodeId> lost,
+      long lostEntries,
+      List<String> lostPaths,
+      NodeId source,
+      List<NodeId> survivors,
+      List<String> unreadable,
+      long unreadableFiles) {
+    static Plan of(RecoveryPlan plan) {
+      return new Plan(
+          plan.log().getFiles(),
+          plan.log().getLastIndex(),
+          plan.lost(),
+          plan.lostEntries(),
+          plan.lostPaths(),
+          plan.source(),
+          plan.survivors(),
+          plan.unreadable(),
+          plan.log().getExposed().getUnavailableFiles());
+    }
+  }
+
+  /**
+   * With {@code --force}.
+   *
+   * @param copy the local folder with the old metadata
+   */
+  @ResultKind("recover")
+  record Recovered(Path copy, List<NodeId> voters) {}
+
+  /** With {@code --confirm}. */
+  @ResultKind("recover")
+  record Confirmed(boolean confirmed) {}
 
   @Override
   public ClockUse clockUse(CommandContext context) {
@@ -95,12 +145,11 @@ public final class Recover implements LabCommand {
       }
       text.add("nothing was changed; to accept these losses, run \"recover --force\"");
     }
-    context.result("recovery", fields(plan), text);
+    context.result(Plan.of(plan), text);
     if (force) {
       Path copy = new ForcedRecovery(context.cluster()).force(plan, context::note);
       context.result(
-          "recover",
-          Map.of("voters", NodeId.names(context.view().voters()), "copy", copy.toString()),
+          new Recovered(copy, context.view().voters()),
           Style.GOOD.of("recovered: ") + context.cluster().membershipChanges().quorumText(),
           "the old metadata is in the lab's home, in " + recovery.home().root().relativize(copy),
           nextStep(plan, context.cluster().spec().minReplicas()),
@@ -134,9 +183,7 @@ public final class Recover implements LabCommand {
     }
     recovery.confirm();
     context.result(
-        "recover",
-        Map.of("confirmed", true),
-        "garbage collection is on again; it will delete the orphans");
+        new Confirmed(true), "garbage collection is on again; it will delete the orphans");
   }
 
   private static List<String> describe(RecoveryPlan plan) {
@@ -185,27 +232,5 @@ public final class Recover implements LabCommand {
   private static String named(List<String> paths, long all) {
     return Style.sanitize(paths.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")))
         + English.andMore(all - MAX_NAMED);
-  }
-
-  private static Map<String, Object> fields(RecoveryPlan plan) {
-    return Map.of(
-        "source",
-        plan.source().name(),
-        "survivors",
-        NodeId.names(plan.survivors()),
-        "lost",
-        NodeId.names(plan.lost()),
-        "lastIndex",
-        plan.log().getLastIndex(),
-        "files",
-        plan.log().getFiles(),
-        "unreadableFiles",
-        plan.log().getExposed().getUnavailableFiles(),
-        "unreadable",
-        plan.unreadable(),
-        "lostEntries",
-        plan.lostEntries(),
-        "lostPaths",
-        plan.lostPaths());
   }
 }

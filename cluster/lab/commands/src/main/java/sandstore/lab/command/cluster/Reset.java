@@ -2,12 +2,12 @@ package sandstore.lab.command.cluster;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, destructive = true)
@@ -18,9 +18,13 @@ import sandstore.lab.Rights;
         "Deletes the data of a cluster that is down, but no other files in the lab's home.",
     footer = {"  reset", "  up replicated"})
 public final class Reset implements ImmediateCommand {
+
+  @ResultKind("reset")
+  record Emptied() {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     context.lab().lifecycle().reset();
-    context.result("reset", Map.of(), "the lab is empty; up starts a new cluster");
+    context.result(new Emptied(), "the lab is empty; up starts a new cluster");
   }
 }

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.cluster;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
-import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +21,11 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.LagFields;
 import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -79,6 +80,26 @@ public final class SitesCommand implements LabCommand {
 
   @Mixin private LinkOptions links = new LinkOptions();
 
+  /**
+   * @param home the site to which the leader returns
+   * @param witness the site that only votes, or empty
+   * @param siteOf the site of each node and client
+   * @param rttMillis the round-trip time of each pair of sites, in the order 1-2, 1-3, .., 2-3, ..
+   * @param bytesPerSecond the bandwidth for chunks between two sites; 0 means unlimited
+   * @param crossedBytes chunk bytes sent between sites since {@code up}
+   * @param lag if a node answers
+   */
+  @ResultKind("sites")
+  record Layout(
+      List<String> sites,
+      String home,
+      String witness,
+      Map<String, String> siteOf,
+      List<Integer> rttMillis,
+      long bytesPerSecond,
+      long crossedBytes,
+      @JsonUnwrapped @Nullable LagFields lag) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return MetadataLookup.clockUse(context);
@@ -117,33 +138,25 @@ public final class SitesCommand implements LabCommand {
     if (withLosses) {
       text.addAll(SiteText.losses(view));
     }
-    Map<String, Object> fields =
-        new LinkedHashMap<>(
-            ImmutableMap.of(
-                "sites",
-                List.copyOf(sites.getNamesList()),
-                "home",
-                sites.getHome(),
-                "witness",
-                sites.getWitness(),
-                "siteOf",
-                new TreeMap<>(sites.getSiteOfMap()),
-                "rttMillis",
-                List.copyOf(sites.getRttMillisList()),
-                "bytesPerSecond",
-                sites.getBytesPerSecond(),
-                "crossedBytes",
-                view.siteState().bytes()));
-    SiteReport.ask(context.cluster(), path, Consistency.STALE)
-        .ifPresentOrElse(
-            found -> {
-              text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
-              text.addAll(lagging(found));
-              text.addAll(SiteReport.unavailable(found, Integer.MAX_VALUE));
-              fields.putAll(SiteReport.fields(found));
-            },
-            () -> text.add("lag: not known, because no node answers"));
-    context.result("sites", fields, text);
+    var answer = SiteReport.ask(context.cluster(), path, Consistency.STALE);
+    answer.ifPresentOrElse(
+        found -> {
+          text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
+          text.addAll(lagging(found));
+          text.addAll(SiteReport.unavailable(found, Integer.MAX_VALUE));
+        },
+        () -> text.add("lag: not known, because no node answers"));
+    context.result(
+        new Layout(
+            sites.getNamesList(),
+            sites.getHome(),
+            sites.getWitness(),
+            new TreeMap<>(sites.getSiteOfMap()),
+            sites.getRttMillisList(),
+            sites.getBytesPerSecond(),
+            view.siteState().bytes(),
+            answer.map(LagFields::of).orElse(null)),
+        text);
   }
 
   private static List<String> lagging(ExposedResponse found) {

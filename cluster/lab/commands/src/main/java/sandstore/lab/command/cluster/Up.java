@@ -5,12 +5,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +34,7 @@ import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
 import sandstore.lab.process.MachineMemory;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -189,6 +189,17 @@ public final class Up implements ImmediateCommand {
       description = "run your own Raft in place of SOFAJRaft; see help exercise")
   private @Nullable String rules;
 
+  /**
+   * A local cluster.
+   *
+   * @param leader empty if there is none
+   * @param seconds the duration of the start
+   * @param unheard running nodes that the leader does not yet consider alive
+   */
+  @ResultKind("up")
+  record Started(
+      String topology, Set<NodeId> nodes, String leader, double seconds, List<NodeId> unheard) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     Optional<OwnRaftSettings> ownRaft =
@@ -257,13 +268,9 @@ public final class Up implements ImmediateCommand {
     if (running.manual()) {
       text.add(MANUAL);
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("topology", view.topology());
-    fields.put("nodes", NodeId.names(view.nodes().keySet()));
-    fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
-    fields.put("seconds", seconds);
-    fields.put("unheard", NodeId.names(view.unheard()));
-    context.result("up", fields, text);
+    String leader = view.leader().map(l -> l.id().name()).orElse("");
+    context.result(
+        new Started(view.topology(), view.nodes().keySet(), leader, seconds, view.unheard()), text);
   }
 
   private OwnRaftSettings ownRaft(CommandContext context, String command) {

@@ -3,7 +3,6 @@ package sandstore.lab.command.disk;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +20,7 @@ import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.process.DiskDamage;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
@@ -79,6 +79,10 @@ public final class Corrupt implements LabCommand {
   private @Nullable String fragment;
 
   @Mixin private ReadOptions options = new ReadOptions();
+
+  /** Each {@code file} is a path in the node's folder. */
+  @ResultKind("corrupt")
+  record Damaged(NodeId node, List<DiskDamage.Place> places) {}
 
   @Override
   public ClockUse clockUse(CommandContext context) {
@@ -150,13 +154,9 @@ public final class Corrupt implements LabCommand {
           hint);
     }
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
-    for (DiskDamage.Place place : places) {
-      text.add(describe(node, place));
-      fields.add(Map.of("file", place.file(), "offset", place.offset(), "bytes", place.bytes()));
-    }
+    places.forEach(place -> text.add(describe(node, place)));
     text.add(Style.DIM.of(detected));
-    context.result("corrupt", Map.of("node", node.name(), "places", fields), text);
+    context.result(new Damaged(node, places), text);
   }
 
   private String describe(NodeId node, DiskDamage.Place place) {

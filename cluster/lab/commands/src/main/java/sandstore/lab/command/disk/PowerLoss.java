@@ -12,6 +12,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.process.NodeTargets;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
@@ -44,23 +45,28 @@ import sandstore.wire.unsynced.PowerFailure;
 public final class PowerLoss implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
+  @ResultKind("powerloss")
+  record Losses(List<Loss> nodes) {}
+
+  /**
+   * @param bytes lost by truncation
+   * @param files files that lost writes
+   * @param names creations, renames and deletions that were undone
+   */
+  record Loss(long bytes, int files, int names, NodeId node) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Map<NodeId, PowerFailure> losses =
         context.cluster().disks().losePower(targets.nodes(context), context::changed);
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Loss> fields = new ArrayList<>();
     losses.forEach(
         (node, loss) -> {
           text.add(Style.NODE.of(node) + " lost power: " + describe(loss));
-          fields.add(
-              Map.of(
-                  "node", node.name(),
-                  "files", loss.files(),
-                  "bytes", loss.bytes(),
-                  "names", loss.names()));
+          fields.add(new Loss(loss.bytes(), loss.files(), loss.names(), node));
         });
-    context.result("powerloss", Map.of("nodes", fields), text);
+    context.result(new Losses(fields), text);
     SiteReport.afterLoss(context, losses.keySet());
   }
 

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,6 +14,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.network.FaultReply;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -86,6 +86,14 @@ public final class Unsafe implements LabCommand {
       description = "off: unsafe; on: safe again")
   private String state = "";
 
+  /**
+   * {@code unsafe} alone.
+   *
+   * @param off the safety mechanisms that are switched off
+   */
+  @ResultKind("unsafe")
+  record SwitchedOff(List<String> off) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     ClusterView view = context.cluster().view();
@@ -146,7 +154,7 @@ public final class Unsafe implements LabCommand {
               ? "all safety mechanisms are on, but " + NodeText.OWN_RAFT
               : "all safety mechanisms are on");
     }
-    context.result("unsafe", Map.of("off", off.stream().map(SafetySetting::word).toList()), text);
+    context.result(new SwitchedOff(off.stream().map(SafetySetting::word).toList()), text);
   }
 
   /** For completion. */

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -37,12 +37,28 @@ final class BatchTransfer {
     void run(Progress progress) throws IOException, InterruptedException;
   }
 
+  /**
+   * {@code put} or {@code get} of several files.
+   *
+   * @param files those that were transferred
+   * @param notTried files that were skipped because the transfer ended early
+   * @param to the target folder
+   */
+  @ResultKind({"put-files", "get-files"})
+  record Summary(
+      long bytes, List<Failed> failures, int files, int notTried, double seconds, String to) {}
+
+  /**
+   * @param outcome {@code failed} or {@code unknown}
+   */
+  record Failed(String message, String name, String outcome) {}
+
   private record Item(String name, boolean folder, long bytes, Step step) {}
 
   private final CommandContext context;
   private final String verb;
   private final List<Item> items = new ArrayList<>();
-  private final List<Map<String, String>> failures = new ArrayList<>();
+  private final List<Failed> failures = new ArrayList<>();
   private int files;
   private int tried;
   private int done;
@@ -95,7 +111,7 @@ final class BatchTransfer {
       throw new ExpectationFailedException(
           English.count(failures.size(), "entry was", "entries were")
               + " not copied ("
-              + Style.sanitize(failures.get(0).getOrDefault("name", ""))
+              + Style.sanitize(failures.get(0).name())
               + (failures.size() > 1 ? " and more" : "")
               + "); all others were");
     }
@@ -120,7 +136,7 @@ final class BatchTransfer {
   private void fail(Item item, String outcome, String reason) {
     String named = item.name() + ": ";
     String message = reason.startsWith(named) ? reason.substring(named.length()) : reason;
-    failures.add(Map.of("name", item.name(), "outcome", outcome, "message", message));
+    failures.add(new Failed(message, item.name(), outcome));
   }
 
   private void summarize(String destination, double seconds) {
@@ -130,8 +146,8 @@ final class BatchTransfer {
         .forEach(
             f ->
                 text.add(
-                    Style.BAD.of(f.get("outcome") + ": ")
-                        + Style.sanitize(f.get("name") + ": " + f.get("message"))));
+                    Style.BAD.of(f.outcome() + ": ")
+                        + Style.sanitize(f.name() + ": " + f.message())));
     if (failures.size() > MAX_FAILURES_SHOWN) {
       text.add("and " + (failures.size() - MAX_FAILURES_SHOWN) + " more; --json lists all");
     }
@@ -147,19 +163,7 @@ final class BatchTransfer {
             tried < files ? "; " + (files - tried) + " not tried" : ""));
     context.result(
         verb + "-files",
-        Map.of(
-            "to",
-            destination,
-            "files",
-            done,
-            "bytes",
-            doneBytes,
-            "failures",
-            failures,
-            "notTried",
-            files - tried,
-            "seconds",
-            seconds),
+        new Summary(doneBytes, failures, done, files - tried, seconds, destination),
         text);
   }
 }

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,6 +21,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -61,6 +61,9 @@ public final class Cat implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  @ResultKind("cat")
+  record Content(String path, String text) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
@@ -90,6 +93,6 @@ public final class Cat implements LabCommand {
     }
     String text = bytes.toString(StandardCharsets.UTF_8);
     List<String> lines = text.lines().map(Style::sanitize).toList();
-    context.result("cat", Map.of("path", path, "text", text), lines);
+    context.result(new Content(path, text), lines);
   }
 }

@@ -2,7 +2,6 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -61,10 +60,10 @@ public final class Cd implements LabCommand {
           "cat " + RemoteFiles.typed(path) + " shows it");
     }
     String cluster = context.lab().lifecycle().currentId().orElse("");
-    context.changeFolder(new CurrentFolder(cluster, path, before.path()));
+    var folder = new CurrentFolder(cluster, path, before.path());
+    context.changeFolder(folder);
     context.result(
-        "cd",
-        Map.of("path", path, "previous", before.path(), "cluster", cluster),
+        folder,
         Style.sanitize(path) + (context.isTrusted() ? "" : " (until the end of this line)"));
   }
 

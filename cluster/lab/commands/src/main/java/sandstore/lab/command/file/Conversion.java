@@ -18,6 +18,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -55,6 +56,16 @@ final class Conversion {
   private long total;
   private long shared;
   private @Nullable StoreException failure;
+
+  /**
+   * {@code policy --convert}.
+   *
+   * @param files those that were converted
+   * @param left files that were not converted
+   * @param shared files that now share the chunks of an equal file
+   */
+  @ResultKind("convert")
+  record Converted(long bytes, long files, int left, String path, long shared) {}
 
   private record Task(FileInfo file, StoragePolicy policy) {
     String path() {
@@ -94,18 +105,7 @@ final class Conversion {
     }
     int unshared = deduplicate(folder);
     context.result(
-        "convert",
-        Map.of(
-            "path",
-            folder,
-            "files",
-            files,
-            "bytes",
-            bytes,
-            "left",
-            tasks.size() + unshared,
-            "shared",
-            shared),
+        new Converted(bytes, files, tasks.size() + unshared, folder, shared),
         summary(tasks.size() + unshared));
     if (tasks.size() + unshared > 0) {
       String why = failure == null ? "they change too often" : String.valueOf(failure.getMessage());

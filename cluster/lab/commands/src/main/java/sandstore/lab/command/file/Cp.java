@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,8 +18,10 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -69,6 +71,12 @@ public final class Cp implements LabCommand {
 
   @Mixin private CallOptions options = new CallOptions();
 
+  /**
+   * @param copy for the copy
+   */
+  @ResultKind("cp")
+  record Copied(@JsonUnwrapped FileFields copy, String from) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
@@ -100,14 +108,13 @@ public final class Cp implements LabCommand {
       warning = safety.check(source, inFolder, true, force);
       copy = client.copy(source, inFolder, ifEtag, call);
     }
-    Map<String, Object> fields = RemoteFiles.fields(copy);
-    fields.put("from", source);
+
     List<String> text = new ArrayList<>();
     text.add(
         RemoteFiles.describe(copy)
             + (copy.getLength() == 0 ? "" : "; shares its chunks with " + Style.sanitize(source)));
     warning.map(Style.WARN::of).ifPresent(text::add);
-    context.result("cp", fields, text);
+    context.result(new Copied(FileFields.of(copy), source), text);
   }
 
   private static UsageException folder(String path) {

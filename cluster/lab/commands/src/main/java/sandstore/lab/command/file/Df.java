@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
@@ -21,6 +22,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -51,6 +53,21 @@ public final class Df implements LabCommand {
       description = "no effect: sizes always have a unit")
   boolean humanReadable;
 
+  /**
+   * @param freeBytes on the disk of the lab's home; for a joined cluster, on the fullest disk of a
+   *     responding node
+   * @param usedBytes of all nodes
+   */
+  @ResultKind("df")
+  record Space(long freeBytes, List<Disk> nodes, long usedBytes) {}
+
+  /**
+   * @param diskBytes the chunk files with their headers, in blocks of 4 KiB, if the node reported
+   *     it
+   * @param limited whether a fault limits the node's disk
+   */
+  record Disk(long bytes, long chunks, @Nullable Long diskBytes, NodeId id, boolean limited) {}
+
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
     boolean joined = context.cluster().joined().isPresent();
@@ -60,7 +77,7 @@ public final class Df implements LabCommand {
     ClusterView view = context.cluster().view();
     List<String> text =
         new ArrayList<>(List.of(Style.DIM.of("node      chunks        used     on disk")));
-    List<Map<String, Object>> nodes = new ArrayList<>();
+    List<Disk> nodes = new ArrayList<>();
     for (NodeView node : view.nodes().values()) {
       boolean full = view.nodeFault(node.id()).filter(NodeRule::getDiskFull).isPresent();
       text.add(
@@ -76,19 +93,7 @@ public final class Df implements LabCommand {
               + refusal(view.abilities(node.id()))
               + (node.alive() ? "" : Style.DIM.of("  as last reported"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
-      Map<String, Object> fields =
-          new HashMap<>(
-              Map.of(
-                  "id",
-                  node.id().name(),
-                  "chunks",
-                  node.chunks(),
-                  "bytes",
-                  node.chunkBytes(),
-                  "limited",
-                  full));
-      Optional.ofNullable(onDisk.get(node.id())).ifPresent(bytes -> fields.put("diskBytes", bytes));
-      nodes.add(fields);
+      nodes.add(new Disk(node.chunkBytes(), node.chunks(), onDisk.get(node.id()), node.id(), full));
     }
     long used = view.nodes().values().stream().mapToLong(NodeView::chunkBytes).sum();
     long free =
@@ -107,7 +112,7 @@ public final class Df implements LabCommand {
               + (onDisk.size() < nodes.size() ? "at least " : "")
               + ByteSizes.of(blocks));
     }
-    context.result("df", Map.of("nodes", nodes, "usedBytes", used, "freeBytes", free), text);
+    context.result(new Space(free, nodes, used), text);
   }
 
   private static String refusal(NodeAbilities node) {

@@ -4,7 +4,6 @@ package sandstore.lab.command.file;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,10 +13,12 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.UsageResponse;
@@ -57,6 +58,13 @@ public final class Du implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  /**
+   * @param bytes the sum of the file lengths
+   * @param storedBytes the bytes on all disks
+   */
+  @ResultKind("du")
+  record Usage(long bytes, List<FileFields> entries, String path, long storedBytes) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
@@ -73,16 +81,11 @@ public final class Du implements LabCommand {
       text.add(StorageText.cost(usage, context.cluster().spec()));
     }
     context.result(
-        "du",
-        Map.of(
-            "path",
-            path,
-            "bytes",
+        new Usage(
             bytes(whole),
-            "storedBytes",
-            usage.getStoredBytes(),
-            "entries",
-            entries.stream().map(RemoteFiles::fields).toList()),
+            entries.stream().map(FileFields::of).toList(),
+            path,
+            usage.getStoredBytes()),
         text);
   }
 

@@ -1,12 +1,12 @@
 package sandstore.lab.command.file;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import com.google.common.io.CountingOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +20,12 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -90,6 +92,9 @@ public final class Get implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  @ResultKind("get")
+  record Fetched(@JsonUnwrapped FileFields file, Path local, double seconds) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     StoreClient client = context.cluster().client();
@@ -130,12 +135,10 @@ public final class Get implements LabCommand {
       target.finish();
       fetched = out.getCount();
     }
-    Map<String, Object> fields = RemoteFiles.fields(info);
-    fields.put("local", to.toString());
-    fields.put("seconds", report.seconds());
+
     String part = range.equals(Range.WHOLE) ? "" : ByteSizes.of(fetched) + " of ";
     String text = part + RemoteFiles.describe(info) + " -> " + to + report.timing();
-    context.result("get", fields, text);
+    context.result(new Fetched(FileFields.of(info), to, report.seconds()), text);
   }
 
   private static UsageException isAFolder(String path) {

@@ -5,10 +5,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,11 +15,13 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
@@ -87,6 +87,14 @@ public final class Ls implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  /**
+   * @param more whether the folder has further entries
+   * @param last the name after which the next page begins
+   * @param stale whether the read was not linearizable
+   */
+  @ResultKind("ls")
+  record Listing(String path, List<FileFields> entries, boolean more, String last, boolean stale) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return options.isStale() && !versions ? MetadataLookup.clockUse(context) : ClockUse.JOB;
@@ -124,15 +132,11 @@ public final class Ls implements LabCommand {
     if (page.getStamp().getStale()) {
       text.add(RemoteFiles.staleness(page.getStamp()));
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("path", path);
-    fields.put("entries", entries.stream().map(RemoteFiles::fields).toList());
-    fields.put("more", page.getMore());
-    fields.put("last", last);
-    fields.put("stale", page.getStamp().getStale());
+    List<FileFields> files = entries.stream().map(FileFields::of).toList();
+    var listing = new Listing(path, files, page.getMore(), last, page.getStamp().getStale());
     List<String> names =
         entries.stream().map(info -> name(info) + (info.getFolder() ? "/" : "")).toList();
-    context.result(new ScreenResult.ListedNames(names, page.getMore()), "ls", fields, text);
+    context.result(new ScreenResult.ListedNames(names, page.getMore()), listing, text);
   }
 
   private static String name(FileInfo info) {

@@ -1,7 +1,6 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -11,6 +10,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
@@ -35,10 +35,13 @@ public final class Mkdir implements LabCommand {
 
   @Mixin private CallOptions options = new CallOptions();
 
+  @ResultKind("mkdir")
+  record Made(String path) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
     context.cluster().client().makeFolder(path, parents, options.call(context));
-    context.result("mkdir", Map.of("path", path), "made " + path);
+    context.result(new Made(path), "made " + path);
   }
 }

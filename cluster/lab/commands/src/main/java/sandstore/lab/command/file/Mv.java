@@ -3,7 +3,6 @@ package sandstore.lab.command.file;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +15,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -53,6 +53,9 @@ public final class Mv implements LabCommand {
 
   @Mixin private CallOptions options = new CallOptions();
 
+  @ResultKind("mv")
+  record Renamed(String from, String to) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     StoreClient client = context.cluster().client();
@@ -75,6 +78,6 @@ public final class Mv implements LabCommand {
     }
     List<String> text = new ArrayList<>(List.of(oldPath + " is now " + newPath));
     warning.map(Style.WARN::of).ifPresent(text::add);
-    context.result("mv", Map.of("from", oldPath, "to", newPath), text);
+    context.result(new Renamed(oldPath, newPath), text);
   }
 }

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,15 +20,18 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.PolicyFields;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalFields;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Policy;
 import sandstore.proto.StatResponse;
@@ -120,6 +122,30 @@ public final class PolicyCommand implements LabCommand {
   private boolean convert;
 
   @Mixin private CallOptions options = new CallOptions();
+
+  /**
+   * The policy of a folder, and the current usage of the folder.
+   *
+   * @param from the folder whose policy applies, or empty
+   * @param cost stored bytes for each byte of a file, before compression
+   * @param survivesNodes the node failures that both the chunks and the metadata survive
+   * @param survives of a new file, while all nodes run
+   */
+  @ResultKind("policy")
+  record Applied(
+      String path,
+      @JsonUnwrapped PolicyFields policy,
+      String from,
+      double cost,
+      int survivesNodes,
+      int chunksSurvive,
+      int metadataSurvives,
+      SurvivalFields survives,
+      long files,
+      long bytes,
+      long olderVersions,
+      long olderBytes,
+      long storedBytes) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -329,19 +355,21 @@ public final class PolicyCommand implements LabCommand {
                   + RemoteFiles.typed(path)
                   + " --convert"));
     }
-    Map<String, Object> fields = new LinkedHashMap<>(Map.of("path", path));
-    fields.putAll(StorageText.fields(policy, spec));
-    fields.put("from", from);
-    fields.put("cost", cost);
-    fields.put("survivesNodes", survival.available().nodes());
-    fields.put("chunksSurvive", survival.bytes().nodes());
-    fields.put("metadataSurvives", survival.metadata().nodes());
-    fields.put("survives", survival.fields(view));
-    fields.put("files", usage.getFiles());
-    fields.put("bytes", usage.getFileBytes());
-    fields.put("olderVersions", usage.getOlderVersions());
-    fields.put("olderBytes", usage.getOlderBytes());
-    fields.put("storedBytes", usage.getStoredBytes());
-    context.result("policy", fields, text);
+    context.result(
+        new Applied(
+            path,
+            PolicyFields.of(policy, spec),
+            from,
+            cost,
+            survival.available().nodes(),
+            survival.bytes().nodes(),
+            survival.metadata().nodes(),
+            survival.fields(view),
+            usage.getFiles(),
+            usage.getFileBytes(),
+            usage.getOlderVersions(),
+            usage.getOlderBytes(),
+            usage.getStoredBytes()),
+        text);
   }
 }

@@ -4,7 +4,6 @@ package sandstore.lab.command.file;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -29,6 +28,6 @@ public final class Pwd implements LabCommand {
       text.add(
           Style.DIM.of("local paths begin in " + Style.sanitize(context.local(".").toString())));
     }
-    context.result(new ScreenResult.CurrentPath(path), "pwd", Map.of("path", path), text);
+    context.result(new ScreenResult.CurrentPath(path), text);
   }
 }

@@ -1,6 +1,7 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,6 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.syntax.UsageException;
@@ -79,6 +81,6 @@ public final class QuotaCommand implements LabCommand {
     if (!info.getFolder()) {
       throw new UsageException(path + " is a file; a quota limits a folder");
     }
-    context.result("quota", RemoteFiles.fields(info), RemoteFiles.describe(info));
+    context.result("quota", FileFields.of(info), List.of(RemoteFiles.describe(info)));
   }
 }

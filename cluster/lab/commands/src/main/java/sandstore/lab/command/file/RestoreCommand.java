@@ -11,6 +11,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.syntax.UsageException;
@@ -93,6 +94,6 @@ public final class RestoreCommand implements LabCommand {
       restore = Restore.newBuilder().setPath(path).setSafe(true).build();
     }
     FileInfo info = context.cluster().client().versions().restore(restore, options.call(context));
-    context.result("restore", RemoteFiles.fields(info), "restored " + RemoteFiles.describe(info));
+    context.result(FileFields.of(info), "restored " + RemoteFiles.describe(info));
   }
 }

@@ -1,7 +1,6 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,6 +11,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.RemoveVersions;
@@ -58,6 +58,9 @@ public final class Rm implements LabCommand {
 
   @Mixin private CallOptions options = new CallOptions();
 
+  @ResultKind("rm")
+  record Removed(String path) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     if (remote.matches("\\.\\.?/?|\\..*/\\.\\.?/?")) {
@@ -70,7 +73,7 @@ public final class Rm implements LabCommand {
       if (!force || e.code() != Failure.Code.NOT_FOUND || path.contains("*")) {
         throw e;
       }
-      context.result("rm", Map.of("path", path), path + " does not exist");
+      context.result(new Removed(path), path + " does not exist");
     }
   }
 
@@ -90,6 +93,6 @@ public final class Rm implements LabCommand {
         older
             ? path + " has no older versions now"
             : "removed " + path + (versions ? " and all its versions" : "");
-    context.result("rm", Map.of("path", path), done);
+    context.result(new Removed(path), done);
   }
 }

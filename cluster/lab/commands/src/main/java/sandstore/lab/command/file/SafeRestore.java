@@ -4,6 +4,7 @@ package sandstore.lab.command.file;
 import java.util.stream.LongStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
@@ -96,8 +97,7 @@ record SafeRestore(CommandContext context, CallOptions options) {
             .restore(
                 Restore.newBuilder().setPath(path).setSafe(true).build(), options.call(context));
     context.result(
-        "restore",
-        RemoteFiles.fields(info),
+        FileFields.of(info),
         "restored " + RemoteFiles.describe(info),
         Style.DIM.of("the unreadable version is kept as an older version"));
   }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +23,7 @@ import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.figures.SampleKind;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -57,6 +57,9 @@ public final class Sample implements ImmediateCommand {
       description = "noise, text or zip (default: noise)")
   private SampleKind kind = SampleKind.NOISE;
 
+  @ResultKind("sample")
+  record Made(long length, Path local) {}
+
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
     if (kind == SampleKind.ZIP
@@ -72,10 +75,7 @@ public final class Sample implements ImmediateCommand {
           file + " already exists with different content",
           "give another name: " + lineWithOwnName());
     }
-    context.result(
-        "sample",
-        Map.of("local", file.toString(), "length", size),
-        file + ": " + ByteSizes.of(size));
+    context.result(new Made(size, file), file + ": " + ByteSizes.of(size));
   }
 
   /** This command with a file name that no different sample gets. */

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +15,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.observe.Help;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.OperationText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
@@ -46,11 +46,19 @@ import sandstore.wire.UnknownOutcome;
 public final class Settle implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
+  @ResultKind("settle")
+  record Settled(List<Answer> operations) {}
+
+  /**
+   * @param outcome {@code ok}, {@code failed} or {@code unknown}
+   */
+  record Answer(String operation, String outcome) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     StoreClient client = context.cluster().client();
     List<String> text = new ArrayList<>();
-    List<Map<String, String>> fields = new ArrayList<>();
+    List<Answer> fields = new ArrayList<>();
     @Nullable UnknownOutcome unknown = null;
     for (OpenQuestion question : client.openQuestions()) {
       String operation = name(question.operation());
@@ -70,12 +78,12 @@ public final class Settle implements LabCommand {
         text.add(Style.WARN.of(numbered + ": still unknown: " + e.getMessage()));
         unknown = e;
       }
-      fields.add(Map.of("operation", operation, "outcome", outcome));
+      fields.add(new Answer(operation, outcome));
     }
     if (text.isEmpty()) {
       text.add("no operation has an unknown outcome");
     }
-    context.result("settle", Map.of("operations", fields), text);
+    context.result(new Settled(fields), text);
     if (unknown != null) {
       throw unknown;
     }

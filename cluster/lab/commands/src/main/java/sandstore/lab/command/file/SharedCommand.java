@@ -2,7 +2,6 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
@@ -22,6 +21,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -42,6 +42,24 @@ import sandstore.proto.FileInfo;
       "  shared /homework/ada /homework/ben"
     })
 public final class SharedCommand implements LabCommand {
+
+  /**
+   * @param byContentBytes like {@code fixedBytes}, with content-defined blocks
+   * @param fixedBytes for each size, the bytes of the second file that the first also has, with
+   *     fixed blocks
+   * @param length of the second file
+   * @param sizes the block sizes that were tried
+   */
+  @ResultKind("shared")
+  record Overlap(
+      List<Long> byContentBytes,
+      boolean equal,
+      String first,
+      List<Long> fixedBytes,
+      long length,
+      String second,
+      List<Integer> sizes) {}
+
   private static final List<Integer> SIZES = List.of(4 << 10, 64 << 10, 1 << 20, 8 << 20);
   private static final long MAX_BYTES = 1 << 30;
 
@@ -87,22 +105,7 @@ public final class SharedCommand implements LabCommand {
     List<Long> byContent =
         Streams.zip(b.byContent.stream(), a.byContent.stream(), BlockCutter::bytesAlsoIn).toList();
     context.result(
-        "shared",
-        ImmutableMap.of(
-            "first",
-            one.getPath(),
-            "second",
-            other.getPath(),
-            "length",
-            b.length,
-            "equal",
-            equal,
-            "sizes",
-            SIZES,
-            "fixedBytes",
-            fixed,
-            "byContentBytes",
-            byContent),
+        new Overlap(byContent, equal, one.getPath(), fixed, b.length, other.getPath(), SIZES),
         "how much of %s (%s) is in %s"
             .formatted(
                 Style.sanitize(other.getPath()),

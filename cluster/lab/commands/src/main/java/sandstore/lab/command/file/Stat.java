@@ -1,10 +1,11 @@
 package sandstore.lab.command.file;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -12,10 +13,13 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.FileFields;
+import sandstore.lab.command.shared.PolicyFields;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ReadStamp;
 import sandstore.proto.StatResponse;
@@ -39,6 +43,20 @@ public final class Stat implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  /**
+   * @param policy if the file has one
+   * @param node the node that answered
+   * @param appliedIndex the last entry that it had applied
+   * @param stale as in {@code ls}
+   */
+  @ResultKind("stat")
+  record Found(
+      @JsonUnwrapped FileFields file,
+      @Nullable PolicyFields policy,
+      String node,
+      long appliedIndex,
+      boolean stale) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     StoreClient client = context.cluster().client();
@@ -46,7 +64,8 @@ public final class Stat implements LabCommand {
         client.stat(RemoteFiles.path(context.remote(remote)), options.call(context));
     FileInfo info = answer.getInfo();
     ReadStamp stamp = answer.getStamp();
-    Map<String, Object> fields = RemoteFiles.fields(info);
+    FileFields file = FileFields.of(info);
+    PolicyFields stored = null;
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info));
     if (!info.getFolder()) {
@@ -56,19 +75,17 @@ public final class Stat implements LabCommand {
       if (info.hasPolicy()) {
         StoragePolicy policy = StoragePolicy.of(info.getPolicy());
         text.add("storage policy: " + StorageText.describe(policy, context.cluster().spec()));
-        fields.put("policy", StorageText.fields(policy, context.cluster().spec()));
+        stored = PolicyFields.of(policy, context.cluster().spec());
       }
       if (!info.getSha256().isEmpty()) {
-        text.add("sha256 " + fields.get("sha256"));
+        text.add("sha256 " + file.sha256());
       }
     }
     text.add(
         stamp.getStale()
             ? RemoteFiles.staleness(stamp)
             : "answered by " + stamp.getNode() + " as of entry " + stamp.getAppliedIndex());
-    fields.put("node", stamp.getNode());
-    fields.put("appliedIndex", stamp.getAppliedIndex());
-    fields.put("stale", stamp.getStale());
-    context.result("stat", fields, text);
+    context.result(
+        new Found(file, stored, stamp.getNode(), stamp.getAppliedIndex(), stamp.getStale()), text);
   }
 }

@@ -1,5 +1,7 @@
 package sandstore.lab.command.file;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.base.Strings;
 import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,20 +9,24 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.command.shared.FileFields;
+import sandstore.lab.command.shared.PolicyFields;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalFields;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.FileInfo;
@@ -55,6 +61,28 @@ final class TransferReport implements Progress {
   private long chunkMicros;
   private OptionalInt copies = OptionalInt.empty();
   private List<ChunkRef> chunks = List.of();
+
+  /**
+   * The numbers on storage are those of the new chunks. They are absent if the file shares its
+   * chunks.
+   *
+   * @param seconds the duration of the transfer
+   * @param copies the smallest number of nodes that stored one of the chunks
+   * @param shared true if the file shares the chunks of an equal file
+   * @param stored if a policy applies
+   * @param survivesNodes the same as {@code survives.available.nodes}
+   * @param remark a warning about the local file
+   */
+  @ResultKind({"put", "append"})
+  record Uploaded(
+      @JsonUnwrapped FileFields file,
+      double seconds,
+      @Nullable Integer copies,
+      @Nullable Boolean shared,
+      @JsonUnwrapped PolicyFields.@Nullable Storage stored,
+      @Nullable Integer survivesNodes,
+      @Nullable SurvivalFields survives,
+      @Nullable String remark) {}
 
   TransferReport(CommandContext context, String task) {
     this.context = context;
@@ -104,12 +132,12 @@ final class TransferReport implements Progress {
    * @param remark of the source; may be empty
    */
   synchronized void uploaded(String kind, FileInfo info, String remark) {
-    Map<String, Object> fields = RemoteFiles.fields(info);
+
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info) + storage(info) + timing());
-    fields.put("seconds", seconds());
+
     int replicas = context.cluster().spec().replicas();
-    copies.ifPresent(c -> fields.put("copies", c));
+
     SiteGroups sites = context.cluster().view().sites().groups();
     boolean lags =
         !info.getShared()
@@ -120,20 +148,18 @@ final class TransferReport implements Progress {
                         !sites.survivesAnySite(
                             Lists.transform(ChunkRefs.nodes(chunk), NodeId::new),
                             Redundancy.of(chunk).needed()));
-    if (info.getShared()) {
-      fields.put("shared", true);
-      fields.remove("copies");
-    } else if (lags) {
+    boolean own = !info.getShared();
+    PolicyFields.Storage stored = null;
+    if (lags) {
       text.add(
           Style.WARN.of("stored in only one site so far; \"sites\" shows the replication lag"));
-    } else if (info.hasPolicy() && !chunks.isEmpty()) {
-      describeStorage(info, text, fields);
-    } else if (copies.orElse(replicas) < replicas) {
+    } else if (own && info.hasPolicy() && !chunks.isEmpty()) {
+      describeStorage(text);
+      stored = PolicyFields.Storage.of(info, chunks, context.cluster().spec());
+    } else if (own && copies.orElse(replicas) < replicas) {
       text.add(incomplete(copies.getAsInt(), replicas, "copies"));
     }
-    if (!chunks.isEmpty() && !info.getShared()) {
-      describeSurvival(info, text, fields);
-    }
+    SurvivalFields survives = own && !chunks.isEmpty() ? describeSurvival(info, text) : null;
     long micros = (clock.nanos() - startedOnClock) / 1000;
     if (!info.getShared()
         && !context.isInLesson()
@@ -142,9 +168,19 @@ final class TransferReport implements Progress {
     }
     if (!remark.isEmpty()) {
       text.add(Style.WARN.of(Style.sanitize(remark)));
-      fields.put("remark", remark);
     }
-    context.result(kind, fields, text);
+    context.result(
+        kind,
+        new Uploaded(
+            FileFields.of(info),
+            seconds(),
+            own && copies.isPresent() ? copies.getAsInt() : null,
+            own ? null : true,
+            stored,
+            survives == null ? null : survives.available().nodes(),
+            survives,
+            Strings.emptyToNull(remark)),
+        text);
   }
 
   /** How the new chunks are stored; empty for the cluster's default. */
@@ -169,9 +205,8 @@ final class TransferReport implements Progress {
             .formatted(stored, wanted, parts, stored == 1 ? "is" : "are"));
   }
 
-  private void describeStorage(FileInfo info, List<String> text, Map<String, Object> fields) {
+  private void describeStorage(List<String> text) {
     ClusterSpec spec = context.cluster().spec();
-    StoragePolicy policy = StoragePolicy.of(info.getPolicy());
     ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::spare));
 
     int wanted = Redundancy.of(worst).nodes(spec.replicas());
@@ -179,13 +214,10 @@ final class TransferReport implements Progress {
     if (have < wanted) {
       text.add(incomplete(have, wanted, worst.getData() > 1 ? "fragments" : "copies"));
     }
-
-    fields.put("policy", StorageText.fields(policy, spec));
-    fields.put("storedBytes", StorageText.storedBytes(chunks));
   }
 
   /** A plain file in a cluster without zones gets only the fields, to keep its reply short. */
-  private void describeSurvival(FileInfo info, List<String> text, Map<String, Object> fields) {
+  private SurvivalFields describeSurvival(FileInfo info, List<String> text) {
     ClusterView view = context.view();
     SafetyRule rule = SafetyRule.inZones(view.zones());
     List<NodeId> counted = view.nodeIds(node -> view.abilities(node.id()).countsAsCopy());
@@ -193,12 +225,11 @@ final class TransferReport implements Progress {
     for (ChunkRef chunk : chunks) {
       bytes = bytes.and(rule.survives(ReplicaList.of(chunk), counted::contains));
     }
-    Survival survival = Survival.now(bytes, view);
+
     if (info.hasPolicy() || view.hasSharedZones()) {
       SurvivalText.warning(bytes, view).map(Style.WARN::of).ifPresent(text::add);
     }
-    fields.put("survivesNodes", survival.available().nodes());
-    fields.put("survives", survival.fields(view));
+    return Survival.now(bytes, view).fields(view);
   }
 
   private static int spare(ChunkRef chunk) {

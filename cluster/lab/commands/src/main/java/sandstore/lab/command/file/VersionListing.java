@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
-import com.google.common.collect.ImmutableMap;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.ChunkRef;
@@ -32,6 +34,20 @@ final class VersionListing {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
           .withZone(ZoneId.systemDefault());
+
+  /**
+   * {@code ls --versions}.
+   *
+   * @param last as in {@code ls}
+   */
+  @ResultKind("versions")
+  record Versions(String last, boolean more, String path, List<Version> versions) {}
+
+  /**
+   * @param safe true on the safe version of a file that a second site lacks
+   */
+  record Version(
+      @JsonUnwrapped FileFields file, boolean current, boolean removed, @Nullable Boolean safe) {}
 
   private VersionListing() {}
 
@@ -53,26 +69,23 @@ final class VersionListing {
       last = files.isEmpty() ? last : files.get(files.size() - 1).getPath();
     }
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> rows = new ArrayList<>();
+    List<Version> rows = new ArrayList<>();
     for (FileHistory file : files) {
       text.add(Style.STRONG.of(Style.sanitize(file.getPath())));
       for (ListedVersion version : file.getVersionsList()) {
         text.add(line(version));
-        Map<String, Object> fields =
-            RemoteFiles.fields(version.getInfo().toBuilder().setPath(file.getPath()).build());
-        fields.put("current", version.getCurrent());
-        fields.put("removed", version.getRemovedIndex() != 0);
-        rows.add(fields);
+        FileInfo info = version.getInfo().toBuilder().setPath(file.getPath()).build();
+        rows.add(
+            new Version(
+                FileFields.of(info), version.getCurrent(), version.getRemovedIndex() != 0, null));
       }
       if (file.hasSafe()) {
         text.add(
             line(ListedVersion.newBuilder().setInfo(file.getSafe()).build())
                 + "  "
                 + safety(context, file, call));
-        Map<String, Object> fields =
-            RemoteFiles.fields(file.getSafe().toBuilder().setPath(file.getPath()).build());
-        fields.putAll(ImmutableMap.of("current", false, "removed", false, "safe", true));
-        rows.add(fields);
+        FileInfo info = file.getSafe().toBuilder().setPath(file.getPath()).build();
+        rows.add(new Version(FileFields.of(info), false, false, true));
       }
     }
     if (files.isEmpty()) {
@@ -92,8 +105,7 @@ final class VersionListing {
                   + " --after "
                   + RemoteFiles.typed(last)));
     }
-    context.result(
-        "versions", Map.of("path", path, "versions", rows, "more", more, "last", last), text);
+    context.result(new Versions(last, more, path, rows), text);
   }
 
   /** The store retains a safe version also if its second site has since been lost. */

@@ -6,9 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -246,28 +244,29 @@ public final class Check implements ImmediateCommand {
                   }
                 });
     double seconds = (System.nanoTime() - begun) / 1e9;
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("verdict", result.verdict().words());
-    fields.put("operations", result.operations());
-    fields.put("clients", history.clients());
-    fields.put("keys", result.keys());
-    fields.put("models", result.models());
-    fields.put("start", start.shown());
-    fields.put("seconds", Math.round(seconds * 1000) / 1000.0);
-    fields.put("remarks", history.remarks());
-    fields.put("unknown", result.unknown());
-    fields.put("wrongKeys", result.wrongKeys());
-    result.counterexample().ifPresent(c -> fields.put("counterexample", c.fields()));
+    var fields =
+        new CheckFields(
+            result.verdict().words(),
+            result.operations(),
+            history.clients(),
+            result.keys(),
+            result.models(),
+            start.shown(),
+            Math.round(seconds * 1000) / 1000.0,
+            history.remarks(),
+            result.unknown(),
+            result.wrongKeys(),
+            result.counterexample().map(CheckFields.Example::of).orElse(null),
+            page);
     if (page != null) {
       try {
         Files.writeString(page, HtmlPicture.page(result, history, about));
       } catch (IOException e) {
         failure = "the page in " + html + " is incomplete: " + ErrorText.of(e);
       }
-      fields.put("html", page.toString());
     }
     List<String> text = text(result, history, about, seconds, failure, caller.width());
-    caller.replies().accept(new Reply.Result("check", fields, text, caller.json()));
+    caller.replies().accept(new Reply.Result(fields, text, caller.json()));
     return outcome(result.verdict(), failure);
   }
 

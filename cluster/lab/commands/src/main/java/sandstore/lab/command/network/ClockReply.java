@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.network;
 
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabServer;
 import sandstore.lab.cluster.clock.ClockStepper;
 import sandstore.lab.eventtext.ClockSentences;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.step.NextSteps;
 import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.NodeId;
 
 /** The reply of {@code clock}: the state of the clock, and what can happen next. */
 final class ClockReply {
@@ -22,6 +25,41 @@ final class ClockReply {
 
   private final CommandContext context;
   private final ClockView before;
+
+  /**
+   * @param state {@code running}, {@code slow} or {@code stopped}
+   * @param rate 0 while stopped
+   * @param until the breakpoint or condition, or empty
+   * @param sentence what the last step did, or what happened at a breakpoint
+   * @param messages those that wait, in the order of the steps
+   * @param step after a step
+   */
+  @ResultKind("clock")
+  record State(
+      String state,
+      double rate,
+      String until,
+      String sentence,
+      List<HeldMessageFields> messages,
+      List<Timer> timers,
+      List<String> warnings,
+      @JsonUnwrapped @Nullable Step step) {}
+
+  /**
+   * @param passedMillis cluster time
+   * @param idle whether nothing is left to happen
+   */
+  record Step(List<HeldMessageFields> delivered, long passedMillis, boolean idle) {}
+
+  /**
+   * @param routine whether it will change nothing
+   */
+  record Timer(String kind, NodeId node, long remainingMillis, boolean routine, String text) {
+    static Timer of(NextSteps.Timer timer) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(timer.remainingNanos());
+      return new Timer(timer.kind(), timer.node(), millis, timer.routine(), timer.text());
+    }
+  }
 
   /** Create it before the clock changes. */
   ClockReply(CommandContext context) {
@@ -57,18 +95,12 @@ final class ClockReply {
     if (clock.isStopped()) {
       text.add(Style.DIM.of("\"clock next\" takes one step, and \"clock run\" continues"));
     }
-    send(clock, next, Map.of(), text);
+    send(clock, next, null, text);
   }
 
   void step(ClockStepper.Outcome step) {
     ClusterView view = context.view();
-    Map<String, Object> fields =
-        Map.of(
-            "sentence", step.sentence(),
-            "delivered", step.delivered().stream().map(HeldMessageNames::fields).toList(),
-            "passedMillis", TimeUnit.NANOSECONDS.toMillis(step.nanos()),
-            "idle", step.idle());
-    send(view.clock(), NextSteps.of(view, System.nanoTime()), fields, List.of(step.sentence()));
+    send(view.clock(), NextSteps.of(view, System.nanoTime()), step, List.of(step.sentence()));
   }
 
   private static void list(List<String> text, List<String> lines, int limit) {
@@ -79,20 +111,26 @@ final class ClockReply {
   }
 
   private void send(
-      ClockView clock, NextSteps next, Map<String, Object> ofStep, List<String> lines) {
+      ClockView clock, NextSteps next, ClockStepper.@Nullable Outcome step, List<String> lines) {
     List<String> warnings = warnings(clock);
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("state", clock.state());
-    fields.put("rate", clock.rate());
-    fields.put("until", clock.until());
-    fields.put("sentence", clock.sentence());
-    fields.put("messages", next.messages().stream().map(HeldMessageNames::fields).toList());
-    fields.put("timers", next.timers().stream().map(ClockReply::fields).toList());
-    fields.put("warnings", warnings);
-    fields.putAll(ofStep);
+    var state =
+        new State(
+            clock.state(),
+            clock.rate(),
+            clock.until(),
+            step == null ? clock.sentence() : step.sentence(),
+            next.messages().stream().map(HeldMessageFields::of).toList(),
+            next.timers().stream().map(Timer::of).toList(),
+            warnings,
+            step == null
+                ? null
+                : new Step(
+                    step.delivered().stream().map(HeldMessageFields::of).toList(),
+                    TimeUnit.NANOSECONDS.toMillis(step.nanos()),
+                    step.idle()));
     List<String> text = new ArrayList<>(lines);
     warnings.forEach(warning -> text.add(Style.WARN.of("warning: " + warning)));
-    context.result("clock", fields, text);
+    context.result(state, text);
   }
 
   private List<String> warnings(ClockView clock) {
@@ -102,19 +140,5 @@ final class ClockReply {
     return delays && changed && server != null && server.addresses().containsKey("s3")
         ? List.of("programs that use the S3 server keep real time, so their requests may time out")
         : List.of();
-  }
-
-  private static Map<String, Object> fields(NextSteps.Timer timer) {
-    return Map.of(
-        "node",
-        timer.node().name(),
-        "kind",
-        timer.kind(),
-        "text",
-        timer.text(),
-        "remainingMillis",
-        TimeUnit.NANOSECONDS.toMillis(timer.remainingNanos()),
-        "routine",
-        timer.routine());
   }
 }

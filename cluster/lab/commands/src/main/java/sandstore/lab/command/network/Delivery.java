@@ -40,7 +40,7 @@ final class Delivery {
   private final CommandContext context;
   private final Cluster cluster;
   private final List<String> text = new ArrayList<>();
-  private final List<Map<String, Object>> messages = new ArrayList<>();
+  private final List<HeldMessageFields> messages = new ArrayList<>();
 
   Delivery(CommandContext context) {
     this.context = context;
@@ -173,10 +173,8 @@ final class Delivery {
     if (!reason.isEmpty()) {
       text.add("  " + reason);
     }
-    Map<String, Object> fields = new HashMap<>(HeldMessageNames.fields(held));
-    fields.put("rule", decision == null ? "" : decision.event().getRuleApplied().getRule());
-    fields.put("reason", reason);
-    messages.add(fields);
+    String rule = decision == null ? "" : decision.event().getRuleApplied().getRule();
+    messages.add(HeldMessageFields.decided(held, rule, reason));
   }
 
   /** Replies with the delivered messages and the decisions. */

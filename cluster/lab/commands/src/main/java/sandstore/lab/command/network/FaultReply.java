@@ -3,7 +3,6 @@ package sandstore.lab.command.network;
 import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.condition.StatusDocument;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
@@ -31,6 +31,29 @@ public record FaultReply(CommandContext context, String verb) {
       throws InterruptedException {
     send(context.cluster().faults().changeLinks(change), text);
   }
+
+  /**
+   * The faults after a change.
+   *
+   * @param rules all faults that are now active
+   * @param nodeRules the faults of nodes, in words
+   * @param pending nodes that have not received the change, for example because they are paused
+   */
+  @ResultKind({
+    "cut",
+    "partition",
+    "isolate",
+    "slow",
+    "lose",
+    "duplicate",
+    "hold",
+    "heal",
+    "disk",
+    "skew",
+    "inject",
+    "unsafe"
+  })
+  record Faults(List<StatusDocument.Fault> rules, List<String> nodeRules, List<NodeId> pending) {}
 
   /** Changes the faults of these nodes, and replies with all faults that they have now. */
   public void changeNodes(List<NodeId> nodes, UnaryOperator<NodeRule.Builder> change)
@@ -88,10 +111,7 @@ public record FaultReply(CommandContext context, String verb) {
               + NodeText.joined(paused)
               + " will apply this change when resumed");
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("rules", StatusDocument.of(view).get("faults"));
-    fields.put("nodeRules", view.nodeFaults().stream().map(NodeFault::describe).toList());
-    fields.put("pending", NodeId.names(pending));
-    context.result(verb, fields, lines);
+    List<String> nodeRules = view.nodeFaults().stream().map(NodeFault::describe).toList();
+    context.result(verb, new Faults(StatusDocument.of(view).faults(), nodeRules, pending), lines);
   }
 }

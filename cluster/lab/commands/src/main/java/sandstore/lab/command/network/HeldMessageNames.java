@@ -3,13 +3,13 @@ package sandstore.lab.command.network;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
@@ -23,6 +23,13 @@ import sandstore.wire.text.English;
 public final class HeldMessageNames {
   static final String LABEL = "HELD";
   private static final String USAGE = "like this: deliver AppendEntries node1 -> node2";
+
+  /**
+   * @param messages those that were delivered, dropped or added
+   * @param waiting messages that are still held
+   */
+  @ResultKind({"deliver", "drop", "dup", "step"})
+  record Moved(List<HeldMessageFields> messages, int waiting) {}
 
   private HeldMessageNames() {}
 
@@ -97,19 +104,6 @@ public final class HeldMessageNames {
     return Style.NODE.of(held.id()) + "  " + HeldMessageSentences.message(held.message());
   }
 
-  /** For {@code --json}. */
-  public static Map<String, Object> fields(Held held) {
-    return Map.of(
-        "id", held.id(),
-        "kind", held.message().getKind(),
-        "from", held.from().name(),
-        "to", held.to().name(),
-        "reply", held.message().getReply(),
-        "term", held.message().getDetail().getTerm(),
-        "index", held.message().getDetail().getLastIndex(),
-        "event", held.order());
-  }
-
   /**
    * Replies with the messages that a command has changed, and how many are still held.
    *
@@ -118,12 +112,12 @@ public final class HeldMessageNames {
   static void reply(CommandContext context, String verb, String change, List<Held> changed) {
     List<String> text = new ArrayList<>();
     changed.forEach(h -> text.add(change + " " + line(h)));
-    reply(context, verb, changed.stream().map(HeldMessageNames::fields).toList(), text);
+    reply(context, verb, changed.stream().map(HeldMessageFields::of).toList(), text);
   }
 
   /** The same for messages that the caller has described. */
   static void reply(
-      CommandContext context, String verb, List<Map<String, Object>> messages, List<String> lines) {
+      CommandContext context, String verb, List<HeldMessageFields> messages, List<String> lines) {
     List<String> text = new ArrayList<>(lines);
     if (messages.isEmpty()) {
       text.add("no message was left to " + verb);
@@ -133,6 +127,6 @@ public final class HeldMessageNames {
       text.add(Style.DIM.of(English.count(left, "message is", "messages are") + " held"));
     }
 
-    context.result(verb, Map.of("messages", messages, "waiting", left), text);
+    context.result(verb, new Moved(messages, left), text);
   }
 }

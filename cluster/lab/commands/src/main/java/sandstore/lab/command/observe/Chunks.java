@@ -1,5 +1,6 @@
 package sandstore.lab.command.observe;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
@@ -18,7 +19,9 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.MetadataLookup;
+import sandstore.lab.command.shared.PolicyFields;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.ReplicaStates;
@@ -28,6 +31,7 @@ import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -66,6 +70,55 @@ public final class Chunks implements LabCommand {
 
   @Mixin private ReadOptions options = new ReadOptions();
 
+  /**
+   * Without a path.
+   *
+   * @param problems what is wrong, worst first
+   */
+  @ResultKind("chunks")
+  record OfNodes(
+      List<Share> nodes, List<Problem> problems, List<FaultToleranceText.Count> promises) {}
+
+  record Share(long bytes, long chunks, NodeId id, String zone) {}
+
+  /**
+   * With a path.
+   *
+   * @param stored if a policy applies
+   * @param sharedBy each file that owns some of these chunks
+   * @param appliedIndex as in {@code stat}
+   * @param sentences the placement in words
+   */
+  @ResultKind("chunks")
+  record OfFile(
+      @JsonUnwrapped FileFields file,
+      @JsonUnwrapped PolicyFields.@Nullable Storage stored,
+      @Nullable List<Owner> sharedBy,
+      long appliedIndex,
+      @JsonUnwrapped FaultToleranceText.ToleranceFields tolerance,
+      List<String> sentences,
+      List<Placement> placement) {}
+
+  /**
+   * @param olderVersion which version of the file; 0 means the current one
+   */
+  record Owner(int chunks, long olderVersion, String path) {}
+
+  /**
+   * @param chunk the chunk's id
+   * @param code such as {@code 3+2}, or empty
+   * @param replicas the nodes that the metadata lists
+   * @param stored the nodes that have the chunk on disk
+   * @param storedLength after compression
+   */
+  record Placement(
+      String chunk,
+      String code,
+      long length,
+      List<String> replicas,
+      List<NodeId> stored,
+      long storedLength) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return MetadataLookup.clockUse(context);
@@ -84,27 +137,18 @@ public final class Chunks implements LabCommand {
     Cluster cluster = context.cluster();
     ClusterView view = CountedView.of(context);
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> nodes = new ArrayList<>();
+    List<Share> nodes = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
       String chunks = English.count(n.chunks(), "chunk ", "chunks");
       String bytes = ByteSizes.of(n.chunkBytes());
       text.add("%s  %-6s  %13s  %10s".formatted(Style.NODE.of(n.id()), n.zone(), chunks, bytes));
-      nodes.add(
-          Map.of(
-              "id", n.id().name(),
-              "zone", n.zone(),
-              "chunks", n.chunks(),
-              "bytes", n.chunkBytes()));
+      nodes.add(new Share(n.chunkBytes(), n.chunks(), n.id(), n.zone()));
     }
     FaultToleranceText.Summary summary = new FaultToleranceText(view).summary(cluster);
     text.addAll(summary.text());
     List<Problem> problems = Problems.of(cluster.events().snapshot());
     text.addAll(ProblemText.lines(problems));
-    context.result(
-        "chunks",
-        Map.of(
-            "nodes", nodes, "promises", summary.files(), "problems", ProblemText.fields(problems)),
-        text);
+    context.result(new OfNodes(nodes, problems, summary.files()), text);
   }
 
   private void ofFile(CommandContext context, String path) throws InterruptedException {
@@ -125,11 +169,21 @@ public final class Chunks implements LabCommand {
     FaultTolerance tolerance = toleranceText.of(chunks, states);
     boolean coded = chunks.stream().anyMatch(c -> c.getData() > 1);
     String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance, coded);
-    Map<String, Object> fields = RemoteFiles.fields(info);
+
     List<String> storage = new ArrayList<>();
     toleranceText.availability(tolerance).ifPresent(storage::add);
+    PolicyFields.Storage stored = null;
+    List<Owner> sharedBy = null;
     if (cluster.format().has(StoragePolicy.FORMAT)) {
-      storage.addAll(storage(context, answer.getManifest(), fields));
+      if (info.hasPolicy() && !chunks.isEmpty()) {
+        ClusterSpec spec = cluster.spec();
+        storage.add(
+            StorageText.asStored(StoragePolicy.of(info.getPolicy()), chunks, spec)
+                + ": "
+                + StorageText.cost(chunks, spec));
+        stored = PolicyFields.Storage.of(info, chunks, spec);
+      }
+      sharedBy = owners(context, answer.getManifest(), storage);
     }
     String source =
         "list of chunks as of log entry %s, answered by %s"
@@ -147,46 +201,30 @@ public final class Chunks implements LabCommand {
     sentences.addAll(storage);
     sentences.addAll(PlacementPicture.describe(chunks, nodes, found));
     sentences.add(source);
-    fields.put("appliedIndex", answer.getStamp().getAppliedIndex());
-    fields.putAll(toleranceText.fields(tolerance, coded));
-    fields.put("sentences", sentences);
-    fields.put("placement", chunks.stream().map(c -> placement(c, found)).toList());
-    context.result("chunks", fields, text);
+    context.result(
+        new OfFile(
+            FileFields.of(info),
+            stored,
+            sharedBy,
+            answer.getStamp().getAppliedIndex(),
+            toleranceText.fields(tolerance, coded),
+            sentences,
+            chunks.stream().map(c -> placement(c, found)).toList()),
+        text);
   }
 
-  /** Says what the file's policy costs, and which files share its chunks. */
-  private List<String> storage(CommandContext context, Manifest file, Map<String, Object> fields)
+  /** Asks which files own the chunks, and adds a line to the text if there are several. */
+  private List<Owner> owners(CommandContext context, Manifest file, List<String> text)
       throws InterruptedException {
-    List<String> text = new ArrayList<>();
-    List<ChunkRef> chunks = file.getChunksList();
-    if (file.getInfo().hasPolicy() && !chunks.isEmpty()) {
-      ClusterSpec spec = context.cluster().spec();
-      StoragePolicy policy = StoragePolicy.of(file.getInfo().getPolicy());
-      text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
-
-      fields.put("policy", StorageText.fields(policy, spec));
-      fields.put("storedBytes", StorageText.storedBytes(chunks));
-    }
     MetadataLookup lookup = MetadataLookup.of(context, options.call(context));
     OwnersResponse owners =
         lookup.client().versions().owners(file.getInfo().getPath(), lookup.call());
     if (owners.getFiles() + owners.getOlderVersions() > 1) {
-      text.add(sharing(owners, chunks.size()));
+      text.add(sharing(owners, file.getChunksCount()));
     }
-    fields.put(
-        "sharedBy",
-        owners.getOwnersList().stream()
-            .map(
-                o ->
-                    Map.of(
-                        "path",
-                        o.getPath(),
-                        "olderVersion",
-                        o.getOlderVersion(),
-                        "chunks",
-                        o.getChunks()))
-            .toList());
-    return text;
+    return owners.getOwnersList().stream()
+        .map(o -> new Owner(o.getChunks(), o.getOlderVersion(), o.getPath()))
+        .toList();
   }
 
   /** {@code shared by 3 files: /a, /b, /c (2 chunks)}. */
@@ -211,21 +249,15 @@ public final class Chunks implements LabCommand {
         + English.andMore(more);
   }
 
-  private static Map<String, Object> placement(
+  private static Placement placement(
       ChunkRef chunk, Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found) {
-    return Map.of(
-        "chunk",
+    return new Placement(
         ChunkKey.of(chunk.getId()).toString(),
-        "length",
-        ChunkRefs.plainLength(chunk),
-        "storedLength",
-        chunk.getLength(),
-        "code",
         chunk.getData() > 1 ? Redundancy.of(chunk).describe(0) : "",
-        "replicas",
-        List.copyOf(chunk.getReplicasList()),
-        "stored",
-        NodeId.names(stored(chunk, found)));
+        ChunkRefs.plainLength(chunk),
+        chunk.getReplicasList(),
+        stored(chunk, found),
+        chunk.getLength());
   }
 
   /** The nodes that have an intact copy, in order. */

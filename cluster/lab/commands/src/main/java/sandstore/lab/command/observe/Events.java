@@ -6,7 +6,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,6 +17,7 @@ import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 
@@ -62,6 +62,39 @@ public final class Events implements LabCommand {
   private String grep = "";
 
   @Mixin private LatestOption latest = new LatestOption();
+
+  /**
+   * {@code events} prints one line for each event.
+   *
+   * @param event the kind of event, such as {@code VOTE_CAST}
+   * @param incarnation how often the reporting process was started
+   * @param node the reporting process
+   * @param order the event's number in the lab's total order
+   * @param sentence the event in words
+   * @param sequence the number that the process gave the event
+   */
+  @ResultKind("event")
+  public record Line(
+      long atMillis,
+      String event,
+      long incarnation,
+      String node,
+      long order,
+      String sentence,
+      long sequence) {
+    /** An event as {@code --json} shows it. */
+    public static Line of(LabEvent at) {
+      Event e = at.event();
+      return new Line(
+          e.getAtMillis(),
+          e.getKindCase().name(),
+          e.getIncarnation(),
+          e.getNode(),
+          at.order(),
+          EventSentence.of(e),
+          e.getSequence());
+    }
+  }
 
   @Override
   public void run(CommandContext context) {
@@ -109,21 +142,9 @@ public final class Events implements LabCommand {
     return byNode.test(e.event()) && (grep.isEmpty() || EventSentence.of(e.event()).contains(grep));
   }
 
-  /** An event as {@code --json} shows it. */
-  public static Map<String, Object> fields(LabEvent e) {
-    return Map.of(
-        "order", e.order(),
-        "node", e.event().getNode(),
-        "incarnation", e.event().getIncarnation(),
-        "sequence", e.event().getSequence(),
-        "atMillis", e.event().getAtMillis(),
-        "event", e.event().getKindCase().name(),
-        "sentence", EventSentence.of(e.event()));
-  }
-
   private static void show(CommandContext context, LabEvent e) {
-    String sentence = EventSentence.of(e.event());
+    Line line = Line.of(e);
     String time = CLOCK.format(Instant.ofEpochMilli(e.event().getAtMillis()));
-    context.result("event", fields(e), Style.DIM.of(time + "  e" + e.order()) + "  " + sentence);
+    context.result(line, Style.DIM.of(time + "  e" + e.order()) + "  " + line.sentence());
   }
 }

@@ -1,10 +1,10 @@
 package sandstore.lab.command.observe;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +14,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalFields;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
@@ -36,6 +37,19 @@ final class FaultToleranceText {
   private final Map<NodeId, String> zones;
   private final SafetyRule rule;
   private final List<NodeId> counted;
+
+  /**
+   * The failures that the chunks of a file survive.
+   *
+   * @param promise in words
+   */
+  record ToleranceFields(
+      String promise, int survivesNodes, int survivesZones, SurvivalFields survives) {}
+
+  /**
+   * @param files how many files have this fault tolerance
+   */
+  record Count(long files, @JsonUnwrapped ToleranceFields tolerance) {}
 
   FaultToleranceText(ClusterView view) {
     this.view = view;
@@ -123,18 +137,17 @@ final class FaultToleranceText {
   }
 
   /** For {@code --json}. */
-  Map<String, Object> fields(FaultTolerance tolerance, boolean coded) {
+  ToleranceFields fields(FaultTolerance tolerance, boolean coded) {
     boolean empty = tolerance.equals(FaultTolerance.NOTHING_TO_LOSE);
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("promise", promise(tolerance, coded));
-    fields.put("survivesNodes", empty ? zones.size() : tolerance.nodes());
-    fields.put("survivesZones", empty ? Set.copyOf(zones.values()).size() : tolerance.zones());
-    fields.put("survives", Survival.now(tolerance, view).fields(view));
-    return fields;
+    return new ToleranceFields(
+        promise(tolerance, coded),
+        empty ? zones.size() : tolerance.nodes(),
+        empty ? Set.copyOf(zones.values()).size() : tolerance.zones(),
+        Survival.now(tolerance, view).fields(view));
   }
 
   /** The fault tolerance of all files and of the metadata, the worst files first. */
-  record Summary(List<String> text, List<Map<String, Object>> files) {}
+  record Summary(List<String> text, List<Count> files) {}
 
   /** Asks the leader; without a leader, any running node, which answers from its own state. */
   Summary summary(Cluster cluster) {
@@ -149,7 +162,7 @@ final class FaultToleranceText {
             .setConsistency(confirms ? Consistency.LINEARIZABLE : Consistency.STALE);
     PromisesResponse answer = cluster.calls().files(node.get().id()).promises(request.build());
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> files = new ArrayList<>();
+    List<Count> files = new ArrayList<>();
     for (PromiseCount count : answer.getCountsList()) {
       FaultTolerance tolerance =
           count.getEmpty()
@@ -158,10 +171,7 @@ final class FaultToleranceText {
       String noun = count.getFiles() == 1 ? "file " : "files";
       text.add("%8s %s  %s".formatted(count.getFiles(), noun, words(tolerance, count.getCoded())));
       availability(tolerance).ifPresent(line -> text.add(" ".repeat(16) + line));
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("files", count.getFiles());
-      fields.putAll(fields(tolerance, count.getCoded()));
-      files.add(fields);
+      files.add(new Count(count.getFiles(), fields(tolerance, count.getCoded())));
     }
     if (!view.voters().isEmpty()) {
       text.add(metadata(view.voters()));

@@ -3,12 +3,12 @@ package sandstore.lab.command.observe;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
 import sandstore.lab.glossary.TermExample;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 
@@ -18,13 +18,20 @@ record GlossaryHelp(CommandContext context) {
     List<String> titles = Glossary.TERMS.stream().map(Term::title).toList();
     context.result(
         new ScreenResult.LongText(),
-        "help",
-        Map.of("words", titles),
+        new Terms(titles),
         List.of(
             String.join(", ", titles),
             "",
             "help WORD explains one, and any sign of a view: help quorum, help ★"));
   }
+
+  /** The glossary. */
+  @ResultKind("help")
+  record Terms(List<String> words) {}
+
+  /** A term or a sign. */
+  @ResultKind("help")
+  record Explained(List<String> text, String word) {}
 
   /** Returns false if the word is neither a term nor a sign. */
   boolean explain(String word) {
@@ -39,8 +46,7 @@ record GlossaryHelp(CommandContext context) {
     if (!text.isEmpty()) {
       context.result(
           new ScreenResult.LongText(),
-          "help",
-          Map.of("word", word, "text", text.stream().map(Style::strip).toList()),
+          new Explained(text.stream().map(Style::strip).toList(), word),
           text);
     }
     return !text.isEmpty();

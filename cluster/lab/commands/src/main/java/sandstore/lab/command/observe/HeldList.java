@@ -4,16 +4,17 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.network.HeldMessageFields;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
@@ -32,6 +33,13 @@ import sandstore.lab.view.HeldMessagesView.Held;
       "  held --json"
     })
 public final class HeldList implements LabCommand {
+
+  /**
+   * @param rules which messages are being held
+   */
+  @ResultKind("held")
+  record Waiting(List<HeldMessageFields> held, List<String> rules) {}
+
   @Override
   public void run(CommandContext context) {
     HeldMessagesView view = context.cluster().view().heldMessages();
@@ -48,8 +56,8 @@ public final class HeldList implements LabCommand {
                     ? "there is no rule; hold adds one"
                     : "messages wait because " + ClockSentences.state(context.view().clock()))
             : Style.WARN.of("held from now on: ") + String.join("; ", rules));
-    List<Map<String, Object>> held = view.held().stream().map(HeldMessageNames::fields).toList();
-    context.result("held", Map.of("held", held, "rules", rules), text);
+    context.result(
+        new Waiting(view.held().stream().map(HeldMessageFields::of).toList(), rules), text);
   }
 
   private static String age(CommandContext context, Held held) {

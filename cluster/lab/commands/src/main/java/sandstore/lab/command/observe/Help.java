@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +24,7 @@ import sandstore.lab.CommandSearch;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.glossary.Glossary;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
@@ -46,6 +48,19 @@ import sandstore.lab.syntax.UsageException;
       "Related words: commands, manual, what can I do."
     })
 public final class Help implements LabCommand {
+
+  /** One command. */
+  @ResultKind("help")
+  record Explained(String command, List<String> text) {}
+
+  /**
+   * A list of commands.
+   *
+   * @param group if a group was named
+   */
+  @ResultKind("help")
+  record Commands(List<String> commands, @Nullable String group) {}
+
   /**
    * In a command's footer, this line begins a list of entries of the form {@code word: meaning}.
    */
@@ -128,8 +143,7 @@ public final class Help implements LabCommand {
                 text.add("");
                 text.addAll(glossary.lines(term));
               });
-      context.result(
-          new ScreenResult.LongText(), "help", Map.of("command", first, "text", plain), text);
+      context.result(new ScreenResult.LongText(), new Explained(first, plain), text);
     } else if (groups(context).keySet().stream().anyMatch(topic::equalsIgnoreCase)
         || !glossary.explain(topic)) {
       listGroup(context, topic);
@@ -146,8 +160,7 @@ public final class Help implements LabCommand {
         .lines()
         .forEach(line -> text.add(line.replaceFirst("^.+?(?=  )", Style.NODE.of("$0"))));
     text.add("Tab completes. Ctrl-C stops a command. Ctrl-D exits; the data stays on disk.");
-    context.result(
-        new ScreenResult.LongText(), "help", Map.of("commands", context.lab().commands()), text);
+    context.result(new ScreenResult.LongText(), new Commands(context.lab().commands(), null), text);
   }
 
   private static UsageException noSuchTopic(CommandContext context, String typed) {
@@ -174,8 +187,7 @@ public final class Help implements LabCommand {
     text.add("help NAME explains a command with examples, or lists the commands of a group.");
     text.add("Nodes: node2, leader, follower, followers, any, all, zone1; lists take commas.");
     text.add("a; b runs a and then b. a & runs a in the background. Tab completes.");
-    context.result(
-        new ScreenResult.LongText(), "help", Map.of("commands", context.lab().commands()), text);
+    context.result(new ScreenResult.LongText(), new Commands(context.lab().commands(), null), text);
   }
 
   /** {@code Files append cat get ..}, on as many lines as it needs. */
@@ -211,8 +223,7 @@ public final class Help implements LabCommand {
       text.add("  " + Style.NODE.of("%-10s".formatted(spec.name())) + " " + description);
     }
     List<String> names = specs.stream().map(CommandSpec::name).toList();
-    context.result(
-        new ScreenResult.LongText(), "help", Map.of("group", group, "commands", names), text);
+    context.result(new ScreenResult.LongText(), new Commands(names, group), text);
   }
 
   /** The commands by group, in the order of the list. */

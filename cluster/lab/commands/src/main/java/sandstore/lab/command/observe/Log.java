@@ -2,9 +2,7 @@ package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,6 +13,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.OperationText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.LogPicture;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LogItem;
@@ -52,6 +51,50 @@ public final class Log implements LabCommand {
       description = "show each bookkeeping entry: sessions of clients, and starts of nodes")
   private boolean all;
 
+  /** Without a node. */
+  @ResultKind("log")
+  record AllLogs(List<Indexes> nodes) {}
+
+  /**
+   * @param terms each term in the log
+   */
+  record Indexes(
+      long appliedIndex,
+      long commitIndex,
+      long firstIndex,
+      NodeId id,
+      long lastIndex,
+      long term,
+      List<Term> terms) {
+    static Indexes of(NodeView n) {
+      List<Term> terms = n.terms().stream().map(t -> new Term(t.getFirst(), t.getTerm())).toList();
+      return new Indexes(
+          n.appliedIndex(),
+          n.commitIndex(),
+          n.firstIndex(),
+          n.id(),
+          n.lastIndex(),
+          n.term(),
+          terms);
+    }
+  }
+
+  /**
+   * @param first the index of its first entry
+   */
+  record Term(long first, long term) {}
+
+  /** With a node. */
+  @ResultKind("log")
+  record OneLog(List<Entry> entries, NodeId node) {}
+
+  /**
+   * @param kind the operation
+   * @param state {@code uncommitted}, {@code committed} or {@code applied}
+   * @param subject what the operation changes
+   */
+  record Entry(long index, long term, String kind, String state, String subject) {}
+
   @Override
   public void run(CommandContext context) {
     ClusterView view = context.cluster().view();
@@ -59,24 +102,9 @@ public final class Log implements LabCommand {
       showEntries(context, context.nodes(List.of(target)).get(0));
     } else {
       context.result(
-          "log",
-          Map.of("nodes", view.nodes().values().stream().map(Log::fields).toList()),
+          new AllLogs(view.nodes().values().stream().map(Indexes::of).toList()),
           LogPicture.draw(view, context.lab().columns()));
     }
-  }
-
-  private static Map<String, Object> fields(NodeView n) {
-    return Map.of(
-        "id", n.id().name(),
-        "term", n.term(),
-        "firstIndex", n.firstIndex(),
-        "lastIndex", n.lastIndex(),
-        "commitIndex", n.commitIndex(),
-        "appliedIndex", n.appliedIndex(),
-        "terms",
-            n.terms().stream()
-                .map(t -> Map.of("first", t.getFirst(), "term", t.getTerm()))
-                .toList());
   }
 
   private void showEntries(CommandContext context, NodeId node) {
@@ -85,22 +113,16 @@ public final class Log implements LabCommand {
     var listing =
         new EntryListing(log, context.view().node(node).map(NodeView::terms).orElse(List.of()));
     List<String> text = new ArrayList<>(listing.lines(!all));
-    List<Map<String, Object>> entries = new ArrayList<>();
+    List<Entry> entries = new ArrayList<>();
     for (LogItem item : log.getItemsList()) {
-      long index = item.getIndex();
+
       String subject = OperationText.subject(item.getOperation());
-      String state = listing.state(item);
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("index", index);
-      fields.put("term", item.getTerm());
-      fields.put("kind", item.getKind());
-      fields.put("state", state);
-      fields.put("subject", subject);
-      entries.add(fields);
+      entries.add(
+          new Entry(item.getIndex(), item.getTerm(), item.getKind(), listing.state(item), subject));
     }
     if (entries.isEmpty()) {
       text.add("the log of " + node + " is empty");
     }
-    context.result("log", Map.of("node", node.name(), "entries", entries), text);
+    context.result(new OneLog(entries, node), text);
   }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,6 +16,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 
@@ -45,6 +45,9 @@ public final class Logs implements LabCommand {
       description = "how many of the latest lines to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
 
+  @ResultKind("logs")
+  record Lines(List<String> lines, NodeId node) {}
+
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
     for (NodeId node : context.nodes(targets)) {
@@ -60,7 +63,7 @@ public final class Logs implements LabCommand {
                   : joined.isPresent()
                       ? "from the host of " + node
                       : "from " + context.lab().home().relativize(file) + " in the lab's home"));
-      context.result("logs", Map.of("node", node.name(), "lines", lines), text);
+      context.result(new Lines(lines, node), text);
     }
   }
 }

@@ -2,13 +2,13 @@ package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +17,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
@@ -59,6 +60,31 @@ public final class Messages implements LabCommand {
 
   @Mixin private LatestOption latest = new LatestOption();
 
+  /**
+   * @param counts by the kind of message
+   */
+  @ResultKind("messages")
+  record Traffic(Map<String, Integer> counts, List<Seen> messages) {}
+
+  /**
+   * @param event the {@code order} of the event
+   * @param kind such as {@code AppendEntries}
+   * @param what {@code sent}, {@code answered}, {@code dropped}, {@code failed}, {@code held} or
+   *     {@code released}
+   * @param by the reporting process
+   * @param to the receiver
+   * @param tookMicros if it was answered
+   */
+  record Seen(
+      long event,
+      long atMillis,
+      String kind,
+      String what,
+      String by,
+      String to,
+      @Nullable Long tookMicros,
+      String sentence) {}
+
   /** The message that an event is about. */
   private record Message(String kind, String to) {}
 
@@ -88,7 +114,7 @@ public final class Messages implements LabCommand {
     }
     found.dropped().ifPresent(context::note);
     var messages = events.stream().map(Messages::fields).toList();
-    context.result("messages", Map.of("counts", counts, "messages", messages), text);
+    context.result(new Traffic(counts, messages), text);
   }
 
   private boolean isWanted(Message message) {
@@ -108,21 +134,20 @@ public final class Messages implements LabCommand {
     }
   }
 
-  private static Map<String, Object> fields(LabEvent event) {
+  private static Seen fields(LabEvent event) {
     Event e = event.event();
     Message message = message(e).orElseThrow();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("event", event.order());
-    fields.put("atMillis", e.getAtMillis());
-    fields.put("kind", message.kind());
-    fields.put("what", e.getKindCase().name().substring("RPC_".length()).toLowerCase(Locale.ROOT));
-    fields.put("by", e.getNode());
-    fields.put("to", message.to());
-    if (e.hasRpcAnswered()) {
-      fields.put("tookMicros", e.getRpcAnswered().getTookMicros());
-    }
-    fields.put("sentence", EventSentence.of(e));
-    return fields;
+    String what = e.getKindCase().name().substring("RPC_".length()).toLowerCase(Locale.ROOT);
+    Long micros = e.hasRpcAnswered() ? e.getRpcAnswered().getTookMicros() : null;
+    return new Seen(
+        event.order(),
+        e.getAtMillis(),
+        message.kind(),
+        what,
+        e.getNode(),
+        message.to(),
+        micros,
+        EventSentence.of(e));
   }
 
   /** Empty for other events, and for what a node received: the sender's event shows it already. */

@@ -1,5 +1,7 @@
 package sandstore.lab.command.observe;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.google.auto.service.AutoService;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -9,10 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,6 +26,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Metric;
 import sandstore.proto.MetricsRequest;
@@ -55,6 +60,24 @@ public final class MetricsCommand implements LabCommand {
       description = "measure twice with this interval, and also show rates")
   private Duration over = Duration.ZERO;
 
+  @ResultKind("metrics")
+  record Readings(List<OfNode> nodes) {}
+
+  record OfNode(boolean answered, List<Reading> metrics, NodeId node) {}
+
+  /**
+   * @param tags each tag of the metric, such as {@code service}, {@code method} and {@code
+   *     quantile}
+   * @param perSecond for a counter that was measured over an interval
+   */
+  @JsonPropertyOrder({"name", "tags"})
+  record Reading(
+      String name,
+      @JsonAnyGetter Map<String, String> tags,
+      double value,
+      String unit,
+      @Nullable Double perSecond) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<NodeId> nodes = context.nodes(targets);
@@ -65,20 +88,19 @@ public final class MetricsCommand implements LabCommand {
       after = metrics(context.cluster(), nodes);
     }
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<OfNode> fields = new ArrayList<>();
     MetricsResponse none = MetricsResponse.getDefaultInstance();
     for (NodeId node : nodes) {
-      List<Map<String, Object>> metrics =
+      List<Reading> metrics =
           fields(before.getOrDefault(node, none), after.getOrDefault(node, none));
-      fields.add(
-          Map.of("node", node.name(), "metrics", metrics, "answered", after.containsKey(node)));
+      fields.add(new OfNode(after.containsKey(node), metrics, node));
       text.add(Style.NODE.of(node));
       metrics.forEach(metric -> text.add(line(metric)));
       if (!after.containsKey(node)) {
         text.add(Style.WARN.of("  does not answer"));
       }
     }
-    context.result("metrics", Map.of("nodes", fields), text);
+    context.result(new Readings(fields), text);
   }
 
   /** Leaves out a node that does not answer. It fails only if none answers. */
@@ -96,22 +118,17 @@ public final class MetricsCommand implements LabCommand {
     return metrics;
   }
 
-  private static List<Map<String, Object>> fields(MetricsResponse before, MetricsResponse after) {
+  private static List<Reading> fields(MetricsResponse before, MetricsResponse after) {
     Map<Metric, Double> earlier = new HashMap<>();
     before.getMetricsList().forEach(m -> earlier.put(key(m), m.getValue()));
     double seconds = earlier.isEmpty() ? 0 : (after.getNanos() - before.getNanos()) / 1e9;
-    List<Map<String, Object>> all = new ArrayList<>();
+    List<Reading> all = new ArrayList<>();
     for (Metric metric : after.getMetricsList()) {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("name", metric.getName());
-      metric.getTagsList().forEach(t -> fields.put(t.getKey(), t.getValue()));
-      fields.put("value", metric.getValue());
-      fields.put("unit", metric.getUnit());
-      if (metric.getCumulative() && seconds > 0) {
-        double increase = metric.getValue() - earlier.getOrDefault(key(metric), 0.0);
-        fields.put("perSecond", increase / seconds);
-      }
-      all.add(fields);
+      Map<String, String> tags = new LinkedHashMap<>();
+      metric.getTagsList().forEach(t -> tags.put(t.getKey(), t.getValue()));
+      double increase = metric.getValue() - earlier.getOrDefault(key(metric), 0.0);
+      Double rate = metric.getCumulative() && seconds > 0 ? increase / seconds : null;
+      all.add(new Reading(metric.getName(), tags, metric.getValue(), metric.getUnit(), rate));
     }
     return all;
   }
@@ -121,20 +138,22 @@ public final class MetricsCommand implements LabCommand {
     return metric.toBuilder().clearValue().build();
   }
 
-  private static String line(Map<String, Object> metric) {
+  private static String line(Reading metric) {
     String tags =
         Stream.of("service", "method", "quantile")
-            .filter(metric::containsKey)
-            .map(tag -> String.valueOf(metric.get(tag)))
+            .map(metric.tags()::get)
+            .filter(Objects::nonNull)
             .collect(Collectors.joining(" "));
     String rate =
-        metric.containsKey("perSecond") ? ", " + amount(metric, "perSecond") + " a second" : "";
-    return "  %-20s %-40s %s%s".formatted(metric.get("name"), tags, amount(metric, "value"), rate);
+        metric.perSecond() == null
+            ? ""
+            : ", " + amount(metric.perSecond(), metric.unit()) + " a second";
+    return "  %-20s %-40s %s%s"
+        .formatted(metric.name(), tags, amount(metric.value(), metric.unit()), rate);
   }
 
-  private static String amount(Map<String, Object> metric, String field) {
-    double value = metric.get(field) instanceof Double number ? number : 0;
-    return switch (String.valueOf(metric.get("unit"))) {
+  private static String amount(double value, String unit) {
+    return switch (unit) {
       case "bytes" -> ByteSizes.of(Math.round(value));
       case "seconds" ->
           value < 1

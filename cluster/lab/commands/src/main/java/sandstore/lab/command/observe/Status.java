@@ -2,6 +2,7 @@ package sandstore.lab.command.observe;
 
 import static sandstore.lab.view.NodeView.roleWord;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
@@ -21,11 +23,12 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.LabServer;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.hosts.CertificateExpiries;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.command.shared.CopiesText;
+import sandstore.lab.command.shared.JoinedFields;
 import sandstore.lab.command.shared.JoinedText;
+import sandstore.lab.command.shared.LagFields;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.command.shared.SiteReport;
@@ -37,17 +40,19 @@ import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
-import sandstore.lab.view.RepairState;
 import sandstore.lab.view.SafetySetting;
 import sandstore.lab.view.SiteLink;
 import sandstore.lab.view.SiteText;
 import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalFields;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Consistency;
+import sandstore.proto.ExposedResponse;
 import sandstore.proto.UsageRequest;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.NodeId;
@@ -91,6 +96,37 @@ public final class Status implements LabCommand {
           NodeCondition.WITNESS,
           NodeCondition.LEARNER);
 
+  /**
+   * @param problems what is wrong, worst first
+   * @param details while a cluster is up
+   * @param serving while {@code serve} runs, the address of each interface
+   */
+  @ResultKind("status")
+  record Report(
+      @JsonUnwrapped StatusDocument cluster,
+      List<Problem> problems,
+      @JsonUnwrapped @Nullable Details details,
+      @Nullable Map<String, String> serving) {}
+
+  /**
+   * @param fullDisks the nodes whose real disk has no room for another chunk
+   * @param joined for a cluster on other machines
+   * @param certificatesExpire for certificates that expire soon, the time in ISO 8601
+   * @param copies as in {@code copies}
+   * @param lag with sites
+   * @param survives of the weakest file
+   * @param bytes as in {@code du /}, if a node answers
+   */
+  record Details(
+      List<NodeId> fullDisks,
+      @Nullable JoinedFields joined,
+      @Nullable Map<String, String> certificatesExpire,
+      int copies,
+      @JsonUnwrapped @Nullable LagFields lag,
+      @Nullable SurvivalFields survives,
+      @Nullable Long bytes,
+      @Nullable Long storedBytes) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     ClusterView view = CountedView.of(context);
@@ -100,73 +136,75 @@ public final class Status implements LabCommand {
             .cluster()
             .map(cluster -> Problems.of(cluster.events().snapshot()))
             .orElse(List.of());
-    Map<String, @Nullable Object> fields = StatusDocument.of(view);
-    fields.put("problems", ProblemText.fields(problems));
+    StatusDocument document = StatusDocument.of(view);
     List<String> text = new ArrayList<>();
+    Details details = null;
     if (view.topology().isEmpty()) {
       text.add("no cluster is up; " + context.lab().lifecycle().howToStart());
     } else {
-      RepairState repair = view.repairState();
-      text.add(headline(view));
-      if (!view.clock().isNormal()) {
-        text.add(Style.WARN.of(ClockAdvice.reason(view.clock())));
-      }
-      if (!view.clock().until().isEmpty()) {
-        text.add("breakpoint: " + Style.sanitize(view.clock().until()));
-      }
-      view.nodes().values().forEach(n -> text.add(line(view, n)));
-      text.addAll(ProblemText.lines(problems));
-      faults(view)
-          .or(() -> problems.isEmpty() ? Optional.of("faults: none") : Optional.empty())
-          .ifPresent(text::add);
-      fields.put("fullDisks", NodeId.names(view.nodeIds(NodeView::diskFull)));
-      context
-          .cluster()
-          .joined()
-          .ifPresent(
-              joined -> {
-                text.addAll(JoinedText.status(joined));
-                fields.put("joined", JoinedText.fields(joined));
-              });
-      if (context.cluster().hasOwnRaft()) {
-        text.add(NodeText.OWN_RAFT);
-      }
-      addExpiries(context.cluster().certificates(), fields);
-      text.add(counts(fields));
-      text.add(CopiesText.of(context.cluster()));
-      fields.put("copies", context.cluster().copies());
-      if (Survival.ofStore(view)
-          .filter(survival -> survival.available().isAvailable())
-          .isPresent()) {
-        text.addAll(SurvivalText.ofStore(view));
-      }
-      if (!view.sites().isEmpty()) {
-        SiteReport.ask(context.cluster(), "/", Consistency.STALE)
-            .ifPresent(
-                found -> {
-                  text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
-                  text.addAll(SiteReport.unavailable(found, SiteReport.FEW_FILES));
-                  fields.putAll(SiteReport.fields(found));
-                });
-      }
-      Survival.ofStore(view).ifPresent(survival -> fields.put("survives", survival.fields(view)));
-      usage(context.cluster(), view)
-          .ifPresent(
-              usage -> {
-                text.add(StorageText.cost(usage, context.cluster().spec()));
-                fields.put("bytes", usage.getFileBytes());
-                fields.put("storedBytes", usage.getStoredBytes());
-              });
-      text.addAll(heldMessages(view));
-      repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.gracePeriod(view, context.clock().nanos()).ifPresent(text::add);
+      text.addAll(nodesAndFaults(view, problems));
+      details = addDetails(context.cluster(), view, document, text);
     }
     LabServer server = context.lab().server().get();
     if (server != null) {
-      fields.put("serving", server.addresses());
       text.addAll(server.status());
     }
-    context.result("status", fields, text);
+    context.result(
+        new Report(document, problems, details, server == null ? null : server.addresses()), text);
+  }
+
+  private static List<String> nodesAndFaults(ClusterView view, List<Problem> problems) {
+    List<String> text = new ArrayList<>(List.of(headline(view)));
+    if (!view.clock().isNormal()) {
+      text.add(Style.WARN.of(ClockAdvice.reason(view.clock())));
+    }
+    if (!view.clock().until().isEmpty()) {
+      text.add("breakpoint: " + Style.sanitize(view.clock().until()));
+    }
+    view.nodes().values().forEach(n -> text.add(line(view, n)));
+    text.addAll(ProblemText.lines(problems));
+    faults(view)
+        .or(() -> problems.isEmpty() ? Optional.of("faults: none") : Optional.empty())
+        .ifPresent(text::add);
+    return text;
+  }
+
+  /** Asks the nodes about their files, and adds the answers to the text. */
+  private static Details addDetails(
+      Cluster cluster, ClusterView view, StatusDocument document, List<String> text)
+      throws InterruptedException {
+    cluster.joined().ifPresent(joined -> text.addAll(JoinedText.status(joined)));
+    if (cluster.hasOwnRaft()) {
+      text.add(NodeText.OWN_RAFT);
+    }
+    text.add(counts(document));
+    text.add(CopiesText.of(cluster));
+    Optional<Survival> survival = Survival.ofStore(view);
+    if (survival.filter(found -> found.available().isAvailable()).isPresent()) {
+      text.addAll(SurvivalText.ofStore(view));
+    }
+    Optional<ExposedResponse> lag =
+        view.sites().isEmpty() ? Optional.empty() : SiteReport.ask(cluster, "/", Consistency.STALE);
+    lag.ifPresent(
+        found -> {
+          text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
+          text.addAll(SiteReport.unavailable(found, SiteReport.FEW_FILES));
+        });
+    Optional<UsageResponse> usage = usage(cluster, view);
+    usage.ifPresent(found -> text.add(StorageText.cost(found, cluster.spec())));
+    text.addAll(heldMessages(view));
+    view.repairState().underWay().forEach(w -> text.add(RepairText.describe(w)));
+    RepairText.gracePeriod(view, cluster.clock().nanos()).ifPresent(text::add);
+    Map<String, Instant> due = new TreeMap<>(cluster.certificates().due(Instant.now()));
+    return new Details(
+        view.nodeIds(NodeView::diskFull),
+        cluster.joined().map(JoinedFields::of).orElse(null),
+        due.isEmpty() ? null : Maps.transformValues(due, Instant::toString),
+        cluster.copies(),
+        lag.map(LagFields::of).orElse(null),
+        survival.map(found -> found.fields(view)).orElse(null),
+        usage.map(UsageResponse::getFileBytes).orElse(null),
+        usage.map(UsageResponse::getStoredBytes).orElse(null));
   }
 
   /** The command {@code clock} lists the messages that only wait for the clock. */
@@ -185,29 +223,18 @@ public final class Status implements LabCommand {
     return lines;
   }
 
-  private static String counts(Map<String, @Nullable Object> fields) {
+  private static String counts(StatusDocument fields) {
     String ofLeader =
-        fields.get("files") == null
+        fields.files() == null
             ? "files and chunks: not counted yet"
             : "files %s   chunks %s   under-replicated %s"
-                .formatted(
-                    fields.get("files"),
-                    fields.get("chunks"),
-                    known(fields.get("underReplicated")));
+                .formatted(fields.files(), fields.chunks(), known(fields.underReplicated()));
     return "%s   corrupt %s   orphans %s"
-        .formatted(ofLeader, known(fields.get("corrupt")), known(fields.get("orphans")));
+        .formatted(ofLeader, known(fields.corrupt()), known(fields.orphans()));
   }
 
   private static Object known(@Nullable Object count) {
     return Objects.requireNonNullElse(count, "not known yet");
-  }
-
-  private static void addExpiries(
-      CertificateExpiries expiries, Map<String, @Nullable Object> fields) {
-    Map<String, Instant> due = expiries.due(Instant.now());
-    if (!due.isEmpty()) {
-      fields.put("certificatesExpire", Maps.transformValues(due, Instant::toString));
-    }
   }
 
   /** What the files take, by the leader's own state. Empty if all files can only have copies. */
@@ -224,19 +251,6 @@ public final class Status implements LabCommand {
     } catch (StatusRuntimeException justDied) {
       return Optional.empty();
     }
-  }
-
-  /** Repair work in progress, for {@code --json}. */
-  public static Map<String, Object> fields(RepairState.Work work) {
-    return Map.of(
-        "what", work.what(),
-        "by", work.by().name(),
-        "done", work.done(),
-        "total", work.total(),
-        "bytesDone", work.bytesDone(),
-        "bytesTotal", work.bytesTotal(),
-        "bytesPerSecond", work.bytesPerSecond(),
-        "secondsLeft", work.secondsLeft());
   }
 
   /** The injected faults, with the settings that the list of problems leaves out. */

@@ -2,6 +2,7 @@ package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.VotesPicture;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
@@ -26,6 +28,24 @@ import sandstore.wire.NodeId;
         "Shows the latest elections: the candidates, the winner, and the reason for each vote.",
     footer = {"  kill leader", "  votes", "", "Related words: elections, ballots, tally, term."})
 public final class Votes implements LabCommand {
+
+  @ResultKind("votes")
+  record Elections(List<Election> elections) {}
+
+  /**
+   * @param leader the winner, or empty
+   * @param outcome {@code open}, {@code won} or {@code none}
+   * @param reasons why each voter answered as it did
+   * @param tally the votes of each candidate
+   */
+  record Election(
+      String leader,
+      String outcome,
+      List<String> reasons,
+      Map<String, Integer> tally,
+      long term,
+      Collection<NodeId> voters) {}
+
   @Override
   public void run(CommandContext context) {
     ClusterView view = context.cluster().view();
@@ -41,24 +61,13 @@ public final class Votes implements LabCommand {
         view.elections().stream()
             .map(e -> fields(e, reasons.getOrDefault(e.term(), List.of())))
             .toList();
-    context.result("votes", Map.of("elections", elections), text);
+    context.result(new Elections(elections), text);
   }
 
-  private static Map<String, Object> fields(ClusterView.Election e, List<String> reasons) {
+  private static Election fields(ClusterView.Election e, List<String> reasons) {
     Map<String, Integer> tally = new TreeMap<>();
     e.tally().forEach((candidate, voters) -> tally.put(candidate.name(), voters.size()));
-    return Map.of(
-        "term",
-        e.term(),
-        "tally",
-        tally,
-        "reasons",
-        reasons,
-        "leader",
-        e.leader().map(NodeId::name).orElse(""),
-        "outcome",
-        e.outcome(),
-        "voters",
-        NodeId.names(e.voters()));
+    return new Election(
+        e.leader().map(NodeId::name).orElse(""), e.outcome(), reasons, tally, e.term(), e.voters());
   }
 }

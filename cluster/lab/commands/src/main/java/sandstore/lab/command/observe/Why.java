@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,8 +14,9 @@ import sandstore.lab.event.EventTimeline;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Question;
 import sandstore.lab.explain.Questions;
-import sandstore.lab.health.ProblemText;
+import sandstore.lab.health.Problem;
 import sandstore.lab.health.Problems;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -50,6 +50,19 @@ import sandstore.lab.syntax.UsageException;
       "Related words: explain, diagnose, debug, troubleshoot, reason, cause."
     })
 public final class Why implements LabCommand {
+
+  /**
+   * @param event the {@code order} of the event
+   */
+  record Evidence(long event, String sentence) {}
+
+  /**
+   * @param problems what is wrong, worst first
+   */
+  @ResultKind("why")
+  record Answer(
+      String answer, List<Evidence> because, List<String> details, List<Problem> problems) {}
+
   @Parameters(
       paramLabel = "QUESTION",
       arity = "0..*",
@@ -82,25 +95,16 @@ public final class Why implements LabCommand {
     EventTimeline events = at.isEmpty() ? all : Questions.upTo(all, order(all));
     Explanation explanation = Questions.ask(words, events);
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> because = new ArrayList<>();
+    List<Evidence> because = new ArrayList<>();
     text.add(Style.STRONG.of(explanation.says()));
     explanation.details().forEach(detail -> text.add(asksHealth ? detail : "  " + detail));
     for (var cause : explanation.chain()) {
       text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
-      because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
+      because.add(new Evidence(cause.event().order(), cause.says()));
     }
     context.result(
         new ScreenResult.LongText(),
-        "why",
-        Map.of(
-            "answer",
-            explanation.says(),
-            "because",
-            because,
-            "details",
-            explanation.details(),
-            "problems",
-            ProblemText.fields(Problems.of(events))),
+        new Answer(explanation.says(), because, explanation.details(), Problems.of(events)),
         text);
   }
 

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import com.google.common.base.Throwables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -82,7 +81,7 @@ public final class Elect implements LabCommand {
             .filter(n -> n.term() == view.term())
             .map(n -> n.id() + " leads in term " + n.term())
             .orElse(open));
-    context.result("elect", Map.of("nodes", NodeId.names(nodes)), text);
+    context.result("elect", new NodeTargets.Changed(nodes), text);
   }
 
   private static String obstacle(ClusterView view) {

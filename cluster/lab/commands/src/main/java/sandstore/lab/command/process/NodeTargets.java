@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
@@ -16,6 +15,7 @@ import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -35,6 +35,12 @@ public final class NodeTargets {
   interface Change {
     void apply(NodeId node) throws InterruptedException;
   }
+
+  /**
+   * @param nodes the nodes on which the command acted
+   */
+  @ResultKind({"kill", "stop", "start", "restart", "pause", "resume", "wipe", "elect"})
+  record Changed(List<NodeId> nodes) {}
 
   public List<NodeId> nodes(CommandContext context) {
     return context.nodes(words);
@@ -133,10 +139,9 @@ public final class NodeTargets {
     } else {
       context.result(
           verb,
-          Map.of("nodes", List.of()),
-          state == NodeView.Process.PAUSED
-              ? "none of these nodes is paused"
-              : "none of these nodes is down");
+          new Changed(List.of()),
+          List.of(
+              "none of these nodes is " + (state == NodeView.Process.PAUSED ? "paused" : "down")));
     }
   }
 
@@ -180,7 +185,7 @@ public final class NodeTargets {
             .map(now -> sentence(byState.get(now), now))
             .collect(Collectors.joining("; ")));
     text.addAll(RemainingProblems.lines(view));
-    context.result(verb, Map.of("nodes", NodeId.names(nodes)), text);
+    context.result(verb, new Changed(nodes), text);
   }
 
   private static String sentence(List<NodeId> nodes, String state) {
@@ -190,7 +195,7 @@ public final class NodeTargets {
   /** Reports that the nodes now have this state. */
   static void reply(CommandContext context, String verb, List<NodeId> nodes, String state)
       throws InterruptedException {
-    context.result(verb, Map.of("nodes", NodeId.names(nodes)), sentence(nodes, state));
+    context.result(verb, new Changed(nodes), List.of(sentence(nodes, state)));
     SiteReport.afterLoss(context, nodes);
   }
 }

@@ -14,6 +14,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.control.SnapshotCall;
 import sandstore.lab.command.repair.SkippedNodes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
@@ -45,6 +46,13 @@ public final class Snapshot implements LabCommand {
       description = "the nodes; the default is all running nodes")
   private List<String> targets = List.of();
 
+  /**
+   * @param snapshots the index of each node's snapshot
+   * @param unchanged nodes that had nothing new to save
+   */
+  @ResultKind("snapshot")
+  record Saved(Map<NodeId, Long> snapshots, List<NodeId> unchanged) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
@@ -56,28 +64,28 @@ public final class Snapshot implements LabCommand {
       throw SkippedNodes.noNode("no snapshot was saved", context.view());
     }
     List<String> skipped = targets.isEmpty() ? SkippedNodes.notRunning(context.view()) : List.of();
-    Map<String, Object> snapshots = new LinkedHashMap<>();
-    List<String> unchanged = new ArrayList<>();
+    Map<NodeId, Long> snapshots = new LinkedHashMap<>();
+    List<NodeId> unchanged = new ArrayList<>();
     List<String> text = new ArrayList<>();
     for (NodeId node : nodes) {
       SnapshotCall.Saved snapshot = cluster.membershipChanges().snapshot(node);
       long index = snapshot.index();
       var seen =
           cluster.await(view -> view.hasNode(node, n -> n.snapshotIndex() >= index), VIEW_TIMEOUT);
-      snapshots.put(node.name(), index);
+      snapshots.put(node, index);
       String line = Style.NODE.of(node) + " has a snapshot of entries 1.." + index;
       if (snapshot.fresh()) {
         context.changed("snapshot", node);
         text.add(line);
       } else if (index == 0) {
-        unchanged.add(node.name());
+        unchanged.add(node);
         text.add(Style.NODE.of(node) + " has no snapshot: it has applied no entry yet");
       } else {
-        unchanged.add(node.name());
+        unchanged.add(node);
         text.add(line + " already; nothing is new");
       }
     }
     text.addAll(SkippedNodes.warning("skipped", skipped));
-    context.result("snapshot", Map.of("snapshots", snapshots, "unchanged", unchanged), text);
+    context.result(new Saved(snapshots, unchanged), text);
   }
 }

@@ -1,7 +1,6 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.ClockUse;
@@ -9,6 +8,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 
@@ -31,6 +31,9 @@ public final class TransferLeader implements LabCommand {
   @Parameters(paramLabel = "NODE", description = "node3, follower ..")
   private String target = "";
 
+  @ResultKind("transfer")
+  record Transferred(NodeId leader, long term) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return ClockUse.JOB;
@@ -49,6 +52,6 @@ public final class TransferLeader implements LabCommand {
     long term = context.view().term();
     context.cluster().faults().keepLeader(term);
     String text = Style.NODE.of(leader) + " leads in term " + term;
-    context.result("transfer", Map.of("leader", leader.name(), "term", term), text);
+    context.result(new Transferred(leader, term), text);
   }
 }

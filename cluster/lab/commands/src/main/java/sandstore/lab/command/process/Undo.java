@@ -4,7 +4,6 @@ package sandstore.lab.command.process;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandCatalog;
@@ -14,6 +13,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.RemainingProblems;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -37,6 +37,13 @@ import sandstore.lab.syntax.UsageException;
       "Related words: revert, rollback, oops, mistake."
     })
 public final class Undo implements LabCommand {
+
+  /**
+   * @param line the command that was taken back
+   */
+  @ResultKind("undo")
+  record Undone(String line) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     Cluster cluster = context.cluster();
@@ -86,8 +93,7 @@ public final class Undo implements LabCommand {
       text.add("the cluster has moved on to term " + context.view().term());
     }
     context.result(
-        "undo",
-        Map.of("line", change.line()),
+        new Undone(change.line()),
         (obstacles.isEmpty() ? "undid \"" : "partly undid \"")
             + line
             + "\": "

@@ -3,7 +3,6 @@ package sandstore.lab.command.repair;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,6 +14,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.condition.StatusDocument;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.text.English;
@@ -41,6 +41,12 @@ public final class CopiesCommand implements LabCommand {
   @Parameters(paramLabel = "N", arity = "0..1", description = "the new number of copies")
   private @Nullable Integer wanted;
 
+  /**
+   * @param copies the number of replicas of a file that has no policy
+   */
+  @ResultKind("copies")
+  record Copies(int copies) {}
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return wanted == null ? ClockUse.IMMEDIATE : ClockUse.JOB;
@@ -62,15 +68,14 @@ public final class CopiesCommand implements LabCommand {
           context.await(view -> !view.clock().isNormal() || hasWorkOrNoChunks(view), COUNT_TIMEOUT);
     }
     context.result(
-        "copies",
-        Map.of("copies", cluster.copies()),
+        new Copies(cluster.copies()),
         CopiesText.of(cluster) + (raises ? "; repair will add the missing copies" : ""));
   }
 
   private static boolean hasWorkOrNoChunks(ClusterView view) {
-    Map<String, @Nullable Object> status = StatusDocument.of(view);
-    return Objects.equals(status.get("chunks"), 0L)
-        || (status.get("underReplicated") instanceof Long chunks && chunks > 0);
+    StatusDocument status = StatusDocument.of(view);
+    return Objects.equals(status.chunks(), 0L)
+        || (status.underReplicated() != null && status.underReplicated() > 0);
   }
 
   private static void check(int copies, Cluster cluster) {

@@ -2,7 +2,6 @@ package sandstore.lab.command.repair;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,6 +11,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -52,16 +52,19 @@ public final class Drain implements LabCommand {
   @Option(names = "--force", description = "even if too few nodes are left for any write")
   private boolean force;
 
+  /**
+   * @param on false after {@code --off}
+   */
+  @ResultKind("drain")
+  record Draining(NodeId node, boolean on) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     NodeId node = NodeText.one(context, target);
     if (!off
         && context.view().hasNode(node, known -> known.process() == NodeView.Process.QUARANTINED)) {
       new QuarantineDrain(context, node).await();
-      context.result(
-          "drain",
-          Map.of("node", node.name(), "on", true),
-          node + " is drained: no chunk depends on it");
+      context.result(new Draining(node, true), node + " is drained: no chunk depends on it");
       return;
     }
     context.takeTurn();
@@ -89,8 +92,7 @@ public final class Drain implements LabCommand {
         context.awaitInClusterTime(
             v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
     context.result(
-        "drain",
-        Map.of("node", node.name(), "on", !off),
+        new Draining(node, !off),
         off
             ? node + " is no longer draining"
             : node

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -13,6 +12,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.Collect;
@@ -47,6 +47,12 @@ public final class Gc implements LabCommand {
       description = "collect only uploads that have sent no chunk for this long (default: 30s)")
   private Duration older = Duration.ofSeconds(30);
 
+  /**
+   * @param marked orphan chunks that were marked as garbage
+   */
+  @ResultKind("gc")
+  record Collected(long marked) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     if (!when.equals("now")) {
@@ -65,6 +71,6 @@ public final class Gc implements LabCommand {
         new ArrayList<>(
             List.of(marked == 0 ? "no orphans found" : orphans + " marked for deletion"));
     text.addAll(SkippedNodes.warning("not searched", SkippedNodes.byLeader(context.view())));
-    context.result("gc", Map.of("marked", marked), text);
+    context.result(new Collected(marked), text);
   }
 }

@@ -3,7 +3,6 @@ package sandstore.lab.command.repair;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -11,6 +10,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -40,6 +40,13 @@ public final class Rebalance implements LabCommand {
 
   @Parameters(paramLabel = "now", arity = "0..1", description = "now")
   private String when = "now";
+
+  /**
+   * @param failed chunks
+   * @param moved chunks
+   */
+  @ResultKind("rebalance")
+  record Moves(long bytes, long failed, long moved) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -75,8 +82,7 @@ public final class Rebalance implements LabCommand {
       text.add(copies + " moved, " + Style.WARN.of(failed + " failed"));
     }
     text.addAll(SkippedNodes.warning("left out", SkippedNodes.byLeader(context.view())));
-    context.result(
-        "rebalance", Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed), text);
+    context.result(new Moves(moves.getBytes(), failed, moved), text);
   }
 
   private static boolean hasSameLeader(ClusterView before, ClusterView now) {

@@ -3,9 +3,7 @@ package sandstore.lab.command.repair;
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,13 +12,14 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.command.observe.Status;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.RepairState;
+import sandstore.proto.RepairBlocked;
 import sandstore.proto.RepairSettings;
 import sandstore.wire.NodeId;
 
@@ -58,6 +57,58 @@ public final class Repair implements ImmediateCommand {
       description = "how long a node may be missing before its chunks are re-replicated")
   private @Nullable Duration grace;
 
+  /**
+   * @param bytesPerSecond the rate limit
+   * @param graceMillis how long the leader waits for an absent node
+   * @param awaits empty except during a grace period
+   * @param blocked the chunks that the leader cannot repair
+   */
+  @ResultKind("repair")
+  record State(
+      long bytesPerSecond, long graceMillis, List<Work> works, Awaited awaits, Blocked blocked) {}
+
+  /**
+   * @param by the node that runs it
+   * @param done in chunks
+   * @param secondsLeft an estimate; -1 if there is no rate yet
+   * @param total in chunks
+   * @param what a running repair, rebalance, drain or scrub
+   */
+  record Work(
+      NodeId by,
+      long bytesDone,
+      long bytesPerSecond,
+      long bytesTotal,
+      long done,
+      long secondsLeft,
+      long total,
+      String what) {
+    static Work of(RepairState.Work w) {
+      return new Work(
+          w.by(),
+          w.bytesDone(),
+          w.bytesPerSecond(),
+          w.bytesTotal(),
+          w.done(),
+          w.secondsLeft(),
+          w.total(),
+          w.what());
+    }
+  }
+
+  /**
+   * @param chunks those to copy
+   * @param nodes the absent nodes
+   */
+  record Awaited(@Nullable Long chunks, @Nullable List<NodeId> nodes, @Nullable Long secondsLeft) {}
+
+  /**
+   * @param failing with repeated failures
+   * @param noSource with no intact source
+   * @param noTarget with no free target node
+   */
+  record Blocked(long failing, long noSource, long noTarget, String problem) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
@@ -88,24 +139,18 @@ public final class Repair implements ImmediateCommand {
     if (grace == null || view.repairState().awaited().isEmpty()) {
       text.addAll(RepairText.obstacles(view, nowNanos));
     }
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("bytesPerSecond", bytes);
-    fields.put("graceMillis", millis);
-    fields.put("works", works.stream().map(Status::fields).toList());
-    fields.put(
-        "awaits", view.repairState().awaited().map(a -> fields(a, nowNanos)).orElse(Map.of()));
-    fields.put("blocked", RepairText.blockedFields(view));
-    context.result("repair", fields, text);
+    Awaited awaited =
+        view.repairState()
+            .awaited()
+            .map(a -> new Awaited(a.chunks(), a.nodes(), a.secondsLeft(nowNanos)))
+            .orElse(new Awaited(null, null, null));
+    RepairBlocked b = view.repairState().health().blocked();
+    var blocked = new Blocked(b.getFailing(), b.getNoSource(), b.getNoTarget(), b.getProblem());
+    context.result(
+        new State(bytes, millis, works.stream().map(Work::of).toList(), awaited, blocked), text);
   }
 
   private static String seconds(long millis) {
     return millis % 1000 == 0 ? Long.toString(millis / 1000) : Double.toString(millis / 1000.0);
-  }
-
-  private static Map<String, Object> fields(RepairState.GracePeriod awaited, long nowNanos) {
-    return Map.of(
-        "nodes", NodeId.names(awaited.nodes()),
-        "chunks", awaited.chunks(),
-        "secondsLeft", awaited.secondsLeft(nowNanos));
   }
 }

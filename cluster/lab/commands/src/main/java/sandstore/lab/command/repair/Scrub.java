@@ -15,6 +15,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -57,6 +58,21 @@ public final class Scrub implements LabCommand {
       names = "--parity",
       description = "also recompute each fragment from the other fragments, and compare the two")
   private boolean parity;
+
+  /**
+   * @param copies those that were read
+   * @param damaged damaged or missing replicas
+   * @param skipped why some nodes were not scrubbed
+   * @param unchecked why some replicas could not be checked
+   */
+  @ResultKind("scrub")
+  record Scrubbed(
+      long bytes,
+      long copies,
+      long damaged,
+      List<NodeId> nodes,
+      List<String> skipped,
+      List<String> unchecked) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
@@ -113,22 +129,7 @@ public final class Scrub implements LabCommand {
         problem ->
             text.add(Style.WARN.of("not all parities were checked: " + Style.sanitize(problem))));
     text.addAll(SkippedNodes.warning("not checked", skipped));
-    context.result(
-        "scrub",
-        Map.of(
-            "nodes",
-            NodeId.names(nodes),
-            "copies",
-            chunks,
-            "bytes",
-            bytes,
-            "damaged",
-            damaged,
-            "unchecked",
-            unchecked,
-            "skipped",
-            skipped),
-        text);
+    context.result(new Scrubbed(bytes, chunks, damaged, nodes, skipped, unchecked), text);
   }
 
   private static void requireFinished(ClusterView view, Map<NodeId, Long> endedBefore) {

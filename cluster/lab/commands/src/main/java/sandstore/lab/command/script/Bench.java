@@ -135,7 +135,7 @@ public final class Bench implements LabCommand {
             result.seconds(),
             warmUp.toSeconds()));
     text.addAll(result.describe());
-    context.result("bench", result.fields(), text);
+    context.result(result.fields(), text);
   }
 
   private static void append(Path file, BenchmarkResult result) throws IOException {

@@ -2,7 +2,6 @@ package sandstore.lab.command.script;
 
 import com.google.auto.service.AutoService;
 import java.time.Duration;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -10,6 +9,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -25,6 +25,12 @@ public final class Cancel implements ImmediateCommand {
       description = "the number of the job, which the command jobs shows")
   private int number;
 
+  /**
+   * @param number of the job
+   */
+  @ResultKind("cancel")
+  record Cancelled(int number) {}
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Job job = JobList.job(context, number);
@@ -34,6 +40,6 @@ public final class Cancel implements ImmediateCommand {
     job.cancel();
     boolean ended = job.await(Duration.ofSeconds(5)).isPresent();
     String text = "job " + number + (ended ? " is cancelled" : " is being cancelled");
-    context.result("cancel", Map.of("number", number), text);
+    context.result(new Cancelled(number), text);
   }
 }

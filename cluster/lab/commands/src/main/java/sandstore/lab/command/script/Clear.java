@@ -2,8 +2,6 @@
 package sandstore.lab.command.script;
 
 import com.google.auto.service.AutoService;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -21,6 +19,6 @@ public final class Clear implements LabCommand {
 
   @Override
   public void run(CommandContext context) {
-    context.result(new ScreenResult.ClearScreen(), "clear", Map.of(), List.of());
+    context.result(new ScreenResult.ClearScreen());
   }
 }

@@ -2,7 +2,6 @@ package sandstore.lab.command.script;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,6 +16,7 @@ import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionResult;
 import sandstore.lab.condition.JobState;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 
@@ -29,6 +29,9 @@ import sandstore.lab.view.ClusterView;
  */
 public record ConditionOptions(String condition, Duration timeout, boolean explicit) {
   private static final Pattern JOB = Pattern.compile("\\bjob\\(\\s*([0-9]{1,9})\\s*\\)");
+
+  @ResultKind({"wait", "expect"})
+  record Met(String condition) {}
 
   /**
    * Reads {@code CONDITION [within DURATION]}.
@@ -75,7 +78,7 @@ public record ConditionOptions(String condition, Duration timeout, boolean expli
       WaitLimit.fail(
           context, "not true" + within + ": " + condition + (saw.isEmpty() ? "" : "; saw " + saw));
     }
-    context.result(verb, Map.of("condition", condition), "true: " + condition);
+    context.result(verb, new Met(condition), List.of("true: " + condition));
   }
 
   /**

@@ -4,7 +4,6 @@ package sandstore.lab.command.script;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -13,6 +12,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
@@ -36,6 +36,9 @@ public final class HistoryCommand implements LabCommand {
       description = "how many of the latest lines to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
 
+  @ResultKind("history")
+  record Typed(List<String> lines) {}
+
   @Override
   public void run(CommandContext context) throws IOException {
     List<String> lines =
@@ -43,8 +46,7 @@ public final class HistoryCommand implements LabCommand {
             .map(HistoryCommand::unescape)
             .toList();
     context.result(
-        "history",
-        Map.of("lines", lines),
+        new Typed(lines),
         lines.isEmpty()
             ? List.of("no line was typed at a prompt yet")
             : lines.stream().flatMap(String::lines).map(Style::sanitize).toList());

@@ -3,7 +3,6 @@ package sandstore.lab.command.script;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
@@ -14,6 +13,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -24,10 +24,20 @@ import sandstore.lab.syntax.UsageException;
     description = "Lists the background jobs: the commands that you typed with & at the end.",
     footer = {"  put big.iso &", "  jobs", "  wait job 1", "  cancel 1"})
 public final class JobList implements ImmediateCommand {
+
+  @ResultKind("jobs")
+  record AllJobs(List<Listed> jobs) {}
+
+  /**
+   * @param bytes transferred so far
+   * @param status the exit status; -1 while the job runs
+   */
+  record Listed(long bytes, String command, int number, boolean running, int status) {}
+
   @Override
   public void run(CommandContext context) {
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> fields = new ArrayList<>();
+    List<Listed> fields = new ArrayList<>();
     for (Job job : context.jobs().list()) {
       Optional<CommandResult> ending = job.result();
       String state =
@@ -35,13 +45,8 @@ public final class JobList implements ImmediateCommand {
               .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
               .orElse("running, " + ByteSizes.of(job.bytes()) + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
-      fields.add(
-          Map.of(
-              "number", job.number(),
-              "command", job.source(),
-              "running", job.running(),
-              "bytes", job.bytes(),
-              "status", ending.map(CommandResult::status).orElse(-1)));
+      int status = ending.map(CommandResult::status).orElse(-1);
+      fields.add(new Listed(job.bytes(), job.source(), job.number(), job.running(), status));
     }
     if (text.isEmpty()) {
       text.add("no jobs; a command that ends with & runs in the background");
@@ -49,7 +54,7 @@ public final class JobList implements ImmediateCommand {
     if (context.jobs().running() && !context.view().clock().isNormal()) {
       text.add(ClockAdvice.reason(context.view().clock()));
     }
-    context.result("jobs", Map.of("jobs", fields), text);
+    context.result(new AllJobs(fields), text);
   }
 
   /**

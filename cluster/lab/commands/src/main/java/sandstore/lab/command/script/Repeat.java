@@ -2,7 +2,6 @@ package sandstore.lab.command.script;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,6 +14,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -42,6 +42,9 @@ public final class Repeat implements LabCommand {
       arity = "1..*",
       description = "the command to run")
   private List<String> words = List.of();
+
+  @ResultKind("repeat")
+  record Repeated(int times) {}
 
   @Override
   public boolean allowsDashArguments() {
@@ -86,8 +89,7 @@ public final class Repeat implements LabCommand {
       }
       context.progress("repeat", i, times, "times", "");
     }
-    context.result(
-        "repeat", Map.of("times", times), times == 1 ? "done once" : "done " + times + " times");
+    context.result(new Repeated(times), times == 1 ? "done once" : "done " + times + " times");
   }
 
   private static boolean mayChange(CommandContext context, String command) {

@@ -3,7 +3,6 @@ package sandstore.lab.command.script;
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -11,6 +10,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -34,6 +34,10 @@ public final class Wait implements ImmediateCommand {
       description = "CONDITION [within 5s], or job N; the default limit is 30s, and none for a job")
   private List<String> words = List.of();
 
+  /** {@code wait job N}. */
+  @ResultKind("wait")
+  record JobEnded(int job) {}
+
   @Override
   public boolean allowsDashArguments() {
     return true;
@@ -56,7 +60,7 @@ public final class Wait implements ImmediateCommand {
       WaitLimit.fail(context, "job " + number + " is still running: " + job.source());
     }
     context.repeatResults(job);
-    context.result("wait", Map.of("job", number), "job " + number + " has ended");
+    context.result(new JobEnded(number), "job " + number + " has ended");
     context.propagateFailure(job.result().orElseThrow());
   }
 }

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.shared;
 
-import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.reply.Style;
-import sandstore.wire.NodeId;
 
 /** What screens say about a joined cluster. */
 public final class JoinedText {
@@ -46,18 +42,6 @@ public final class JoinedText {
               }
             });
     return lines;
-  }
-
-  /** The same for {@code --json}. */
-  public static Map<String, Object> fields(JoinedCluster cluster) {
-    Map<String, Long> offsets = new LinkedHashMap<>();
-    cluster.clockOffsets().forEach((node, millis) -> offsets.put(node.name(), millis));
-    return ImmutableMap.of(
-        "file", cluster.file().file().toString(),
-        "format", cluster.format(),
-        "ready", NodeId.names(cluster.ready()),
-        "faultsHeldBy", cluster.faultHolder(),
-        "clockOffsetMillis", offsets);
   }
 
   /** What happens when the lab leaves now. */

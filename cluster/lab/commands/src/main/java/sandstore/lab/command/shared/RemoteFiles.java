@@ -1,10 +1,7 @@
 package sandstore.lab.command.shared;
 
 import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.reply.ByteSizes;
@@ -64,29 +61,6 @@ public final class RemoteFiles {
   /** The last name of a path. */
   public static String name(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
-  }
-
-  /** For {@code --json}. */
-  public static Map<String, Object> fields(FileInfo info) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("path", info.getPath());
-    fields.put("folder", info.getFolder());
-    fields.put("length", info.getLength());
-    fields.put("version", info.getVersion());
-    fields.put("etag", info.getEtag());
-    if (info.getFolder()) {
-      Quota quota = info.getQuota();
-      fields.put("entries", info.getEntries());
-      fields.put("filesBelow", info.getFilesBelow());
-      fields.put("bytesBelow", info.getBytesBelow());
-      fields.put("olderBytes", info.getOlderBytes());
-      fields.put("quotaFiles", quota.hasFiles() ? quota.getFiles() : -1);
-      fields.put("quotaBytes", quota.hasBytes() ? quota.getBytes() : -1);
-    }
-    fields.put("chunks", info.getChunkCount());
-    fields.put("modifiedMillis", info.getModifiedMillis());
-    fields.put("sha256", HexFormat.of().formatHex(info.getSha256().toByteArray()));
-    return fields;
   }
 
   /** {@code /big: 286 MiB in 36 chunks, version 2}. */

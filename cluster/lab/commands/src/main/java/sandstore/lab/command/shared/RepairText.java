@@ -1,11 +1,9 @@
 package sandstore.lab.command.shared;
 
-import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -21,7 +19,6 @@ import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
-import sandstore.proto.RepairBlocked;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.text.English;
@@ -88,20 +85,6 @@ public final class RepairText {
     gracePeriod(view, nowNanos).ifPresent(lines::add);
     lines.addAll(ProblemText.lines(Problems.ofChunks(view)));
     return lines;
-  }
-
-  /** For {@code --json}: the numbers of chunks that the leader cannot repair, by cause. */
-  public static Map<String, Object> blockedFields(ClusterView view) {
-    RepairBlocked blocked = view.repairState().health().blocked();
-    return ImmutableMap.of(
-        "noSource",
-        blocked.getNoSource(),
-        "noTarget",
-        blocked.getNoTarget(),
-        "failing",
-        blocked.getFailing(),
-        "problem",
-        blocked.getProblem());
   }
 
   /** Says for which absent nodes repair still waits; empty if there are none. */

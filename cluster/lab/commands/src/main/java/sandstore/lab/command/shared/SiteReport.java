@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.shared;
 
-import com.google.common.collect.ImmutableMap;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
@@ -22,7 +20,6 @@ import sandstore.proto.Consistency;
 import sandstore.proto.ExposedFile;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
-import sandstore.proto.Lag;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.text.English;
@@ -115,38 +112,6 @@ public final class SiteReport {
               + (limit == FEW_FILES ? " (sites)" : "; name a folder to see its files"));
     }
     return text;
-  }
-
-  /** For {@code --json}. */
-  public static Map<String, Object> fields(ExposedResponse answer) {
-    Lag lag = answer.getLag();
-    return ImmutableMap.of(
-        "lagChunks",
-        lag.getChunks(),
-        "lagBytes",
-        lag.getBytes(),
-        "lagSeconds",
-        lag.getSeconds(),
-        "laggingFiles",
-        answer.getLaggingFiles(),
-        "unavailableFiles",
-        answer.getUnavailableFiles(),
-        "restorableFiles",
-        answer.getRestorableFiles(),
-        "exposed",
-        answer.getFilesList().stream()
-            .map(
-                file ->
-                    ImmutableMap.of(
-                        "path",
-                        file.getPath(),
-                        "version",
-                        file.getVersion(),
-                        "unavailable",
-                        file.getUnavailable(),
-                        "safeVersion",
-                        file.getSafeVersion()))
-            .toList());
   }
 
   /**

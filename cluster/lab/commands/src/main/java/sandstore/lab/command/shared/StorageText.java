@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.shared;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.ChunkRef;
@@ -43,20 +41,6 @@ public final class StorageText {
             ? wanted.forLength(1).describe(0) + " (too small for " + wanted.describe(0) + ")"
             : wanted.describe(spec.replicas()))
         + compression;
-  }
-
-  /** For {@code --json}. */
-  public static Map<String, Object> fields(StoragePolicy policy, ClusterSpec spec) {
-    Redundancy redundancy = policy.redundancy();
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("code", redundancy.isCoded() ? redundancy.describe(0) : "");
-    fields.put("copies", redundancy.isCoded() ? 0 : redundancy.nodes(spec.replicas()));
-    fields.put("compress", policy.compress());
-    fields.put("async", policy.async());
-    fields.put("dedup", policy.dedup());
-    fields.put("versions", policy.versions());
-    fields.put("chunkSize", policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize());
-    return fields;
   }
 
   /** {@code 50.0 MiB stored in 17.0 MiB on all disks (3 copies would take 150 MiB)}. */

@@ -7,7 +7,6 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,6 +19,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultReply;
 import sandstore.lab.command.network.FaultSeed;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeFault;
@@ -60,6 +60,16 @@ import sandstore.wire.text.English;
       "  inject no-retry-cache"
     })
 public final class InjectCommand implements LabCommand {
+
+  /**
+   * @param hits the requests that the rule has affected
+   */
+  record Rule(long hits, String rule) {}
+
+  /** {@code inject} alone. */
+  @ResultKind("injected")
+  record Injected(List<Rule> rules) {}
+
   private static final List<String> WITH_AMOUNT = List.of("delay", "bandwidth", "timeout");
   private static final List<String> LONG_OPERATIONS =
       List.of("CopyObject", "UploadPartCopy", "CompleteMultipartUpload");
@@ -277,19 +287,18 @@ public final class InjectCommand implements LabCommand {
   private static void list(CommandContext context) {
     NodeRule all = context.cluster().s3().rule();
     List<String> text = new ArrayList<>();
-    List<Map<String, Object>> rules = new ArrayList<>();
+    List<Rule> rules = new ArrayList<>();
     for (RequestRule rule : all.getRequestRulesList()) {
       long hits = RuleCounters.of(context.cluster()).hitsSoFar(rule);
       text.add(RequestRuleText.of(rule) + ": " + English.count(hits, "hit"));
-      rules.add(Map.of("rule", RequestRuleText.of(rule), "hits", hits));
+      rules.add(new Rule(hits, RequestRuleText.of(rule)));
     }
     NodeRule settings = all.toBuilder().clearRequestRules().build();
     if (NodeFault.doesSomething(settings)) {
       text.add(NodeFault.describe(settings));
     }
     context.result(
-        "injected",
-        Map.of("rules", rules),
+        new Injected(rules),
         text.isEmpty() ? List.of("the S3 server has no injected faults") : text);
   }
 }

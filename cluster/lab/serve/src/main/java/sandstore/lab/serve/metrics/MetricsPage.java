@@ -83,7 +83,8 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
         "leader_changes",
         "New leaders since the cluster started.",
         (double) cluster.resource(LeaderChanges.class, LeaderChanges::new).count());
-    if (StatusDocument.of(view).get("underReplicated") instanceof Number chunks) {
+    Long chunks = StatusDocument.of(view).underReplicated();
+    if (chunks != null) {
       addUnderReplicated(chunks.longValue(), page);
     }
     MetricsResponse leader = await(view.leader().map(node -> answers.get(node.id())).orElse(null));

@@ -17,6 +17,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.reply.JsonLines;
+import sandstore.lab.reply.Reply;
 
 /**
  * Sends events as server-sent events, until the cluster goes down. A reader that is too slow sees a
@@ -80,7 +81,11 @@ record EventResource(Lab lab, Exchange exchange) {
             || EventImportance.of(event.event()) != EventImportance.ROUTINE
             || RetainedEvents.isCause(event.event())) {
           text.append(
-              "id: " + after + "\ndata: " + JsonLines.line("event", Events.fields(event)) + "\n\n");
+              "id: "
+                  + after
+                  + "\ndata: "
+                  + JsonLines.line(new Reply.Result(Events.Line.of(event)))
+                  + "\n\n");
         }
       }
       out.write(text.toString().getBytes(StandardCharsets.UTF_8));

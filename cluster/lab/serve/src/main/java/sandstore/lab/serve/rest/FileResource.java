@@ -22,6 +22,7 @@ import sandstore.gateway.http.Validators;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.clients.S3Access;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ResultKind;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
@@ -37,6 +38,21 @@ import sandstore.wire.UnknownOutcome;
 record FileResource(
     S3Access access, StoreClient store, ObjectClient objects, Exchange exchange, String path) {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
+
+  /**
+   * A file or a folder of the REST API. As a result: the API has stored the file, or made the
+   * folder.
+   */
+  @ResultKind("file")
+  record RestFileFields(long etag, boolean folder, long length, String path) {
+    static RestFileFields of(FileInfo info) {
+      return new RestFileFields(info.getEtag(), info.getFolder(), info.getLength(), info.getPath());
+    }
+  }
+
+  /** The REST API lists a folder. */
+  @ResultKind("folder")
+  record Listing(List<RestFileFields> entries, boolean more) {}
 
   static FileResource of(Lab lab, Exchange exchange, String path, BufferReservation memory) {
     String bare = CharMatcher.is('/').trimTrailingFrom(path);
@@ -139,23 +155,8 @@ record FileResource(
     }
     ListResponse page =
         store.list(path, UriText.query(exchange.rawQuery()).getOrDefault("after", ""), 0, CALL);
-    var entries = page.getEntriesList().stream().map(FileResource::fields).toList();
-    RestApi.send(
-        exchange,
-        200,
-        new Reply.Result("folder", Map.of("entries", entries, "more", page.getMore()), List.of()));
-  }
-
-  private static Map<String, Object> fields(FileInfo info) {
-    return Map.of(
-        "path",
-        info.getPath(),
-        "folder",
-        info.getFolder(),
-        "length",
-        info.getLength(),
-        "etag",
-        info.getEtag());
+    var entries = page.getEntriesList().stream().map(RestFileFields::of).toList();
+    RestApi.send(exchange, 200, new Reply.Result(new Listing(entries, page.getMore())));
   }
 
   private void put() throws IOException, InterruptedException {
@@ -179,7 +180,7 @@ record FileResource(
     RestApi.send(
         exchange,
         newFolder || info.getVersion() == 1 ? 201 : 200,
-        new Reply.Result("file", fields(info), List.of()));
+        new Reply.Result(RestFileFields.of(info)));
   }
 
   private boolean isMissing() throws InterruptedException {

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
@@ -39,6 +39,9 @@ public final class RemoteLine {
   private boolean asText;
   private boolean finished;
   private Consumer<String> later = text -> {};
+
+  /** Replaces the fields of a result, for a caller that asks for text. */
+  record AsText(@Nullable Boolean onCard, String text) {}
 
   RemoteLine(Lab lab, Exchange exchange) {
     this.lab = lab;
@@ -129,13 +132,12 @@ public final class RemoteLine {
       String text = String.join("\n", lines);
       return new Reply.Result(
           result.kind(),
-          Card.isRepeatedBy(result)
-              ? Map.of("text", text, Card.ON_CARD, true)
-              : Map.of("text", text),
-          List.of());
+          new AsText(Card.isRepeatedBy(result) ? true : null, text),
+          List.of(),
+          false);
     }
     return reply instanceof Reply.Note note
-        ? new Reply.Result("note", Map.of("text", Style.strip(note.text())), List.of())
+        ? new Reply.Result(new Reply.Remark(Style.strip(note.text())))
         : reply;
   }
 
@@ -151,8 +153,7 @@ public final class RemoteLine {
       answer.writeBytes(
           closed
               ? RestApi.line(
-                  new Reply.Result(
-                      "note", Map.of("text", "results beyond 16 MiB are left out"), List.of()))
+                  new Reply.Result(new Reply.Remark("results beyond 16 MiB are left out")))
               : line);
     }
   }

@@ -2,7 +2,6 @@ package sandstore.lab.serve.rest;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.ObjLongConsumer;
 import sandstore.gateway.http.Exchange;
@@ -104,7 +103,7 @@ public final class RestApi {
       case "POST /api/run" -> new RemoteLine(lab, exchange).run(readOnly);
       case "GET /api/view" -> {
         lab.cluster().ifPresent(Cluster::keepLive);
-        send(exchange, 200, new Reply.Result("view", StatusDocument.of(lab.view()), List.of()));
+        send(exchange, 200, new Reply.Result(StatusDocument.of(lab.view())));
       }
       case "GET /api/events" -> new EventResource(lab, exchange).send();
       case "GET /api", "GET /api/", "GET /api/openapi.json" ->
