@@ -52,7 +52,8 @@ final class WorkloadTest {
       assertThat(text).last().isEqualTo("verdict: linearizable");
 
       SavedHistory saved = SavedHistory.read(lab.path("history.edn"), Optional.empty());
-      assertThat(saved.history().operations()).hasSameSizeAs(lab.cluster().history().operations());
+      assertThat(saved.history().operations())
+          .hasSameSizeAs(lab.cluster().recorder().history().operations());
       assertThat(saved.history().faults()).isNotEmpty();
       CommandResult again = lab.run("check history.edn");
       assertThat(again.status()).as(again.message()).isZero();
@@ -66,7 +67,8 @@ final class WorkloadTest {
       lab.ok("up raft --nodes 1 --chunk-size 64KiB; workload start model --clients 1");
       await().until(() -> readsAFileOfTheModel(lab));
       lab.ok("workload stop; check");
-      assertThat(lab.cluster().history().remarks()).anyMatch(remark -> remark.contains("skipped"));
+      assertThat(lab.cluster().recorder().history().remarks())
+          .anyMatch(remark -> remark.contains("skipped"));
     }
   }
 

@@ -47,16 +47,16 @@ final class HeldMessageQuiz extends Quiz {
             context.lab(),
             presented,
             oldest,
-            new ObservedQuestion(context.cluster().events().snapshot(), oldest).build())
+            new ObservedQuestion(context.events().snapshot(), oldest).build())
         .ask(context);
   }
 
   @Override
   void onAnswer(CommandContext context, String letter) throws IOException {
     close();
-    EventTimeline events = context.cluster().events();
+    EventTimeline events = context.events();
     boolean unchanged =
-        new ObservedQuestion(context.cluster().events().snapshot(), held).build().equals(question);
+        new ObservedQuestion(context.events().snapshot(), held).build().equals(question);
     long before = events.last();
     context.propagateFailure(context.run("deliver " + held.id(), reply -> {}));
     Optional<Event> decision =

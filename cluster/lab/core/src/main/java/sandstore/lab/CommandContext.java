@@ -9,8 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import picocli.CommandLine.Model.CommandSpec;
+import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
+import sandstore.lab.cluster.control.FaultPublisher;
+import sandstore.lab.cluster.control.HomeFormat;
+import sandstore.lab.cluster.control.NodeCalls;
+import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.members.OperatorTurn;
+import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.event.EventLog;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
@@ -52,12 +61,47 @@ public final class CommandContext {
   }
 
   /**
-   * The cluster that is up.
+   * The whole cluster that is up. Prefer the part that a command needs, such as {@link #client}.
    *
    * @throws UsageException if none is up
    */
   public Cluster cluster() {
     return lab.lifecycle().requireCluster();
+  }
+
+  /** The lab's own client. Each part is refused if no cluster is up. */
+  public StoreClient client() {
+    return cluster().client();
+  }
+
+  /** The settings of the cluster. */
+  public ClusterSpec spec() {
+    return cluster().spec();
+  }
+
+  /** Decides which operations the home allows. */
+  public HomeFormat format() {
+    return cluster().format();
+  }
+
+  /** The last events, in the lab's order. */
+  public EventLog events() {
+    return cluster().events();
+  }
+
+  /** Kills, stops, pauses and resumes nodes. */
+  public ProcessControl processes() {
+    return cluster().processes();
+  }
+
+  /** Changes the rules for links and nodes. */
+  public FaultPublisher faults() {
+    return cluster().faults();
+  }
+
+  /** Calls a node directly. */
+  public NodeCalls calls() {
+    return cluster().calls();
   }
 
   public ClusterView view() {
@@ -112,6 +156,13 @@ public final class CommandContext {
   public void endTurn(boolean unknownOutcome) {
     turn.ifPresent(held -> held.release(unknownOutcome));
     turn = Optional.empty();
+  }
+
+  /** Throws a usage error if the cluster lacks something that the command declares to need. */
+  void requireNeeds(CommandSpec command) {
+    for (ClusterNeed need : CommandCatalog.rights(command).needs()) {
+      lab.cluster().ifPresent(cluster -> need.require(cluster, command.name()));
+    }
   }
 
   boolean hasTurn() {

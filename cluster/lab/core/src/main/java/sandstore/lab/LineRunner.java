@@ -179,6 +179,7 @@ final class LineRunner {
               requirePermission(parser, statement, source);
               ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
               requireClock(use, statement, source);
+              context.requireNeeds(parser.getCommandSpec());
               detachable.set(
                   use != ClockUse.IMMEDIATE
                       && !source.waitsForClock()

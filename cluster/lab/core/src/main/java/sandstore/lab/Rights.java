@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import sandstore.lab.cluster.ClusterNeed;
 
 /**
  * Declares where a {@link LabCommand} may run. A command without this annotation is refused over
@@ -26,6 +27,11 @@ public @interface Rights {
 
   /** Which part of a {@link FaultState} it changes, so that {@code undo} can take it back. */
   Faults faults() default Faults.NONE;
+
+  /**
+   * What the cluster must offer, if one is up. {@link LabCommand#clockUse} adds the needs of time.
+   */
+  ClusterNeed[] needs() default {};
 
   /** The parts of a {@link FaultState}. */
   enum Faults {

@@ -104,7 +104,7 @@ public final class ExportCommand implements LabCommand {
           "--from, --to and --no-contents are for a replay", "export run.html");
     }
     try {
-      new Export(context.cluster().events().snapshot(), FrameSize.of(size), options)
+      new Export(context.events().snapshot(), FrameSize.of(size), options)
           .write(path, System.nanoTime());
     } catch (NoSuchFileException e) {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");
@@ -120,7 +120,7 @@ public final class ExportCommand implements LabCommand {
             List.of(context.lab().home(), context.lab().settings().workingFolder()), !noContents);
     context.cluster().settle();
     ReplayFile.Written written =
-        new ReplayFile(context.cluster().events().snapshot(), begin, end, redactor).write(path);
+        new ReplayFile(context.events().snapshot(), begin, end, redactor).write(path);
     if (written.earlierGone()) {
       context.note("the lab no longer has the events before " + written.from() + " s");
     }

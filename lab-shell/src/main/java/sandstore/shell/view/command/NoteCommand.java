@@ -14,6 +14,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Event;
 import sandstore.proto.NoteAdded;
 
 @AutoService(LabCommand.class)
@@ -55,11 +56,14 @@ public final class NoteCommand implements ImmediateCommand {
     if (millis > now) {
       throw new UsageException("that moment is in the future; the clock shows " + now / 1e3 + " s");
     }
-    cluster.reportNote(
-        NoteAdded.newBuilder()
-            .setText(text)
-            .setNanos(cluster.events().originNanos() + millis * 1_000_000)
-            .build());
+    cluster
+        .labEvents()
+        .report(
+            Event.newBuilder()
+                .setNoteAdded(
+                    NoteAdded.newBuilder()
+                        .setText(text)
+                        .setNanos(cluster.events().originNanos() + millis * 1_000_000)));
     cluster.settle();
     context.result(new Pinned(millis / 1e3, text), "pinned to " + millis / 1e3 + " s");
   }

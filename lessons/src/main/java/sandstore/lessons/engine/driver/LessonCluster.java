@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LearnerProgress;
@@ -20,7 +22,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
    * @throws UsageException if the home holds a cluster that no lesson started, running or not
    */
   void refuseOthersClusters() {
-    lab.cluster().ifPresent(cluster -> cluster.requireLocal("a lesson"));
+    lab.cluster().ifPresent(LessonCluster::requireNeeds);
     Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && !stored.equals(progress.cluster())) {
       boolean up = lab.cluster().isPresent();
@@ -62,11 +64,16 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
   void clear() throws InterruptedException, IOException {
     Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && stored.equals(progress.cluster())) {
-      lab.cluster().ifPresent(cluster -> cluster.requireLocal("a lesson"));
+      lab.cluster().ifPresent(LessonCluster::requireNeeds);
       if (lab.cluster().isPresent()) {
         lab.lifecycle().down();
       }
       lab.lifecycle().reset();
     }
+  }
+
+  private static void requireNeeds(Cluster cluster) {
+    ClusterNeed.SOFAJRAFT.require(cluster, "a lesson");
+    ClusterNeed.OWN_NODES.require(cluster, "a lesson");
   }
 }

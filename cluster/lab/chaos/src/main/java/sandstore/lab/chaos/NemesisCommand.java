@@ -25,6 +25,7 @@ import sandstore.lab.chaos.nemesis.SchedulePlayer;
 import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ResultKind;
@@ -154,7 +155,7 @@ public final class NemesisCommand implements LabCommand {
     int nodes = cluster.nodes().size();
     for (String name : names) {
       if (Nemesis.CATALOG.named(name).changesMembers()) {
-        cluster.refuseOwnRaft("the nemesis " + name);
+        ClusterNeed.SOFAJRAFT.require(cluster, "the nemesis " + name);
       }
       if (Nemesis.CATALOG.named(name).needsSites() && cluster.spec().sites().isEmpty()) {
         throw new UsageException(

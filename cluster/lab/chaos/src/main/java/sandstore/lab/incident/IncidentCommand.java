@@ -18,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -26,7 +27,9 @@ import sandstore.wire.text.English;
 
 /** An on-call exercise: the user must find a hidden fault. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    needs = {ClusterNeed.SOFAJRAFT, ClusterNeed.OWN_NODES})
 @Command(
     name = "incident",
     headerHeading = "Proving",
@@ -146,7 +149,7 @@ public final class IncidentCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    context.lab().cluster().ifPresent(cluster -> cluster.requireLocal("an incident"));
+
     switch (verb) {
       case LIST -> list(context);
       case START -> start(context);

@@ -21,6 +21,7 @@ import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.view.SafetySetting;
+import sandstore.proto.Event;
 import sandstore.proto.LoadMeasured;
 import sandstore.wire.StoreException;
 import sandstore.wire.transport.DaemonThreads;
@@ -129,13 +130,17 @@ final class RetryingUsers implements AutoCloseable {
         long faults = cluster.view().faultVersion();
         sleep(1_000);
         steadySeconds = faults == cluster.view().faultVersion() ? steadySeconds + 1 : 0;
-        cluster.reportLoad(
-            LoadMeasured.newBuilder()
-                .setAttempts(attempts.getAndSet(0))
-                .setOk(succeeded.getAndSet(0))
-                .setRetrying(retrying.size())
-                .setSteadySeconds(steadySeconds)
-                .build());
+        cluster
+            .labEvents()
+            .report(
+                Event.newBuilder()
+                    .setLoadMeasured(
+                        LoadMeasured.newBuilder()
+                            .setAttempts(attempts.getAndSet(0))
+                            .setOk(succeeded.getAndSet(0))
+                            .setRetrying(retrying.size())
+                            .setSteadySeconds(steadySeconds)
+                            .build()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

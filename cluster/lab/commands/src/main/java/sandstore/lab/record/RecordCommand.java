@@ -50,7 +50,7 @@ public final class RecordCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws IOException {
-    EventLog log = context.cluster().events();
+    EventLog log = context.events();
     Path path = context.local(file);
     if (Files.exists(path) && !force) {
       throw new UsageException(path + " exists", "another name, or --force replaces it");

@@ -127,7 +127,7 @@ final class RunningScene implements AutoCloseable {
 
   private static void requireSuitableCluster(CommandContext context, Scene scene) {
     int nodes = scene.nodes();
-    if (!context.cluster().spec().manual()
+    if (!context.spec().manual()
         || context.cluster().nodes().size() != nodes
         || context.view().voters().size() != nodes) {
       throw new UsageException(

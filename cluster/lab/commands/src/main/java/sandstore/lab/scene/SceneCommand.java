@@ -11,12 +11,16 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 /** Plays situations from papers. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    needs = {ClusterNeed.SOFAJRAFT, ClusterNeed.OWN_NODES})
 @Command(
     name = "scene",
     headerHeading = "Network",
@@ -68,7 +72,7 @@ public final class SceneCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    context.lab().cluster().ifPresent(cluster -> cluster.requireLocal("a scene"));
+
     if (name == null) {
       list(context);
       return;

@@ -52,21 +52,15 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.event.ViewListeners;
-import sandstore.lab.history.ClientLog;
-import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryRecorder;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.process.Watchdog;
-import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.proto.Event;
-import sandstore.proto.InvariantJudged;
-import sandstore.proto.LoadMeasured;
-import sandstore.proto.NoteAdded;
 import sandstore.proto.Orders;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
@@ -292,28 +286,9 @@ public final class Cluster implements AutoCloseable {
     return mode.joined();
   }
 
-  /**
-   * Throws a usage error in a joined cluster, and with a learner's Raft.
-   *
-   * @param what such as {@code a lesson}
-   */
-  public void requireLocal(String what) {
-    refuseOwnRaft(what);
-    if (joined().isPresent()) {
-      throw new UsageException(
-          what + " needs the lab's own cluster, and this one is joined",
-          "down disconnects the lab; the joined cluster keeps running");
-    }
-  }
-
   /** Whether a learner's program is the Raft of this cluster. */
   public boolean hasOwnRaft() {
     return stateFile.hasOwnRaft();
-  }
-
-  /** See {@link ClusterStateFile#refuseOwnRaft}. */
-  public void refuseOwnRaft(String what) {
-    stateFile.refuseOwnRaft(what);
   }
 
   private void applyFaults(Orders config) {
@@ -494,9 +469,9 @@ public final class Cluster implements AutoCloseable {
     feed.keepLive();
   }
 
-  /** The file operations of the lab's client since the start. */
-  public History history() {
-    return recorder.history();
+  /** Records the file operations of the lab's clients and workloads since the start. */
+  public HistoryRecorder recorder() {
+    return recorder;
   }
 
   /** Whether the cluster started without data. */
@@ -509,29 +484,9 @@ public final class Cluster implements AutoCloseable {
     return feed.log();
   }
 
-  /** The log in which workloads record their operations. */
-  public ClientLog clientLog() {
-    return recorder.clientLog();
-  }
-
-  /** A number that grows with each change of the {@link #history}. */
-  public long historyChanges() {
-    return recorder.changes();
-  }
-
-  /** Reports the verdict on an invariant as an event. */
-  public void reportVerdict(InvariantJudged judged) {
-    labEvents.report(Event.newBuilder().setInvariantJudged(judged));
-  }
-
-  /** Reports one second of a load as an event. */
-  public void reportLoad(LoadMeasured second) {
-    labEvents.report(Event.newBuilder().setLoadMeasured(second));
-  }
-
-  /** Adds a note of the user to the events. */
-  public void reportNote(NoteAdded note) {
-    labEvents.report(Event.newBuilder().setNoteAdded(note));
+  /** Reports events of the lab itself, such as verdicts and notes. */
+  public LocalEvents labEvents() {
+    return labEvents;
   }
 
   /**

@@ -107,10 +107,7 @@ public record ForcedRecovery(
   }
 
   private void requireLostMajority(ClusterView view) {
-    if (!cluster.spec().isRaft()) {
-      throw new UsageException(
-          view.topology() + " has no majority to lose", "recover is for the topology raft");
-    }
+
     for (NodeView node : view.nodes().values()) {
       if (node.process() == NodeView.Process.PAUSED
           || node.process() == NodeView.Process.STARTING) {

@@ -16,6 +16,7 @@ import sandstore.lab.event.Subscription;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.Event;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -80,10 +81,17 @@ public final class InvariantMonitor implements AutoCloseable {
         Invariant.CATALOG.all().stream()
             .filter(i -> i.appliesTo(cluster.spec().topology()))
             .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
-            .map(i -> new InvariantTracker(i, cluster::reportVerdict))
+            .map(
+                i ->
+                    new InvariantTracker(
+                        i,
+                        verdict ->
+                            cluster
+                                .labEvents()
+                                .report(Event.newBuilder().setInvariantJudged(verdict))))
             .toList();
     this.events = new EventChecks(trackers, cluster.events(), cluster.view(), cluster.clock());
-    this.history = new HistoryChecks(trackers, cluster::history, cluster.fresh());
+    this.history = new HistoryChecks(trackers, cluster.recorder()::history, cluster.fresh());
     this.subscription = lab.listen(events::onEvent);
     this.threads = List.of(thread(this::tickEachSecond), thread(this::followHistory));
     threads.forEach(Thread::start);
@@ -151,7 +159,7 @@ public final class InvariantMonitor implements AutoCloseable {
   private void followHistory() throws InterruptedException {
     long checked = -1;
     while (true) {
-      long version = cluster.historyChanges();
+      long version = cluster.recorder().changes();
       long begun = System.nanoTime();
       if (version != checked) {
         history.check(context().within(HISTORY_LIMIT_SECONDS));
@@ -204,7 +212,7 @@ public final class InvariantMonitor implements AutoCloseable {
 
   /** A lower bound for the number of acknowledged writes that were lost. */
   public long lost() {
-    return lost.get() + LostWriteSearch.in(cluster.history().operations()).size();
+    return lost.get() + LostWriteSearch.in(cluster.recorder().history().operations()).size();
   }
 
   /** One sentence for each kind of operation that the history, and so I1 and I2, leaves out. */

@@ -152,7 +152,7 @@ public final class SoakTrial {
     monitor.finalCheck();
     TrialResult result = result(cluster, monitor, player.played());
     if (!result.passed()) {
-      save(cluster.history());
+      save(cluster.recorder().history());
       recording.saveAtEnd();
     }
     return result;
@@ -208,7 +208,7 @@ public final class SoakTrial {
   }
 
   private TrialResult result(Cluster cluster, InvariantMonitor monitor, List<StepResult> played) {
-    List<Operation> operations = cluster.history().operations();
+    List<Operation> operations = cluster.recorder().history().operations();
     List<TrialResult.Broken> broken = new ArrayList<>();
     for (InvariantMonitor.Report report : monitor.reports()) {
       String first = report.sentences().isEmpty() ? "" : report.sentences().get(0);

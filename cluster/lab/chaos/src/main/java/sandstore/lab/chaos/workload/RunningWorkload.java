@@ -83,7 +83,11 @@ public final class RunningWorkload implements AutoCloseable {
     for (int i = 0; i <= plan.clients(); i++) {
       UnrecordedClient connection = cluster.openClient(name);
       connections.add(connection);
-      var lane = cluster.clientLog().recorder(name + "-" + (i < plan.clients() ? i + 1 : "last"));
+      var lane =
+          cluster
+              .recorder()
+              .clientLog()
+              .recorder(name + "-" + (i < plan.clients() ? i + 1 : "last"));
       Random random = new Random(plan.seed() * 1000 + i);
       clients.add(new ClientActions(i, connection.client(), lane, folder, random));
     }

@@ -89,7 +89,7 @@ public final class Join implements ImmediateCommand {
                 .map(l -> Style.NODE.of(l.id()) + " is leader in term " + view.leaderTerm())
                 .orElse(Style.WARN.of("no leader"));
     List<String> text =
-        new ArrayList<>(List.of(verb + " " + context.cluster().spec().describe() + ": " + leader));
+        new ArrayList<>(List.of(verb + " " + context.spec().describe() + ": " + leader));
     view.nodes().values().stream()
         .filter(
             n -> !n.alive() && !(joined.needsInit() && n.process() == NodeView.Process.STARTING))

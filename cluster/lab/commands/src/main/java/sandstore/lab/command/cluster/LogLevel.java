@@ -65,7 +65,7 @@ public final class LogLevel implements ImmediateCommand {
     List<NodeId> nodes = context.nodes(List.of(target));
     List<String> text = new ArrayList<>();
     for (NodeId node : nodes) {
-      String before = context.cluster().calls().admin(node).setLogLevel(request).getBefore();
+      String before = context.calls().admin(node).setLogLevel(request).getBefore();
       context.changed("set the level of", node);
       text.add(
           "%s logs %s at %s (before: %s)"

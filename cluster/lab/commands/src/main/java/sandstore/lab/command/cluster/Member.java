@@ -14,6 +14,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.members.MembershipChanges;
 import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.MetadataLookup;
@@ -27,7 +28,9 @@ import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
 @Command(
     name = "member",
     headerHeading = "Cluster",

@@ -13,7 +13,7 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.ForcedRecovery;
 import sandstore.lab.cluster.members.RecoveryPlan;
 import sandstore.lab.cluster.members.RecoveryState;
@@ -26,7 +26,11 @@ import sandstore.wire.text.English;
 
 /** Shows a {@link RecoveryPlan}, and carries it out. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    destructive = true,
+    needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
 @Command(
     name = "recover",
     headerHeading = "Cluster",
@@ -113,16 +117,13 @@ public final class Recover implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    if (context.lab().cluster().flatMap(Cluster::joined).isPresent()) {
-      throw new UsageException(
-          "recover needs the lab's own cluster, and this one is joined",
-          "\"why no leader\" shows how to save the files from a surviving node");
-    }
+    String hint = "\"why no leader\" shows how to save the files from a surviving node";
+    context.lab().cluster().ifPresent(up -> ClusterNeed.OWN_NODES.require(up, "recover", hint));
     if (context.lab().cluster().isEmpty() && !confirm) {
       throw new UsageException(
           "no cluster is up", "up --survivors starts the nodes that still have data");
     }
-    context.cluster().refuseOwnRaft("recover");
+
     RecoveryState recovery = context.cluster().recovery();
     if (confirm) {
       confirm(context, recovery);
@@ -152,7 +153,7 @@ public final class Recover implements LabCommand {
           new Recovered(copy, context.view().voters()),
           Style.GOOD.of("recovered: ") + context.cluster().membershipChanges().quorumText(),
           "the old metadata is in the lab's home, in " + recovery.home().root().relativize(copy),
-          nextStep(plan, context.cluster().spec().minReplicas()),
+          nextStep(plan, context.spec().minReplicas()),
           Style.WARN.of("garbage collection is off") + " until recover --confirm");
     }
   }

@@ -230,7 +230,7 @@ public final class Up implements ImmediateCommand {
         });
     double seconds = (System.nanoTime() - started) / 1e9;
     ClusterView view = context.view();
-    ClusterSpec running = context.cluster().spec();
+    ClusterSpec running = context.spec();
     List<String> text = new ArrayList<>();
     text.add(
         running.describe()

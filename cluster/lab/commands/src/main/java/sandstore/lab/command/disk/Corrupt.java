@@ -14,6 +14,7 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.ReadOptions;
@@ -121,7 +122,7 @@ public final class Corrupt implements LabCommand {
           "--how forge and --fragment are for chunks", "corrupt " + node + " " + what);
     }
     if (Set.of("log", "meta", "snapshot").contains(what)) {
-      context.cluster().refuseOwnRaft("corrupt " + what);
+      ClusterNeed.SOFAJRAFT.require(context.cluster(), "corrupt " + what);
     }
     DiskDamage damage;
     switch (what) {
@@ -130,7 +131,7 @@ public final class Corrupt implements LabCommand {
       case "snapshot" -> {
         damage = DiskDamage.snapshot();
         hint = "snapshot " + node + " makes one";
-        if (!exited && context.cluster().spec().isRaft()) {
+        if (!exited && context.spec().isRaft()) {
           detected += "; or earlier, if it sends the snapshot to a follower";
         }
       }

@@ -12,6 +12,7 @@ import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.command.network.FaultReply;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.ResultKind;
@@ -114,7 +115,7 @@ public final class Unsafe implements LabCommand {
     if (off) {
       requireEffect(setting, view);
       if (setting == SafetySetting.PREVOTE || setting == SafetySetting.IDENTITY) {
-        context.cluster().refuseOwnRaft("the switch " + word);
+        ClusterNeed.SOFAJRAFT.require(context.cluster(), "the switch " + word);
       }
     }
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());

@@ -81,7 +81,7 @@ public final class Append implements LabCommand {
       throws InterruptedException, IOException {
     TransferReport report = new TransferReport(context, "append " + path);
     Call call = options.call(context, source.length(), false);
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     for (int attempt = 1; ; attempt++) {
       try {
         FileInfo info = client.append(source.stream(), path, call, report);

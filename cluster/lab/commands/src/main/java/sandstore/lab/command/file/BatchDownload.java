@@ -50,7 +50,7 @@ final class BatchDownload {
   private void addFolder(String path, Path to) throws InterruptedException {
     List<FileInfo> entries;
     try {
-      entries = RemoteFiles.entries(context.cluster().client(), path, call);
+      entries = RemoteFiles.entries(context.client(), path, call);
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.NOT_FOUND && e.code() != Failure.Code.NOT_A_FOLDER) {
         throw e;
@@ -141,7 +141,7 @@ final class BatchDownload {
 
   private boolean clusterAnswers() throws InterruptedException {
     try {
-      var unused = context.cluster().client().stat("/", call);
+      var unused = context.client().stat("/", call);
       return true;
     } catch (DefiniteFailure e) {
       return false;

@@ -80,7 +80,7 @@ final class BatchUpload {
 
   private boolean isFolder(String path) throws InterruptedException {
     try {
-      return context.cluster().client().stat(path, call).getInfo().getFolder();
+      return context.client().stat(path, call).getInfo().getFolder();
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.NOT_FOUND) {
         throw e;
@@ -121,7 +121,7 @@ final class BatchUpload {
   /** A link in a folder could lead anywhere, or in a circle. */
   private void addFolder(Path local, String path) throws IOException, InterruptedException {
     List<Path> entries = MoreFiles.listFiles(local).stream().sorted().toList();
-    batch.addFolder(path, progress -> context.cluster().client().makeFolder(path, true, call));
+    batch.addFolder(path, progress -> context.client().makeFolder(path, true, call));
     for (Path entry : entries) {
       String below = RemoteFiles.in(path, String.valueOf(entry.getFileName()));
       if (Files.isSymbolicLink(entry)) {

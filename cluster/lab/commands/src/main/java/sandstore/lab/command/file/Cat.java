@@ -67,7 +67,7 @@ public final class Cat implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     Call call = options.call(context);
     FileInfo file =
         version == null

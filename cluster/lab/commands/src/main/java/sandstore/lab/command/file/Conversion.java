@@ -80,7 +80,7 @@ final class Conversion {
   Conversion(CommandContext context, CallOptions options) {
     this.context = context;
     this.options = options;
-    this.client = context.cluster().client();
+    this.client = context.client();
   }
 
   /**
@@ -129,7 +129,7 @@ final class Conversion {
   /** Lets equal files share their chunks. Returns how many have failed, or were not tried. */
   private int deduplicate(String folder) throws InterruptedException {
     List<Task> tasks =
-        !context.cluster().format().has(StoragePolicy.SITES_AND_DEDUP_FORMAT)
+        !context.format().has(StoragePolicy.SITES_AND_DEDUP_FORMAT)
             ? List.of()
             : find(folder, (file, policy) -> policy.dedup() && !PolicyClient.differs(file, policy));
     int left = tasks.size();

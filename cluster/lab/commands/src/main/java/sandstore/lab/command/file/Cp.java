@@ -16,7 +16,6 @@ import sandstore.client.VersionClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
@@ -79,20 +78,19 @@ public final class Cp implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    Cluster cluster = context.cluster();
-    VersionClient client = cluster.client().versions();
+    VersionClient client = context.client().versions();
     Call call = options.call(context);
     String source = RemoteFiles.path(context.remote(from));
     String target = RemoteFiles.target(context.remote(to), RemoteFiles.name(source));
     ReplacementCheck safety = new ReplacementCheck(context);
     Optional<String> warning = safety.check(source, target, true, force);
-    if (!cluster.format().has(StoragePolicy.FORMAT)) {
+    if (!context.format().has(StoragePolicy.FORMAT)) {
       // A mistyped line must not change the format of the home.
-      if (cluster.client().stat(source, call).getInfo().getFolder()) {
+      if (context.client().stat(source, call).getInfo().getFolder()) {
         throw folder(source);
       }
-      var unused = cluster.client().stat(RemoteFiles.parent(target), call);
-      cluster.format().require(StoragePolicy.FORMAT);
+      var unused = context.client().stat(RemoteFiles.parent(target), call);
+      context.format().require(StoragePolicy.FORMAT);
     }
     FileInfo copy;
     try {
@@ -101,7 +99,7 @@ public final class Cp implements LabCommand {
       if (e.code() != Failure.Code.IS_A_FOLDER) {
         throw e;
       }
-      if (cluster.client().stat(source, call).getInfo().getFolder()) {
+      if (context.client().stat(source, call).getInfo().getFolder()) {
         throw folder(source);
       }
       String inFolder = RemoteFiles.in(target, RemoteFiles.name(source));

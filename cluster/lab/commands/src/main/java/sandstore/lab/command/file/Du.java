@@ -68,7 +68,7 @@ public final class Du implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     FileInfo whole = client.stat(path, options.call(context)).getInfo();
     List<FileInfo> entries =
         summarize || !whole.getFolder()
@@ -77,8 +77,8 @@ public final class Du implements LabCommand {
     UsageResponse usage = client.policies().usage(path, options.call(context));
     List<String> text =
         new ArrayList<>(Stream.concat(entries.stream(), Stream.of(whole)).map(Du::line).toList());
-    if (context.cluster().format().has(StoragePolicy.FORMAT) && usage.getStoredBytes() > 0) {
-      text.add(StorageText.cost(usage, context.cluster().spec()));
+    if (context.format().has(StoragePolicy.FORMAT) && usage.getStoredBytes() > 0) {
+      text.add(StorageText.cost(usage, context.spec()));
     }
     context.result(
         new Usage(

@@ -97,7 +97,7 @@ public final class Get implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     String path = RemoteFiles.path(context.remote(remote));
     Optional<NodeId> source =
         Optional.ofNullable(from).map(name -> context.nodes(List.of(name)).get(0));
@@ -162,7 +162,6 @@ public final class Get implements LabCommand {
         (file, out, progress) -> {
           Call call = options.call(context, file.getLength());
           context
-              .cluster()
               .client()
               .get(file.getPath(), out, source, hashed ? call.withHash() : call, progress);
         };

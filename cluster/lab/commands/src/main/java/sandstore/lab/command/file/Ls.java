@@ -110,7 +110,7 @@ public final class Ls implements LabCommand {
     MetadataLookup lookup =
         options.isStale()
             ? MetadataLookup.of(context, options.call(context))
-            : new MetadataLookup(context.cluster().client(), options.call(context));
+            : new MetadataLookup(context.client(), options.call(context));
     List<FileInfo> entries = new ArrayList<>();
     String last = after;
     ListResponse page;

@@ -41,7 +41,7 @@ public final class Mkdir implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
-    context.cluster().client().makeFolder(path, parents, options.call(context));
+    context.client().makeFolder(path, parents, options.call(context));
     context.result(new Made(path), "made " + path);
   }
 }

@@ -58,7 +58,7 @@ public final class Mv implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     Call call = options.call(context);
     String oldPath = RemoteFiles.path(context.remote(from));
     String newPath = RemoteFiles.target(context.remote(to), RemoteFiles.name(oldPath));

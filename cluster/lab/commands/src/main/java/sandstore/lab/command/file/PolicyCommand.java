@@ -301,8 +301,8 @@ public final class PolicyCommand implements LabCommand {
    */
   private void show(CommandContext context, String path, boolean detailed, boolean changed)
       throws InterruptedException {
-    StoreClient client = context.cluster().client();
-    ClusterSpec spec = context.cluster().spec();
+    StoreClient client = context.client();
+    ClusterSpec spec = context.spec();
     StatResponse folder = client.stat(path, options.call(context));
     UsageResponse usage = client.policies().usage(path, options.call(context));
     StoragePolicy policy = StoragePolicy.of(folder.getPolicy());

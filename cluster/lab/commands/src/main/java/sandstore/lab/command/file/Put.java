@@ -181,9 +181,9 @@ public final class Put implements LabCommand {
       throws InterruptedException, IOException {
     long length = source.length();
     Call call = options.call(context, length, false);
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     Policy changes = storage.changes(context.cluster());
-    HomeFormat format = context.cluster().format();
+    HomeFormat format = context.format();
     if (!StoragePolicy.of(changes).isDefault() && !format.has(StoragePolicy.FORMAT)) {
       var unused = client.stat(RemoteFiles.parent(path), call); // a typo must not change the format
       format.require(StoragePolicy.FORMAT);

@@ -57,7 +57,7 @@ public final class QuotaCommand implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     Quota.Builder quota = Quota.newBuilder();
     if (files != null) {
       if (files < 0) {

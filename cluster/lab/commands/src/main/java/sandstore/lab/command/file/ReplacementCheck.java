@@ -110,7 +110,7 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
       List<ChunkRef> listed =
           chunks.stream().filter(chunk -> chunk.getReplicasList().contains(node.name())).toList();
       Map<ChunkKey, ChunkState> states =
-          orElse(() -> ReplicaStates.on(cluster, node, listed), Map.of());
+          orElse(() -> ReplicaStates.on(cluster.calls(), node, listed), Map.of());
       for (ChunkRef chunk : listed) {
         ChunkState state = states.get(ChunkKey.of(chunk.getId()));
         if (state != null && ChunkRefs.isSound(chunk, state)) {

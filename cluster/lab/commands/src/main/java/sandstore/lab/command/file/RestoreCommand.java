@@ -79,7 +79,7 @@ public final class RestoreCommand implements LabCommand {
       new SafeRestore(context, options).run(path);
       return;
     }
-    if (!context.cluster().format().has(StoragePolicy.FORMAT)) {
+    if (!context.format().has(StoragePolicy.FORMAT)) {
       throw new DefiniteFailure(
           Failure.Code.NOT_FOUND,
           "no folder keeps older versions (policy FOLDER --versions 10 keeps them from now on)");
@@ -93,7 +93,7 @@ public final class RestoreCommand implements LabCommand {
     if (new SafeRestore(context, options).isMeant(restore)) {
       restore = Restore.newBuilder().setPath(path).setSafe(true).build();
     }
-    FileInfo info = context.cluster().client().versions().restore(restore, options.call(context));
+    FileInfo info = context.client().versions().restore(restore, options.call(context));
     context.result(FileFields.of(info), "restored " + RemoteFiles.describe(info));
   }
 }

@@ -78,8 +78,8 @@ public final class Rm implements LabCommand {
   }
 
   private void remove(CommandContext context, String path) throws InterruptedException {
-    StoreClient client = context.cluster().client();
-    boolean anyKept = context.cluster().format().has(StoragePolicy.FORMAT);
+    StoreClient client = context.client();
+    boolean anyKept = context.format().has(StoragePolicy.FORMAT);
     if ((versions || older) && anyKept) {
       var remove =
           RemoveVersions.newBuilder().setPath(path).setRecursive(recursive).setCurrent(!older);

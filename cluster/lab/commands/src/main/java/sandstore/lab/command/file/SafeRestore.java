@@ -29,7 +29,6 @@ record SafeRestore(CommandContext context, CallOptions options) {
       return false;
     }
     return context
-        .cluster()
         .client()
         .versions()
         .list(restore.getPath(), "", options.call(context))
@@ -57,7 +56,7 @@ record SafeRestore(CommandContext context, CallOptions options) {
           "only a cluster with sites has safe versions",
           "ls --versions " + RemoteFiles.typed(path));
     }
-    if (!context.cluster().client().stat(path, options.call(context)).getInfo().getFolder()) {
+    if (!context.client().stat(path, options.call(context)).getInfo().getFolder()) {
       restore(path);
       return;
     }
@@ -91,7 +90,6 @@ record SafeRestore(CommandContext context, CallOptions options) {
   private void restore(String path) throws InterruptedException {
     FileInfo info =
         context
-            .cluster()
             .client()
             .versions()
             .restore(

@@ -56,7 +56,7 @@ public final class Settle implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     List<String> text = new ArrayList<>();
     List<Answer> fields = new ArrayList<>();
     @Nullable UnknownOutcome unknown = null;

@@ -121,7 +121,6 @@ public final class SharedCommand implements LabCommand {
   private FileInfo find(CommandContext context, String typed) throws InterruptedException {
     FileInfo file =
         context
-            .cluster()
             .client()
             .stat(RemoteFiles.path(context.remote(typed)), options.call(context))
             .getInfo();
@@ -137,7 +136,6 @@ public final class SharedCommand implements LabCommand {
   private Cuts read(CommandContext context, FileInfo file) throws InterruptedException {
     Cuts cuts = new Cuts();
     context
-        .cluster()
         .client()
         .get(
             file.getPath(),

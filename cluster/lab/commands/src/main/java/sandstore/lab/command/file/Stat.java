@@ -59,7 +59,7 @@ public final class Stat implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     StatResponse answer =
         client.stat(RemoteFiles.path(context.remote(remote)), options.call(context));
     FileInfo info = answer.getInfo();
@@ -74,8 +74,8 @@ public final class Stat implements LabCommand {
       text.add("etag " + info.getEtag() + ", modified " + modified + ", chunks of " + chunkSize);
       if (info.hasPolicy()) {
         StoragePolicy policy = StoragePolicy.of(info.getPolicy());
-        text.add("storage policy: " + StorageText.describe(policy, context.cluster().spec()));
-        stored = PolicyFields.of(policy, context.cluster().spec());
+        text.add("storage policy: " + StorageText.describe(policy, context.spec()));
+        stored = PolicyFields.of(policy, context.spec());
       }
       if (!info.getSha256().isEmpty()) {
         text.add("sha256 " + file.sha256());

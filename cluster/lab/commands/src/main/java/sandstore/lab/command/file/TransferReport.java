@@ -136,7 +136,7 @@ final class TransferReport implements Progress {
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info) + storage(info) + timing());
 
-    int replicas = context.cluster().spec().replicas();
+    int replicas = context.spec().replicas();
 
     SiteGroups sites = context.cluster().view().sites().groups();
     boolean lags =
@@ -155,7 +155,7 @@ final class TransferReport implements Progress {
           Style.WARN.of("stored in only one site so far; \"sites\" shows the replication lag"));
     } else if (own && info.hasPolicy() && !chunks.isEmpty()) {
       describeStorage(text);
-      stored = PolicyFields.Storage.of(info, chunks, context.cluster().spec());
+      stored = PolicyFields.Storage.of(info, chunks, context.spec());
     } else if (own && copies.orElse(replicas) < replicas) {
       text.add(incomplete(copies.getAsInt(), replicas, "copies"));
     }
@@ -193,8 +193,7 @@ final class TransferReport implements Progress {
     }
     return "; %s, %s%s on all disks"
         .formatted(
-            StorageText.asStored(
-                StoragePolicy.of(info.getPolicy()), chunks, context.cluster().spec()),
+            StorageText.asStored(StoragePolicy.of(info.getPolicy()), chunks, context.spec()),
             uploadedBytes() == info.getLength() ? "" : "the new chunks take ",
             ByteSizes.of(StorageText.storedBytes(chunks)));
   }
@@ -206,7 +205,7 @@ final class TransferReport implements Progress {
   }
 
   private void describeStorage(List<String> text) {
-    ClusterSpec spec = context.cluster().spec();
+    ClusterSpec spec = context.spec();
     ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::spare));
 
     int wanted = Redundancy.of(worst).nodes(spec.replicas());

@@ -57,7 +57,7 @@ final class VersionListing {
    */
   static void show(CommandContext context, String path, String after, int limit, Call call)
       throws InterruptedException {
-    StoreClient client = context.cluster().client();
+    StoreClient client = context.client();
     List<FileHistory> files = new ArrayList<>();
     String last = after;
     boolean more = true;
@@ -115,7 +115,6 @@ final class VersionListing {
     try {
       chunks =
           context
-              .cluster()
               .client()
               .versions()
               .manifest(file.getPath(), file.getSafe().getVersion(), call)

@@ -146,7 +146,7 @@ public final class Check implements ImmediateCommand {
     Cluster cluster = context.cluster();
     String about = "operations on files since up";
     context.propagateFailure(
-        judge(cluster.history(), HistoryValue.NIL, cluster.fresh(), about, caller));
+        judge(cluster.recorder().history(), HistoryValue.NIL, cluster.fresh(), about, caller));
   }
 
   private static boolean isPipeOrDevice(Path path) {

@@ -16,6 +16,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.clock.ClockControl;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.command.shared.Quantities;
@@ -31,7 +32,7 @@ import sandstore.wire.settings.TopologyKind;
 
 /** The command {@code clock}. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights(remote = Rights.Remote.ACTING_KEY, needs = ClusterNeed.OWN_NODES)
 @Command(
     name = "clock",
     headerHeading = "Cluster",
@@ -71,10 +72,7 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-    if (cluster.joined().isPresent()) {
-      throw new UsageException(
-          "clock needs the lab's own cluster, because joined nodes share no clock");
-    }
+
     if (!cluster.clock().isControllable()) {
       throw new UsageException(
           "this cluster runs on real time, because the lab could not write the clock's file",

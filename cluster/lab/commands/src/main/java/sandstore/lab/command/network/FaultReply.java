@@ -29,7 +29,7 @@ import sandstore.wire.NodeId;
 public record FaultReply(CommandContext context, String verb) {
   void changeLinks(UnaryOperator<Collection<LinkRule>> change, String text)
       throws InterruptedException {
-    send(context.cluster().faults().changeLinks(change), text);
+    send(context.faults().changeLinks(change), text);
   }
 
   /**
@@ -89,7 +89,7 @@ public record FaultReply(CommandContext context, String verb) {
           }
           return byNode.values();
         };
-    return context.cluster().faults().changeNodes(changeAll);
+    return context.faults().changeNodes(changeAll);
   }
 
   /**

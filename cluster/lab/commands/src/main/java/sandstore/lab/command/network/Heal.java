@@ -99,7 +99,7 @@ public final class Heal implements LinkCommand {
     if (!off.isEmpty() || nodesHealed > 0) {
       UnaryOperator<NodeRule> heal =
           rule -> NodeFault.without(nodeRules.test(rule) ? NodeFault.healed(rule) : rule, off);
-      context.cluster().faults().changeNodes(rules -> rules.stream().map(heal).toList());
+      context.faults().changeNodes(rules -> rules.stream().map(heal).toList());
     }
     List<String> text = new ArrayList<>();
     long faults = view.badLinks(rule -> true) + allNodes.size() + allHolds.size();
@@ -129,7 +129,7 @@ public final class Heal implements LinkCommand {
   private static void removeHolds(CommandContext context, Predicate<HoldRule> removed)
       throws InterruptedException {
     int before = context.view().heldMessages().held().size();
-    var faults = context.cluster().faults();
+    var faults = context.faults();
     Collection<NodeId> updated =
         faults.changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
     if (!context.view().clock().isNormal()) {

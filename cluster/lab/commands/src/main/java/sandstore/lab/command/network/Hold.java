@@ -57,8 +57,7 @@ public final class Hold implements LinkCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<HoldRule> rules = HoldParser.parse(words).rules(context);
-    Collection<NodeId> updated =
-        context.cluster().faults().changeHolds(existing -> withNew(existing, rules));
+    Collection<NodeId> updated = context.faults().changeHolds(existing -> withNew(existing, rules));
     new FaultReply(context, "hold")
         .send(updated, "held from now on: " + String.join("; ", HeldMessageSentences.rules(rules)));
   }

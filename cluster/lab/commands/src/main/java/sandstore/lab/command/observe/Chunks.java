@@ -161,7 +161,7 @@ public final class Chunks implements LabCommand {
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
     Map<NodeId, Map<ChunkKey, ChunkState>> states = new HashMap<>();
     view.nodeIds(n -> n.alive() || n.process() == NodeView.Process.QUARANTINED)
-        .forEach(node -> states.put(node, ReplicaStates.on(cluster, node, chunks)));
+        .forEach(node -> states.put(node, ReplicaStates.on(cluster.calls(), node, chunks)));
     view.nodeIds(n -> view.hasLostChunks(n.id())).forEach(node -> states.put(node, Map.of()));
     states.forEach(
         (node, on) -> found.put(node, Maps.transformValues(on, ChunkState::getCondition)));

@@ -98,7 +98,7 @@ public final class Events implements LabCommand {
 
   @Override
   public void run(CommandContext context) {
-    EventLog log = context.cluster().events();
+    EventLog log = context.events();
     byNode = NodeFilter.of(context, node);
     LatestOption.Found found = latest.in(log, this::isWanted);
     found.dropped().ifPresent(context::note);

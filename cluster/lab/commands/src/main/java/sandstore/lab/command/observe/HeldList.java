@@ -61,7 +61,7 @@ public final class HeldList implements LabCommand {
   }
 
   private static String age(CommandContext context, Held held) {
-    Optional<LabEvent> event = context.cluster().events().event(held.order());
+    Optional<LabEvent> event = context.events().event(held.order());
     if (event.isEmpty()) {
       return "";
     }

@@ -109,7 +109,7 @@ public final class Log implements LabCommand {
 
   private void showEntries(CommandContext context, NodeId node) {
     LogRequest request = LogRequest.newBuilder().setLimit(limit).build();
-    LogResponse log = context.cluster().calls().observe(node).log(request);
+    LogResponse log = context.calls().observe(node).log(request);
     var listing =
         new EntryListing(log, context.view().node(node).map(NodeView::terms).orElse(List.of()));
     List<String> text = new ArrayList<>(listing.lines(!all));

@@ -100,7 +100,7 @@ public final class Messages implements LabCommand {
           wanted.ifPresent(m -> counts.merge(m.kind(), 1, Integer::sum));
           return wanted.isPresent();
         };
-    LatestOption.Found found = latest.in(context.cluster().events(), counted);
+    LatestOption.Found found = latest.in(context.events(), counted);
     List<LabEvent> events = found.events();
     List<String> text = new ArrayList<>();
     events.forEach(

@@ -28,7 +28,7 @@ final class NodeFilter {
     Set<String> names = new HashSet<>();
     for (String word : Splitter.on(',').trimResults().omitEmptyStrings().split(typed)) {
       String name = NodeSelector.fullName(word);
-      if (OTHER_REPORTERS.contains(name) || hasReported(context.cluster().events(), name)) {
+      if (OTHER_REPORTERS.contains(name) || hasReported(context.events(), name)) {
         names.add(name);
       } else {
         context.nodes(List.of(name)).forEach(node -> names.add(node.name()));

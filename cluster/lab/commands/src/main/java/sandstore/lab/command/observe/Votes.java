@@ -49,7 +49,7 @@ public final class Votes implements LabCommand {
   @Override
   public void run(CommandContext context) {
     ClusterView view = context.cluster().view();
-    EventTimeline events = context.cluster().events().snapshot();
+    EventTimeline events = context.events().snapshot();
     Map<Long, List<String>> reasons = Decisions.ofVoters(events);
     List<String> text = new ArrayList<>(VotesPicture.draw(view, reasons));
     List<LabEvent> refused = Decisions.refusedPreVotes(events.available());

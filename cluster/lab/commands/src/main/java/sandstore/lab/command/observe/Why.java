@@ -91,7 +91,7 @@ public final class Why implements LabCommand {
     if (asksHealth && at.isEmpty()) {
       CountedView.await(context);
     }
-    EventTimeline all = context.cluster().events().snapshot();
+    EventTimeline all = context.events().snapshot();
     EventTimeline events = at.isEmpty() ? all : Questions.upTo(all, order(all));
     Explanation explanation = Questions.ask(words, events);
     List<String> text = new ArrayList<>();

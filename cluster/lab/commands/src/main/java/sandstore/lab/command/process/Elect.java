@@ -16,13 +16,14 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, needs = ClusterNeed.RAFT)
 @Command(
     name = "elect",
     headerHeading = "Processes",
@@ -42,19 +43,18 @@ public final class Elect implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    context.nodes(targets).forEach(context.cluster().processes()::requireRunning);
+    context.nodes(targets).forEach(context.processes()::requireRunning);
   }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     List<NodeId> nodes = context.nodes(targets);
-    if (cluster.spec().isRaft()) {
-      nodes.forEach(cluster.processes()::requireRunning);
-      // This note comes before those on the election.
-      context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");
-      cluster.elections().awaitCurrentTerm(nodes);
-    }
+
+    nodes.forEach(cluster.processes()::requireRunning);
+    // This note comes before those on the election.
+    context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");
+    cluster.elections().awaitCurrentTerm(nodes);
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {
       elections.add(() -> elect(context, node));

@@ -33,12 +33,12 @@ public final class Kill implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    targets.nodes(context).forEach(context.cluster().processes()::requireRunning);
+    targets.nodes(context).forEach(context.processes()::requireRunning);
   }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    ProcessControl processes = context.cluster().processes();
+    ProcessControl processes = context.processes();
     List<NodeId> running = targets.passing(context, processes::requireRunning);
     processes.kill(running, node -> context.changed("kill", node));
     NodeTargets.reply(context, "kill", running, "killed");

@@ -32,12 +32,12 @@ public final class Pause implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    targets.nodes(context).forEach(context.cluster().processes()::requirePausable);
+    targets.nodes(context).forEach(context.processes()::requirePausable);
   }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    ProcessControl processes = context.cluster().processes();
+    ProcessControl processes = context.processes();
     List<NodeId> running = targets.passing(context, processes::requirePausable);
     NodeTargets.each(context, "pause", running, processes::pause, "paused");
   }

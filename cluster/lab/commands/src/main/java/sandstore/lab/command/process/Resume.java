@@ -28,6 +28,6 @@ public final class Resume implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    targets.run(context, "resume", NodeView.Process.PAUSED, context.cluster().processes()::resume);
+    targets.run(context, "resume", NodeView.Process.PAUSED, context.processes()::resume);
   }
 }

@@ -12,6 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.control.SnapshotCall;
 import sandstore.lab.command.repair.SkippedNodes;
 import sandstore.lab.reply.ResultKind;
@@ -20,7 +21,10 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
 @Command(
     name = "snapshot",
     headerHeading = "Processes",

@@ -25,12 +25,12 @@ public final class Stop implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    targets.nodes(context).forEach(context.cluster().processes()::requireStoppable);
+    targets.nodes(context).forEach(context.processes()::requireStoppable);
   }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    ProcessControl processes = context.cluster().processes();
+    ProcessControl processes = context.processes();
     List<NodeId> running = targets.passing(context, processes::requireRunning);
     running.forEach(processes::requireStoppable);
     NodeTargets.each(context, "stop", running, processes::stop, "stopped");

@@ -7,13 +7,17 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
 @Command(
     name = "transfer",
     headerHeading = "Processes",
@@ -41,7 +45,7 @@ public final class TransferLeader implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    context.cluster().processes().requireRunning(NodeText.one(context, target));
+    context.processes().requireRunning(NodeText.one(context, target));
   }
 
   @Override
@@ -50,7 +54,7 @@ public final class TransferLeader implements LabCommand {
     NodeId leader = NodeText.one(context, target);
     context.cluster().membershipChanges().transfer(leader);
     long term = context.view().term();
-    context.cluster().faults().keepLeader(term);
+    context.faults().keepLeader(term);
     String text = Style.NODE.of(leader) + " leads in term " + term;
     context.result(new Transferred(leader, term), text);
   }

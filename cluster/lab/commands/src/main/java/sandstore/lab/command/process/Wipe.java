@@ -8,12 +8,17 @@ import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
+@Rights(
+    remote = Rights.Remote.ACTING_KEY,
+    effect = Rights.Effect.FAULT,
+    destructive = true,
+    needs = ClusterNeed.SOFAJRAFT)
 @Command(
     name = "wipe",
     headerHeading = "Processes",

@@ -76,10 +76,7 @@ public final class Drain implements LabCommand {
     Optional<String> noWrites =
         off || view.abilities(node).has(NodeCondition.DRAINING)
             ? Optional.empty()
-            : new WriteRule(
-                    context.cluster().copies(),
-                    context.cluster().spec().minReplicas(),
-                    view.sites())
+            : new WriteRule(context.cluster().copies(), context.spec().minReplicas(), view.sites())
                 .objectionWithout(node, view.abilities());
     if (noWrites.isPresent() && !force) {
       throw new UsageException(

@@ -96,7 +96,7 @@ public final class Scrub implements LabCommand {
     long bytes = 0;
     for (NodeId node : nodes) {
       endedBefore.put(node, context.view().repairState().ended(work(node)));
-      BeginResponse begun = context.cluster().calls().startRepair(node, request);
+      BeginResponse begun = context.calls().startRepair(node, request);
       context.changed("start the scrub of", node);
       chunks += begun.getChunks();
       bytes += begun.getBytes();
@@ -111,7 +111,7 @@ public final class Scrub implements LabCommand {
             .mapToLong(RepairState.Work::problems)
             .sum();
     String copies =
-        context.cluster().format().has(StoragePolicy.FORMAT)
+        context.format().has(StoragePolicy.FORMAT)
             ? English.count(chunks, "copy or fragment", "copies or fragments")
             : English.count(chunks, "copy");
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";

@@ -44,7 +44,7 @@ public final class CallOptions {
     }
     Optional<NodeId> node =
         Optional.ofNullable(at).map(name -> context.nodes(List.of(name)).get(0));
-    boolean manual = context.cluster().spec().manual();
+    boolean manual = context.spec().manual();
     Duration usual = manual ? MANUAL_TIMEOUT : DEFAULT_TIMEOUT;
     Duration patience = timeout == null ? usual.plusSeconds(bytes / MIN_BYTES_PER_SECOND) : timeout;
     return new Call(node, patience, stale);

@@ -44,7 +44,7 @@ public final class RepairText {
       NodeView leader = context.view().leader().orElse(null);
       try {
         if (leader != null) {
-          return context.cluster().calls().startRepair(leader.id(), request.build());
+          return context.calls().startRepair(leader.id(), request.build());
         }
         if (last) {
           throw new UsageException("there is no leader now", "wait leader != ''");

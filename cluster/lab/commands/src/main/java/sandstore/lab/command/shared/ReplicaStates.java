@@ -5,7 +5,7 @@ import com.google.common.collect.Lists;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.control.NodeCalls;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.proto.StatChunksRequest;
@@ -24,12 +24,12 @@ public final class ReplicaStates {
    *
    * @throws io.grpc.StatusRuntimeException if the node does not answer
    */
-  public static Map<ChunkKey, ChunkState> on(Cluster cluster, NodeId node, List<ChunkRef> chunks) {
+  public static Map<ChunkKey, ChunkState> on(NodeCalls calls, NodeId node, List<ChunkRef> chunks) {
     Map<ChunkKey, ChunkState> byChunk = new HashMap<>();
     for (List<ChunkRef> part : Lists.partition(chunks, CHUNKS_PER_REQUEST)) {
       StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
       part.forEach(c -> request.addIds(ChunkRefs.idOn(c, node.name())));
-      var states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
+      var states = calls.chunks(node).stat(request.build()).getStatesList();
       states.forEach(s -> byChunk.put(ChunkKey.of(s.getId()).whole(), s));
     }
     return byChunk;

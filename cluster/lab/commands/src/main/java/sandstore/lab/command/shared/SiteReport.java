@@ -135,11 +135,10 @@ public final class SiteReport {
     // Only a new leader knows whether the last entries were committed.
     boolean leads =
         QuorumState.of(view).hasMajority()
-            && !context.cluster().spec().manual()
+            && !context.spec().manual()
             && view.clock().isNormal()
             && context.await(
-                now -> now.leader().isPresent(),
-                context.cluster().spec().electionTimeout().multipliedBy(4));
+                now -> now.leader().isPresent(), context.spec().electionTimeout().multipliedBy(4));
     Optional<ExposedResponse> answer =
         ask(context.cluster(), "/", leads ? Consistency.LINEARIZABLE : Consistency.STALE);
     String down = String.join(" and ", dead) + (dead.size() == 1 ? " is" : " are") + " down";

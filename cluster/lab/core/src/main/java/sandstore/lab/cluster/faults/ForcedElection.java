@@ -51,13 +51,10 @@ public final class ForcedElection {
    * Starts the election, and waits about one election timeout for a leader.
    *
    * @return empty, or why the node did not campaign
-   * @throws UsageException if the topology is not Raft, or the node is not running
+   * @throws UsageException if the node is not running
    */
   public String campaign(NodeId node) throws InterruptedException {
-    if (!spec.isRaft()) {
-      throw new UsageException(
-          "there are no elections in " + spec.topology(), "only the topology raft has elections");
-    }
+
     control.require(node);
     long own = term(feed.view(), node);
     long before = feed.view().term();

@@ -60,7 +60,7 @@ public final class MembershipChanges {
    * it.
    */
   public TableResponse tableOn(NodeId node) {
-    steps.requireRaft();
+
     return steps
         .leader()
         .calls()
@@ -143,7 +143,7 @@ public final class MembershipChanges {
 
   /** Makes a node save a snapshot now, however long that takes. */
   public SnapshotCall.Saved snapshot(NodeId node) throws InterruptedException {
-    steps.requireRaft();
+
     return snapshots.save(node);
   }
 

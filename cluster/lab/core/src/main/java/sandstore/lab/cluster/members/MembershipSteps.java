@@ -12,7 +12,6 @@ import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.process.LabHome;
-import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.Failure;
@@ -45,17 +44,8 @@ record MembershipSteps(
 
   private static final Duration LISTING_POLL = Duration.ofMillis(200);
 
-  void requireRaft() {
-    stateFile.refuseOwnRaft("a command for members, transfers or snapshots");
-    if (!stateFile.spec().isRaft()) {
-      throw new UsageException(
-          "the topology " + stateFile.spec().topology() + " has fixed members",
-          "only raft can add or remove nodes, transfer leadership, or take a snapshot on request");
-    }
-  }
-
   TableResponse table() throws InterruptedException {
-    requireRaft();
+
     try {
       return readTable();
     } catch (DefiniteFailure e) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.syntax.UsageException;
 import sandstore.proto.CopyCounts;
 import sandstore.proto.Failure;
 import sandstore.proto.Sites;
@@ -80,16 +79,6 @@ public final class ClusterStateFile {
   /** Whether a learner's program is the Raft of this cluster. */
   public boolean hasOwnRaft() {
     return stored.hasOwnRaft();
-  }
-
-  /**
-   * Throws a usage error if a learner's program is the Raft. {@code what} is the subject of its
-   * sentence.
-   */
-  public void refuseOwnRaft(String what) {
-    if (hasOwnRaft()) {
-      throw new UsageException(what + " needs SOFAJRaft, and this cluster runs your own Raft");
-    }
   }
 
   /** Forces the number to disk, so that no older version opens the home after a power loss. */

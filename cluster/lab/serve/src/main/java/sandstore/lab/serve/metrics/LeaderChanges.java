@@ -2,7 +2,6 @@ package sandstore.lab.serve.metrics;
 
 import java.util.HashMap;
 import java.util.Map;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
@@ -18,8 +17,8 @@ final class LeaderChanges implements AutoCloseable {
   private final Map<String, Long> ledTerms = new HashMap<>();
   private long leaders;
 
-  LeaderChanges(Cluster cluster) {
-    log = cluster.events();
+  LeaderChanges(EventLog log) {
+    this.log = log;
   }
 
   /** The first leader is no change. */

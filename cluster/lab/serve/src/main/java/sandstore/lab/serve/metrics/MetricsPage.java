@@ -82,7 +82,8 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     page.counter(
         "leader_changes",
         "New leaders since the cluster started.",
-        (double) cluster.resource(LeaderChanges.class, LeaderChanges::new).count());
+        (double)
+            cluster.resource(LeaderChanges.class, up -> new LeaderChanges(up.events())).count());
     Long chunks = StatusDocument.of(view).underReplicated();
     if (chunks != null) {
       addUnderReplicated(chunks.longValue(), page);
