@@ -124,7 +124,7 @@ function drawSite({title, clients, ...box}, at) {
  */
 function drawNode(node, place, actions, labels) {
   const vote = node.votedFor && `voted for ${node.votedFor === node.id ? 'itself' : node.votedFor}`;
-  const facts = [`${node.state}, term ${node.term}`, `log ${node.lastIndex}, commit ${node.commitIndex}`, vote];
+  const facts = [`${node.state}, term ${node.term}`, node.facts, vote];
   const half = labels.join(', ').length > 19 ? Math.ceil(labels.length / 2) : 0;
   const faults = [labels.slice(0, half).join(', '), labels.slice(half).join(', ')].filter(Boolean);
   const rows = [...facts.slice(0, facts.length - faults.length), ...faults];

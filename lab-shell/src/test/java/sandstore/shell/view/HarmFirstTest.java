@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.lab.view.CopyState;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
@@ -110,7 +111,7 @@ final class HarmFirstTest {
 
   @ParameterizedTest
   @CsvSource({"false,MISSING", "true,OFFLINE"})
-  void aWipedNodeHasNoCopyUnlessItsChunksWereKept(boolean kept, ChunkRow.State state) {
+  void aWipedNodeHasNoCopyUnlessItsChunksWereKept(boolean kept, CopyState state) {
     Scene scene =
         Stories.calm()
             .killed("node3")

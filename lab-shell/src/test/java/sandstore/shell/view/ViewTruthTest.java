@@ -26,6 +26,8 @@ import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.record.Recording;
+import sandstore.lab.view.CopyState;
+import sandstore.lab.view.EntryState;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LogItem;
 import sandstore.proto.LogRequest;
@@ -37,7 +39,6 @@ import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.storage.ChunkRow;
 import sandstore.shell.view.storage.ChunkRows;
-import sandstore.shell.view.storage.EntryRow;
 import sandstore.shell.view.storage.EntryRows;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
@@ -87,7 +88,7 @@ final class ViewTruthTest {
             step.replace(
                 "HOLDER",
                 lab.view()
-                    .nodeIds(node -> kept.cell(node.id()).state() == ChunkRow.State.STORED)
+                    .nodeIds(node -> kept.cell(node.id()).state() == CopyState.STORED)
                     .get(0)
                     .name()));
       }
@@ -186,7 +187,7 @@ final class ViewTruthTest {
           .singleElement()
           .satisfies(
               row -> {
-                assertThat(row.cells()).containsEntry(node, EntryRow.State.COMMITTED);
+                assertThat(row.cells()).containsEntry(node, EntryState.COMMITTED);
                 assertThat(all.lines())
                     .anyMatch(
                         line ->

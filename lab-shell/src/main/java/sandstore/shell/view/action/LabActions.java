@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.CopyState;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
@@ -119,7 +120,7 @@ public record LabActions(ClusterView view, FreePaths paths) {
   /** The same for any chunk of the row. */
   public static List<LabAction> onCopy(ChunkRow row, Selection.OfChunk copy) {
     NodeId node = copy.node();
-    if (row.cell(node).state() != ChunkRow.State.STORED) {
+    if (row.cell(node).state() != CopyState.STORED) {
       return List.of();
     }
     return List.of(

@@ -9,6 +9,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.lab.view.NodeFact;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
@@ -243,16 +244,16 @@ record ActionPane(PictureContent content) {
 
   private String details(NodeView node) {
     String labels = NodeLabels.of(content.view(), node).text();
+    String facts = NodeFact.text(NodeFact.Screen.SELECTION, node, ", ");
     long timeout =
         HeartbeatAges.waits(node) ? HeartbeatAges.in(content.moment()).timeoutMillis(node) : 0;
-    return "%s: %s in term %s%s. Log up to %s, committed up to %s. %s, %s.%s%s"
+    return "%s: %s in term %s%s. %s. %s, %s.%s%s"
         .formatted(
             node.id(),
             NodeSymbol.word(node) + (labels.isEmpty() ? "" : " (" + labels + ")"),
             node.term(),
             node.votedFor().map(vote -> ", voted for " + vote).orElse(""),
-            node.lastIndex(),
-            node.commitIndex(),
+            Character.toUpperCase(facts.charAt(0)) + facts.substring(1),
             English.count(node.chunks(), "chunk"),
             ByteSizes.of(node.chunkBytes()),
             timeout == 0 ? "" : " Its timeout is " + timeout + " ms.",

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.view.CopyState;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -194,7 +195,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
           columns.middle(node) - (here ? 1 : 0),
           0,
           here ? "[" + cell.sign() + "]" : cell.sign(),
-          here ? Ink.CURSOR : cell.state().ink);
+          here ? Ink.CURSOR : cell.ink());
     }
   }
 
@@ -220,7 +221,6 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
   }
 
   private boolean isWritten(ChunkRow row) {
-    return columns.nodes.stream()
-        .anyMatch(node -> row.cell(node).state() == ChunkRow.State.WRITING);
+    return columns.nodes.stream().anyMatch(node -> row.cell(node).state() == CopyState.WRITING);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.view.EntryState;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.storage.EntryRow;
@@ -52,7 +53,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
       return "╳ struck out";
     }
     return shown.stream()
-        .filter(row -> row.cells().containsValue(EntryRow.State.WRITTEN))
+        .filter(row -> row.cells().containsValue(EntryState.WRITTEN))
         .max(Comparator.comparing(EntryRow::diverges))
         .map(row -> row.diverges() ? "≠ the logs differ" : "dashed: not known to be committed")
         .orElse("");
@@ -94,7 +95,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     String term = (columns.width < 6 ? "" : "t") + row.term();
     for (NodeId node : columns.nodes) {
       int left = columns.middle(node) - (term.length() + 1) / 2;
-      EntryRow.State state = row.cells().get(node);
+      EntryState state = row.cells().get(node);
       if (state == null) {
         line.put(columns.middle(node), 0, '·', Ink.FRAME);
       } else {
@@ -122,7 +123,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
   }
 
   /** Draws one entry of one log. It is two columns wider than its text. */
-  static void cell(Canvas cell, String text, long term, EntryRow.State state, boolean bright) {
+  static void cell(Canvas cell, String text, long term, EntryState state, boolean bright) {
     Ink ink = bright ? Ink.term(term) : Ink.DIM;
     switch (state) {
       case COMMITTED -> {

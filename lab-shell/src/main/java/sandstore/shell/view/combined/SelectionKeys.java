@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.view.CopyState;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.PartitionSides;
@@ -59,7 +60,7 @@ record SelectionKeys(PictureContent content) {
   static Selection firstCopy(ChunkRow row, List<NodeId> nodes) {
     return row.on(
         nodes.stream()
-            .filter(node -> row.cell(node).state() == ChunkRow.State.STORED)
+            .filter(node -> row.cell(node).state() == CopyState.STORED)
             .findFirst()
             .orElse(nodes.get(0)));
   }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardSketch;
+import sandstore.lab.view.EntryState;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.storage.EntryRow;
 
 /**
  * Draws the situation of a quiz: two nodes, the messages between them, and log entries below one
@@ -103,10 +103,10 @@ public final class SketchPicture {
           index < log.first() + log.terms().size();
           index++) {
         long term = log.terms().get((int) (index - log.first()));
-        EntryRow.State state =
+        EntryState state =
             term == 0
-                ? EntryRow.State.COMPACTED
-                : index <= log.committed() ? EntryRow.State.COMMITTED : EntryRow.State.WRITTEN;
+                ? EntryState.COMPACTED
+                : index <= log.committed() ? EntryState.COMMITTED : EntryState.WRITTEN;
         EntryLines.cell(
             canvas.part(left + (int) (index - first) * step, y, step, 1),
             "t" + term,

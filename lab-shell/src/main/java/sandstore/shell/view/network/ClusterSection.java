@@ -16,6 +16,7 @@ import sandstore.lab.eventtext.BlockedRepairText;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.InvariantSummary;
+import sandstore.lab.view.NodeFact;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.lab.view.SiteLink;
@@ -71,22 +72,20 @@ public final class ClusterSection implements PageSection {
   }
 
   private static Map<String, Object> node(NodeView node) {
-    return ImmutableMap.<String, Object>builder()
+    ImmutableMap.Builder<String, Object> fields = ImmutableMap.builder();
+    for (NodeFact fact : NodeFact.values()) {
+      fields.put(fact.field(), fact.of(node));
+    }
+    return fields
         .put("sign", String.valueOf(NodeSymbol.of(node).glyph))
         .put("state", NodeSymbol.word(node))
         .put("leads", node.alive() && node.leads())
         .put("term", node.term())
         .put("votedFor", node.votedFor().map(NodeId::name).orElse(""))
-        .put("firstIndex", node.firstIndex())
-        .put("lastIndex", node.lastIndex())
-        .put("commitIndex", node.commitIndex())
-        .put("appliedIndex", node.appliedIndex())
-        .put("snapshotIndex", node.snapshotIndex())
+        .put("facts", NodeFact.text(NodeFact.Screen.PAGE, node, ", "))
         .put(
             "terms",
             node.terms().stream().map(run -> List.of(run.getFirst(), run.getTerm())).toList())
-        .put("chunks", node.chunks())
-        .put("chunkBytes", node.chunkBytes())
         .put(
             "timeout",
             HeartbeatAges.waits(node) && node.role() == Role.FOLLOWER

@@ -1,7 +1,10 @@
 package sandstore.shell.view.network;
 
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFact;
+import sandstore.lab.view.NodeFact.Screen;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
@@ -11,10 +14,16 @@ import sandstore.shell.view.draw.Ink;
 final class NodeTable {
   private static final int BAR = 10;
 
+  private static final int FACTS_AT = 24;
+
   private NodeTable() {}
 
   static void draw(Canvas canvas, ClusterView view, HeartbeatAges ages) {
-    String head = "  node   role       term  last commit applied";
+    String head =
+        "  node   role       term"
+            + NodeFact.on(Screen.TABLE).stream()
+                .map(NodeTable::heading)
+                .collect(Collectors.joining());
     canvas.text(0, 0, head, Ink.DIM);
     boolean bars = canvas.width() >= head.length() + 1 + BAR;
     if (bars) {
@@ -27,6 +36,10 @@ final class NodeTable {
     }
   }
 
+  private static String heading(NodeFact fact) {
+    return " %5s".formatted(fact.label(Screen.TABLE));
+  }
+
   private static void row(
       Canvas canvas, int y, ClusterView view, NodeView n, HeartbeatAges ages, int barAt) {
     NodeSymbol symbol = NodeSymbol.of(n);
@@ -37,9 +50,11 @@ final class NodeTable {
     if (n.alive() && n.term() < view.term()) {
       canvas.put(24, y, '<', Ink.WARN);
     }
-    canvas.textTo(30, y, String.valueOf(n.lastIndex()), Ink.PLAIN);
-    canvas.textTo(37, y, String.valueOf(n.commitIndex()), Ink.PLAIN);
-    canvas.textTo(45, y, String.valueOf(n.appliedIndex()), Ink.PLAIN);
+    int x = FACTS_AT;
+    for (NodeFact fact : NodeFact.on(Screen.TABLE)) {
+      x += heading(fact).length();
+      canvas.textTo(x, y, String.valueOf(fact.of(n)), Ink.PLAIN);
+    }
     if (barAt < 0) {
       return;
     }

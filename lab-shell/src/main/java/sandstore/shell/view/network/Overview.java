@@ -8,6 +8,7 @@ import java.util.StringJoiner;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFact;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.lab.view.SiteText;
@@ -200,7 +201,8 @@ public final class Overview implements View {
               : ", has heard no leader for longer than two timeouts";
     }
     String role = NodeSymbol.word(n);
-    return "%s is %s in term %s, log up to %s, committed %s, applied %s%s."
-        .formatted(n.id(), role, n.term(), n.lastIndex(), n.commitIndex(), n.appliedIndex(), heard);
+    return "%s is %s in term %s, %s%s."
+        .formatted(
+            n.id(), role, n.term(), NodeFact.text(NodeFact.Screen.DESCRIPTION, n, ", "), heard);
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.proto.Event;
@@ -62,17 +63,11 @@ final class RpcCall {
 
   /** Whether the event belongs to a held message, or to a call that is no heartbeat. */
   static boolean notable(Event e) {
-    return switch (e.getKindCase()) {
-      case RPC_SENT -> !isHeartbeat(e.getRpcSent().getKind());
-      case RPC_RECEIVED -> !isHeartbeat(e.getRpcReceived().getKind());
-      case RPC_ANSWERED -> !isHeartbeat(e.getRpcAnswered().getKind());
-      case RPC_DROPPED -> !isHeartbeat(e.getRpcDropped().getKind());
-      case RPC_FAILED -> !isHeartbeat(e.getRpcFailed().getKind());
-      case RPC_HELD, RPC_RELEASED -> true;
-      case RULE_APPLIED ->
-          e.getRuleApplied().getId() != 0 && !isHeartbeat(e.getRuleApplied().getKind());
-      default -> false;
-    };
+    return e.hasRpcHeld()
+        || e.hasRpcReleased()
+        || ReportedCall.of(e)
+            .filter(call -> !isHeartbeat(call.kind()) && (call.id() != 0 || !e.hasRuleApplied()))
+            .isPresent();
   }
 
   /** Heartbeats are so many that they hide other calls. */
@@ -159,69 +154,54 @@ final class RpcCall {
 
   /** Adds an event to its call. Other events do nothing. */
   static void add(LabEvent at, Lookup calls) {
+    ReportedCall.of(at.event())
+        .filter(call -> !at.event().hasRuleApplied() || notable(at.event()))
+        .ifPresent(call -> calls.find(call.id(), call.from(), call.to(), call.kind()).add(at));
+  }
+
+  private void add(LabEvent at) {
     Event e = at.event();
-    String by = e.getNode();
     switch (e.getKindCase()) {
       case RPC_HELD -> {
         var rpc = e.getRpcHeld();
-        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
-        Wait wait = new Wait(HeldMessagesView.Held.id(by, rpc), at);
+        Wait wait = new Wait(HeldMessagesView.Held.id(e.getNode(), rpc), at);
         if (rpc.getReply()) {
-          call.replyWait = wait;
-          call.answered = rpc.getDetail();
+          replyWait = wait;
+          answered = rpc.getDetail();
         } else {
-          call.requestWait = wait;
-          call.asked = rpc.getDetail();
+          requestWait = wait;
+          asked = rpc.getDetail();
         }
       }
       case RPC_RELEASED -> {
         var rpc = e.getRpcReleased().getMessage();
-        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
-        call.isCopy = !rpc.getReply() && rpc.getCopyOf() != 0;
-        call.asked = rpc.getReply() ? call.asked : rpc.getDetail();
-        Wait wait = rpc.getReply() ? call.replyWait : call.requestWait;
+        isCopy = !rpc.getReply() && rpc.getCopyOf() != 0;
+        asked = rpc.getReply() ? asked : rpc.getDetail();
+        Wait wait = rpc.getReply() ? replyWait : requestWait;
         if (wait != null) {
           wait.until = at;
         }
         switch (e.getRpcReleased().getFate()) {
-          case DROPPED -> call.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
-          case GIVEN_UP -> call.end(at, Fate.FAILED);
+          case DROPPED -> end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
+          case GIVEN_UP -> end(at, Fate.FAILED);
           default -> {}
         }
       }
       case RPC_SENT -> {
-        var rpc = e.getRpcSent();
-        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        call.sent = at;
-        call.asked = rpc.getDetail();
-        call.delayMillis = rpc.getDelayMillis();
+        sent = at;
+        asked = e.getRpcSent().getDetail();
+        delayMillis = e.getRpcSent().getDelayMillis();
       }
-      case RULE_APPLIED -> {
-        var rpc = e.getRuleApplied();
-        if (notable(e)) {
-          calls.find(rpc.getId(), rpc.getPeer(), by, rpc.getKind()).reason = EventSentence.of(e);
-        }
-      }
-      case RPC_RECEIVED -> {
-        var rpc = e.getRpcReceived();
-        calls.find(rpc.getId(), rpc.getFrom(), by, rpc.getKind()).received = at;
-      }
+      case RULE_APPLIED -> reason = EventSentence.of(e);
+      case RPC_RECEIVED -> received = at;
       case RPC_ANSWERED -> {
-        var rpc = e.getRpcAnswered();
-        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        call.answered = rpc.getDetail();
-        call.end(at, Fate.ANSWERED);
+        answered = e.getRpcAnswered().getDetail();
+        end(at, Fate.ANSWERED);
       }
-      case RPC_DROPPED -> {
-        var rpc = e.getRpcDropped();
-        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
-        call.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
-      }
+      case RPC_DROPPED -> end(at, e.getRpcDropped().getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
       case RPC_FAILED -> {
-        var rpc = e.getRpcFailed();
-        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        if (call.fate != Fate.DROPPED && call.fate != Fate.REPLY_DROPPED) {
-          call.end(at, Fate.FAILED);
+        if (fate != Fate.DROPPED && fate != Fate.REPLY_DROPPED) {
+          end(at, Fate.FAILED);
         }
       }
       default -> {}

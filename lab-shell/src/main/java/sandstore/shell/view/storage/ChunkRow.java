@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.view.CopyState;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
@@ -28,32 +29,20 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
     NONE
   }
 
-  /** The state of a chunk on one node. */
-  public enum State {
-    STORED('●', Ink.GOOD, "has it"),
-    WRITING('~', Ink.WARN, "is writing it"),
-    CORRUPT('!', Ink.BAD, "has found its copy damaged"),
-    OFFLINE('x', Ink.BAD, "is unavailable, so its copy does not count"),
-    MISSING('-', Ink.BAD, "should have it, but has lost it"),
-    TRASHED('○', Ink.DIM, "has it in the trash"),
-    UNKNOWN('?', Ink.DIM, "has not reported whether it has it"),
-    NONE('·', Ink.FRAME, "does not have it");
-
-    final char glyph;
-    public final Ink ink;
-    final String meaning;
-
-    State(char glyph, Ink ink, String meaning) {
-      this.glyph = glyph;
-      this.ink = ink;
-      this.meaning = meaning;
-    }
-  }
-
   /** One cell. The sign of a stored fragment is its number or letter. */
-  public record Cell(State state, String sign) {
-    static Cell of(State state) {
+  public record Cell(CopyState state, String sign) {
+    static Cell of(CopyState state) {
       return new Cell(state, String.valueOf(state.glyph));
+    }
+
+    public Ink ink() {
+      return switch (state) {
+        case STORED, EXTRA -> Ink.GOOD;
+        case WRITING -> Ink.WARN;
+        case CORRUPT, OFFLINE, MISSING -> Ink.BAD;
+        case TRASHED, UNKNOWN -> Ink.DIM;
+        case NONE -> Ink.FRAME;
+      };
     }
   }
 
@@ -82,7 +71,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
   }
 
   public Cell cell(NodeId node) {
-    return copies.cells.getOrDefault(node, Cell.of(State.NONE));
+    return copies.cells.getOrDefault(node, Cell.of(CopyState.NONE));
   }
 
   /** Whether a file lacks a copy that it should have. */
@@ -92,9 +81,9 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
             || copies.cells.values().stream()
                 .anyMatch(
                     cell ->
-                        cell.state == State.CORRUPT
-                            || cell.state == State.WRITING
-                            || cell.state == State.MISSING));
+                        cell.state == CopyState.CORRUPT
+                            || cell.state == CopyState.WRITING
+                            || cell.state == CopyState.MISSING));
   }
 
   public Ink ink() {
@@ -147,7 +136,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
             file,
             summary(),
             chosen.node(),
-            cell(chosen.node()).state.meaning);
+            cell(chosen.node()).state.predicate);
   }
 
   /**

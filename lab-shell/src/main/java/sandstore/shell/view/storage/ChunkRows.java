@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.CopyState;
 import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkState;
 import sandstore.proto.SurveyedChunk;
@@ -201,17 +202,17 @@ public final class ChunkRows {
     abilities.forEach((id, node) -> cells.put(id, cell(chunk, code, id.name(), counts.test(node))));
     boolean coded =
         code.isCoded() || chunk.getCopiesList().stream().anyMatch(copy -> copy.getFragment() > 0);
-    var stored = cells.values().stream().filter(cell -> cell.state() == ChunkRow.State.STORED);
+    var stored = cells.values().stream().filter(cell -> cell.state() == CopyState.STORED);
     int live = (int) (coded ? stored.distinct() : stored).count();
     int unavailable =
-        Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.OFFLINE))
-            + Collections.frequency(cells.values(), ChunkRow.Cell.of(ChunkRow.State.MISSING));
+        Collections.frequency(cells.values(), ChunkRow.Cell.of(CopyState.OFFLINE))
+            + Collections.frequency(cells.values(), ChunkRow.Cell.of(CopyState.MISSING));
     int wanted =
         chunk.getListedCount() == 0 || owner == ChunkRow.Owner.NONE
             ? 0
             : code.nodes(view.writeRule().map(WriteRule::wanted).orElse(0));
     int total = wanted > 0 ? Math.max(wanted, live) : live + unavailable;
-    boolean unknown = cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN));
+    boolean unknown = cells.containsValue(ChunkRow.Cell.of(CopyState.UNKNOWN));
     String amount =
         code.isCoded()
             ? "%s of %s, %s needed".formatted(live, code.nodes(0), code.needed())
@@ -241,8 +242,7 @@ public final class ChunkRows {
   }
 
   /**
-   * What the node reports counts. Without a report, the metadata says whether the node should have
-   * the chunk.
+   * A partial survey leaves an absent copy unknown. The copy of an unavailable node does not count.
    */
   private ChunkRow.Cell cell(SurveyedChunk chunk, Redundancy code, String name, boolean counts) {
     SurveyedCopy copy =
@@ -250,38 +250,24 @@ public final class ChunkRows {
             .filter(one -> one.getNode().equals(name))
             .min(Comparator.comparing(SurveyedCopy::getCondition))
             .orElse(SurveyedCopy.getDefaultInstance());
-    ChunkRow.State state =
-        switch (copy.getCondition()) {
-          case STORED -> counts ? ChunkRow.State.STORED : ChunkRow.State.OFFLINE;
-          case WRITING -> ChunkRow.State.WRITING;
-          case CORRUPT -> ChunkRow.State.CORRUPT;
-          case TRASHED -> ChunkRow.State.TRASHED;
-          default -> unreported(chunk, name, counts);
-        };
-    if (view.hasLostChunks(new NodeId(name))) {
-      boolean had = state == ChunkRow.State.OFFLINE || state == ChunkRow.State.CORRUPT;
-      return ChunkRow.Cell.of(had ? ChunkRow.State.MISSING : ChunkRow.State.NONE);
+    boolean answered = view.contents().stamp().getAnsweredList().contains(name);
+    CopyState state =
+        CopyState.of(copy.getCondition(), chunk.getListedList().contains(name), answered);
+    boolean absent = state == CopyState.MISSING || state == CopyState.UNKNOWN;
+    if (chunk.getPartial() && (absent || state == CopyState.NONE)) {
+      state = CopyState.UNKNOWN;
+    } else if (!counts && (absent || state == CopyState.STORED)) {
+      state = CopyState.OFFLINE;
     }
-    return state != ChunkRow.State.STORED || copy.getFragment() == 0
+    if (view.hasLostChunks(new NodeId(name))) {
+      boolean had = state == CopyState.OFFLINE || state == CopyState.CORRUPT;
+      return ChunkRow.Cell.of(had ? CopyState.MISSING : CopyState.NONE);
+    }
+    return state != CopyState.STORED || copy.getFragment() == 0
         ? ChunkRow.Cell.of(state)
         : new ChunkRow.Cell(
             state,
             code.isCoded() ? code.label(copy.getFragment()) : Integer.toString(copy.getFragment()));
-  }
-
-  private ChunkRow.State unreported(SurveyedChunk chunk, String name, boolean counts) {
-    if (chunk.getPartial()) {
-      return ChunkRow.State.UNKNOWN;
-    }
-    if (!chunk.getListedList().contains(name)) {
-      return ChunkRow.State.NONE;
-    }
-    if (!counts) {
-      return ChunkRow.State.OFFLINE;
-    }
-    return view.contents().stamp().getAnsweredList().contains(name)
-        ? ChunkRow.State.MISSING
-        : ChunkRow.State.UNKNOWN;
   }
 
   private Optional<NodeCondition> whyNotCounted(NodeId node) {
@@ -300,16 +286,14 @@ public final class ChunkRows {
     Set<String> sites = new HashSet<>();
     cells.forEach(
         (node, cell) -> {
-          if (tooFew
-              && (cell.state() == ChunkRow.State.OFFLINE
-                  || cell.state() == ChunkRow.State.MISSING)) {
+          if (tooFew && (cell.state() == CopyState.OFFLINE || cell.state() == CopyState.MISSING)) {
             whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
-          } else if (cell.state() == ChunkRow.State.STORED && !view.sites().isEmpty()) {
+          } else if (cell.state() == CopyState.STORED && !view.sites().isEmpty()) {
             sites.add(view.sites().siteOf(node));
           }
         });
     boolean oneSite =
-        sites.size() == 1 && !cells.containsValue(ChunkRow.Cell.of(ChunkRow.State.UNKNOWN));
+        sites.size() == 1 && !cells.containsValue(ChunkRow.Cell.of(CopyState.UNKNOWN));
     return uncounted.isEmpty() && oneSite
         ? Stream.of("in one site")
         : uncounted.entrySet().stream()

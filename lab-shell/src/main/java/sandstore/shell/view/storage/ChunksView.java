@@ -182,7 +182,7 @@ public final class ChunksView implements View {
     line.onClick(row.on(view.nodes().firstKey()));
     int x = label;
     for (NodeId node : view.nodesBySite()) {
-      line.text(x + (column == NODE ? 1 : 0), 0, row.cell(node).sign(), row.cell(node).state().ink);
+      line.text(x + (column == NODE ? 1 : 0), 0, row.cell(node).sign(), row.cell(node).ink());
       line.part(x, 0, column, 1).onClick(row.on(node));
       x += column;
     }

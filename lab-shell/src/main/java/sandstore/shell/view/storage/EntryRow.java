@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.view.EntryState;
 import sandstore.shell.view.NodeNames;
 import sandstore.shell.view.Selection;
 import sandstore.wire.NodeId;
@@ -21,21 +22,8 @@ public record EntryRow(
     long last,
     long term,
     String operation,
-    Map<NodeId, State> cells,
+    Map<NodeId, EntryState> cells,
     boolean diverges) {
-  /** The state of an entry on one node. */
-  public enum State {
-    COMMITTED("committed on"),
-    WRITTEN("not known to be committed on"),
-    REMOVED("struck out by"),
-    COMPACTED("in the snapshot of");
-
-    private final String meaning;
-
-    State(String meaning) {
-      this.meaning = meaning;
-    }
-  }
 
   public boolean byUser() {
     return EntryText.isByUser(operation);
@@ -43,7 +31,7 @@ public record EntryRow(
 
   /** Whether no log has the entry any more. */
   public boolean isRemoved() {
-    return cells.values().stream().allMatch(state -> state == State.REMOVED);
+    return cells.values().stream().allMatch(state -> state == EntryState.REMOVED);
   }
 
   /** {@code 7}, or {@code 3..6}. */
@@ -54,7 +42,9 @@ public record EntryRow(
   /** The command that made the entry, such as {@code put /a}. */
   public String label() {
     return operation.isEmpty()
-        ? (term == 0 && cells.containsValue(State.COMPACTED) ? "in a snapshot" : "(no details)")
+        ? (term == 0 && cells.containsValue(EntryState.COMPACTED)
+            ? "in a snapshot"
+            : "(no details)")
         : first < last ? "bookkeeping" : EntryText.label(operation);
   }
 
@@ -79,10 +69,10 @@ public record EntryRow(
                 indexes(),
                 term == 0 ? "" : " of term " + term,
                 first == last && !operation.isEmpty() ? EntryText.explained(operation) : label()));
-    for (State state : State.values()) {
+    for (EntryState state : EntryState.values()) {
       if (cells.containsValue(state)) {
         text.add(
-            state.meaning + " " + NodeNames.of(Maps.filterValues(cells, state::equals).keySet()));
+            state.meaning() + " " + NodeNames.of(Maps.filterValues(cells, state::equals).keySet()));
       }
     }
     return text.toString();

@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.EntryState;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.StoreContents;
@@ -169,31 +170,31 @@ public final class EntryRows {
   }
 
   private List<EntryRow> atIndex(ClusterView view, long index) {
-    Map<Long, Map<NodeId, EntryRow.State>> byTerm = new TreeMap<>();
+    Map<Long, Map<NodeId, EntryState>> byTerm = new TreeMap<>();
     for (Event event : truncations) {
       EntriesTruncated gone = event.getEntriesTruncated();
       if (index >= gone.getFirst() && index <= gone.getLast()) {
         byTerm
             .computeIfAbsent(LogTerms.termAt(gone.getTermsList(), index), term -> new TreeMap<>())
-            .put(new NodeId(event.getNode()), EntryRow.State.REMOVED);
+            .put(new NodeId(event.getNode()), EntryState.REMOVED);
       }
     }
+    List<NodeId> inSnapshots = new ArrayList<>();
     for (NodeView node : view.nodes().values()) {
-      if (index >= node.firstIndex() && index <= node.lastIndex()) {
+      EntryState state = EntryState.of(node, index).orElse(null);
+      if (state == EntryState.COMPACTED) {
+        inSnapshots.add(node.id());
+      } else if (state != null) {
         byTerm
             .computeIfAbsent(LogTerms.termAt(node.terms(), index), term -> new TreeMap<>())
-            .put(
-                node.id(),
-                index <= node.commitIndex() ? EntryRow.State.COMMITTED : EntryRow.State.WRITTEN);
+            .put(node.id(), state);
       }
     }
     List<EntryRow> entries = new ArrayList<>();
     byTerm.forEach(
         (term, cells) -> {
-          if (cells.containsValue(
-              EntryRow.State.COMMITTED)) { // a snapshot has only committed entries
-            view.nodeIds(node -> index < node.firstIndex() && index <= node.snapshotIndex())
-                .forEach(node -> cells.put(node, EntryRow.State.COMPACTED));
+          if (cells.containsValue(EntryState.COMMITTED)) { // a snapshot has only committed entries
+            inSnapshots.forEach(node -> cells.put(node, EntryState.COMPACTED));
           }
           String key = StoreContents.key(index, term);
           String surveyed =
@@ -208,17 +209,17 @@ public final class EntryRows {
                   term,
                   operations.getOrDefault(key, surveyed),
                   cells,
-                  byTerm.size() > 1 || cells.containsValue(EntryRow.State.REMOVED)));
+                  byTerm.size() > 1 || cells.containsValue(EntryState.REMOVED)));
         });
     return entries;
   }
 
   /** A snapshot does not keep the term of an entry, so the row has term 0. */
   private static List<EntryRow> inSnapshots(ClusterView view, long index) {
-    Map<NodeId, EntryRow.State> cells =
+    Map<NodeId, EntryState> cells =
         Maps.toMap(
             view.nodeIds(node -> index > 0 && index <= node.snapshotIndex()),
-            node -> EntryRow.State.COMPACTED);
+            node -> EntryState.COMPACTED);
     return cells.isEmpty() ? List.of() : List.of(new EntryRow(index, index, 0, "", cells, false));
   }
 }

@@ -10,6 +10,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.EntryState;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.EntriesTruncated;
@@ -148,10 +149,11 @@ public final class LogView implements View {
       }
 
       for (long i = begin; i <= end; i++) {
-        if (i < n.firstIndex() && i <= n.snapshotIndex()) {
+        EntryState state = EntryState.of(n, i).orElse(null);
+        if (state == EntryState.COMPACTED) {
           canvas.text(at(i), y, "░".repeat(digits + 2), Ink.DIM);
-        } else if (i <= n.lastIndex() && i >= n.firstIndex()) {
-          entry(y, n, i);
+        } else if (state != null) {
+          entry(y, n, i, state == EntryState.COMMITTED);
         } else if (gone == null || i < gone.getFirst() || i > gone.getLast()) {
           canvas.text(at(i) + 1, y, "·", Ink.FRAME);
         }
@@ -169,9 +171,9 @@ public final class LogView implements View {
       }
     }
 
-    private void entry(int y, NodeView n, long i) {
+    private void entry(int y, NodeView n, long i, boolean committed) {
       long term = LogTerms.termAt(n.terms(), i);
-      boolean committed = i <= n.commitIndex();
+
       int x = at(i);
       if (committed) {
         canvas.put(x, y, '▐', Ink.term(term));
@@ -228,14 +230,16 @@ public final class LogView implements View {
     List<String> committed = new ArrayList<>();
     List<String> snapshot = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
-      if (index >= n.firstIndex() && index <= n.lastIndex()) {
-        long term = LogTerms.termAt(n.terms(), index);
-        byTerm.computeIfAbsent(term, t -> new ArrayList<>()).add(n.id().name());
-        if (index <= n.commitIndex()) {
-          committed.add(n.id().name());
-        }
-      } else if (index < n.firstIndex() && index <= n.snapshotIndex()) {
+      EntryState state = EntryState.of(n, index).orElse(null);
+      if (state == EntryState.COMPACTED) {
         snapshot.add(n.id().name());
+      } else if (state != null) {
+        byTerm
+            .computeIfAbsent(LogTerms.termAt(n.terms(), index), t -> new ArrayList<>())
+            .add(n.id().name());
+      }
+      if (state == EntryState.COMMITTED) {
+        committed.add(n.id().name());
       }
     }
     List<String> lines = new ArrayList<>();

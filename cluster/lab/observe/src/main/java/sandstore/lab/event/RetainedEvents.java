@@ -73,11 +73,8 @@ public final class RetainedEvents {
 
   private static String variant(Event event) {
     return switch (event.getKindCase()) {
-      case RPC_SENT -> electionRpc(event.getRpcSent().getKind());
-      case RPC_RECEIVED -> electionRpc(event.getRpcReceived().getKind());
-      case RPC_ANSWERED -> electionRpc(event.getRpcAnswered().getKind());
-      case RPC_DROPPED -> electionRpc(event.getRpcDropped().getKind());
-      case RPC_FAILED -> electionRpc(event.getRpcFailed().getKind());
+      case RPC_SENT, RPC_RECEIVED, RPC_ANSWERED, RPC_DROPPED, RPC_FAILED ->
+          electionRpc(ReportedCall.of(event).orElseThrow().kind());
       case RULE_APPLIED ->
           event.getRuleApplied().getStepsDown()
               ? "steps down"

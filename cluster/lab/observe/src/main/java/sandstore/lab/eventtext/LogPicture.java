@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.EntryState;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Role;
@@ -85,11 +86,12 @@ public final class LogPicture {
     if (index > n.lastIndex()) {
       return "";
     }
-    if (index < n.firstIndex()) {
-      return "snap";
-    }
     String term = "t" + LogTerms.termAt(n.terms(), index);
-    return index > n.commitIndex() ? "(" + term + ")" : term;
+    return switch (EntryState.of(n, index).orElse(EntryState.COMPACTED)) {
+      case COMMITTED -> term;
+      case WRITTEN -> "(" + term + ")";
+      case COMPACTED, REMOVED -> "snap";
+    };
   }
 
   private static String remark(NodeView n) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.view.CopyState;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.wire.NodeId;
@@ -23,36 +24,18 @@ import sandstore.wire.text.English;
  * chunks with the same placement.
  */
 public final class PlacementPicture {
-  private enum Mark {
-    STORED("\u25cf", "*", "stored"),
-    MISSING("\u25cb", "o", "missing"),
-    CORRUPT("!", "!", "corrupt"),
-    WRITING("~", "~", "being written"),
-    EXTRA("+", "+", "stored, but not in the metadata"),
-    NONE("\u00b7", ".", "none"),
-    NOT_ASKED("?", "?", "unknown, the node does not answer");
-
-    private final String symbol;
-    private final String ascii;
-    private final String meaning;
-
-    Mark(String symbol, String ascii, String meaning) {
-      this.symbol = symbol;
-      this.ascii = ascii;
-      this.meaning = meaning;
-    }
-
-    String drawn(boolean plain) {
-      return plain ? ascii : symbol;
-    }
-  }
 
   /**
    * @param stored the bytes after compression; of a run, their sum
    * @param fragments for each node, the name of its fragment; empty if it has none
    */
   private record Row(
-      int first, int last, long length, long stored, List<Mark> marks, List<String> fragments) {
+      int first,
+      int last,
+      long length,
+      long stored,
+      List<CopyState> marks,
+      List<String> fragments) {
     boolean continuesWith(Row next) {
       return next.first == last + 1
           && next.length == length
@@ -60,11 +43,11 @@ public final class PlacementPicture {
           && next.fragments.equals(fragments);
     }
 
-    String cell(int node, boolean plain) {
+    String cell(int node) {
       String fragment = fragments.get(node);
-      return fragment.isEmpty()
-          ? marks.get(node).drawn(plain)
-          : fragment + (marks.get(node) == Mark.STORED ? "" : marks.get(node).drawn(plain));
+      return !fragment.isEmpty() && marks.get(node) == CopyState.STORED
+          ? fragment
+          : fragment + marks.get(node).mark;
     }
 
     /** Says to how much of their size the chunks are compressed; empty if they are not. */
@@ -85,25 +68,23 @@ public final class PlacementPicture {
    * @param nodes the columns
    * @param stored what each node reports about each chunk. An absent node was not asked. An absent
    *     chunk is missing on that node
-   * @param plain whether to use only ASCII
    */
   public static List<String> draw(
       List<ChunkRef> chunks,
       List<NodeId> nodes,
-      Map<NodeId, Map<ChunkKey, ChunkState.Condition>> stored,
-      boolean plain) {
+      Map<NodeId, Map<ChunkKey, ChunkState.Condition>> stored) {
     List<Row> rows = rows(chunks, nodes, stored);
     List<String> lines = new ArrayList<>();
     int names = nodes.stream().mapToInt(n -> n.name().length()).max().orElse(0);
     lines.add(line("chunk", "bytes", nodes.stream().map(NodeId::name).toList(), names));
-    Set<Mark> used = EnumSet.noneOf(Mark.class);
+    Set<CopyState> used = EnumSet.noneOf(CopyState.class);
     for (Row row : rows) {
       IntStream.range(0, nodes.size())
-          .filter(n -> row.fragments.get(n).isEmpty() || row.marks.get(n) != Mark.STORED)
+          .filter(n -> row.fragments.get(n).isEmpty() || row.marks.get(n) != CopyState.STORED)
           .forEach(n -> used.add(row.marks.get(n)));
       String range = EventSentence.range(row.first, row.last);
       List<String> cells = new ArrayList<>();
-      IntStream.range(0, nodes.size()).forEach(n -> cells.add(row.cell(n, plain)));
+      IntStream.range(0, nodes.size()).forEach(n -> cells.add(row.cell(n)));
       cells.add(row.compression());
       lines.add(line(range, String.valueOf(row.length), cells, names));
     }
@@ -113,7 +94,7 @@ public final class PlacementPicture {
         .distinct()
         .forEach(code -> lines.add(legend(code)));
     if (!used.isEmpty()) {
-      List<String> legend = used.stream().map(m -> m.drawn(plain) + " " + m.meaning).toList();
+      List<String> legend = used.stream().map(m -> m.mark + " " + m.legend).toList();
       lines.add(String.join(", ", legend));
     }
     return List.copyOf(lines);
@@ -159,7 +140,7 @@ public final class PlacementPicture {
 
   private static String words(Row row, List<NodeId> nodes) {
     StringJoiner words = new StringJoiner("; ");
-    for (Mark mark : EnumSet.complementOf(EnumSet.of(Mark.NONE))) {
+    for (CopyState mark : EnumSet.complementOf(EnumSet.of(CopyState.NONE))) {
       List<String> there =
           nodes.stream()
               .filter(n -> row.marks.get(nodes.indexOf(n)) == mark)
@@ -171,7 +152,7 @@ public final class PlacementPicture {
                               : " (fragment " + row.fragments.get(nodes.indexOf(n)) + ")"))
               .toList();
       if (!there.isEmpty()) {
-        words.add(mark.meaning + ": " + String.join(", ", there));
+        words.add(mark.legend + ": " + String.join(", ", there));
       }
     }
     if (!row.compression().isEmpty()) {
@@ -188,7 +169,7 @@ public final class PlacementPicture {
     List<Row> rows = new ArrayList<>();
     for (int index = 0; index < chunks.size(); index++) {
       ChunkRef chunk = chunks.get(index);
-      List<Mark> marks = nodes.stream().map(n -> mark(chunk, n, stored.get(n))).toList();
+      List<CopyState> marks = nodes.stream().map(n -> mark(chunk, n, stored.get(n))).toList();
       List<String> fragments =
           nodes.stream()
               .map(n -> ChunkRefs.idOn(chunk, n.name()).getFragment())
@@ -208,20 +189,14 @@ public final class PlacementPicture {
     return rows;
   }
 
-  private static Mark mark(
+  private static CopyState mark(
       ChunkRef chunk, NodeId node, @Nullable Map<ChunkKey, ChunkState.Condition> stored) {
     boolean listed = chunk.getReplicasList().contains(node.name());
-    if (stored == null) {
-      return listed ? Mark.NOT_ASKED : Mark.NONE;
-    }
-    ChunkState.Condition condition =
-        stored.getOrDefault(ChunkKey.of(chunk.getId()), ChunkState.Condition.MISSING);
-    return switch (condition) {
-      case STORED -> listed ? Mark.STORED : Mark.EXTRA;
-      case CORRUPT -> Mark.CORRUPT;
-      case WRITING -> Mark.WRITING;
-      default -> listed ? Mark.MISSING : Mark.NONE;
-    };
+    ChunkState.Condition reported = stored == null ? null : stored.get(ChunkKey.of(chunk.getId()));
+    boolean absent = reported == null || reported == ChunkState.Condition.TRASHED;
+    CopyState state =
+        CopyState.of(absent ? ChunkState.Condition.MISSING : reported, listed, stored != null);
+    return state == CopyState.STORED && !listed ? CopyState.EXTRA : state;
   }
 
   private static String line(String chunk, String bytes, List<String> cells, int width) {

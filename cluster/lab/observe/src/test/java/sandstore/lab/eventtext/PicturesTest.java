@@ -92,11 +92,7 @@ class PicturesTest {
     put(stored, 3, chunks.get(4), Condition.STORED);
 
     GoldenFile.verify(
-        "pictures/placement",
-        String.join("\n", PlacementPicture.draw(chunks, nodes, stored, false)));
-    assertThat(PlacementPicture.draw(chunks, nodes, stored, true))
-        .contains("4               8388608  *      o      +      ?")
-        .allMatch(line -> line.chars().allMatch(c -> c < 128));
+        "pictures/placement", String.join("\n", PlacementPicture.draw(chunks, nodes, stored)));
   }
 
   private static void put(

@@ -195,7 +195,7 @@ public final class Chunks implements LabCommand {
     if (!view.sites().isEmpty()) {
       text.add(PlacementPicture.siteFrames(nodes, view.sites()));
     }
-    text.addAll(PlacementPicture.draw(chunks, nodes, found, false));
+    text.addAll(PlacementPicture.draw(chunks, nodes, found));
     text.add(Style.DIM.of(source));
     List<String> sentences = new ArrayList<>(List.of(headline));
     sentences.addAll(storage);

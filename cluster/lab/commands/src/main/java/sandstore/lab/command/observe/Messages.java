@@ -16,13 +16,13 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
-import sandstore.proto.RpcHeld;
 import sandstore.wire.rpc.RpcKinds;
 
 @AutoService(LabCommand.class)
@@ -85,9 +85,6 @@ public final class Messages implements LabCommand {
       @Nullable Long tookMicros,
       String sentence) {}
 
-  /** The message that an event is about. */
-  private record Message(String kind, String to) {}
-
   @Override
   public void run(CommandContext context) {
     context.cluster();
@@ -95,7 +92,7 @@ public final class Messages implements LabCommand {
     Map<String, Integer> counts = new TreeMap<>();
     Predicate<LabEvent> counted =
         e -> {
-          Optional<Message> wanted =
+          Optional<ReportedCall> wanted =
               message(e.event()).filter(m -> isWanted(m) && byNode.test(e.event()));
           wanted.ifPresent(m -> counts.merge(m.kind(), 1, Integer::sum));
           return wanted.isPresent();
@@ -117,7 +114,7 @@ public final class Messages implements LabCommand {
     context.result(new Traffic(counts, messages), text);
   }
 
-  private boolean isWanted(Message message) {
+  private boolean isWanted(ReportedCall message) {
     return kind.isBlank()
         ? !message.kind().equals(HEARTBEAT)
         : message.kind().equalsIgnoreCase(kind);
@@ -136,7 +133,7 @@ public final class Messages implements LabCommand {
 
   private static Seen fields(LabEvent event) {
     Event e = event.event();
-    Message message = message(e).orElseThrow();
+    ReportedCall message = message(e).orElseThrow();
     String what = e.getKindCase().name().substring("RPC_".length()).toLowerCase(Locale.ROOT);
     Long micros = e.hasRpcAnswered() ? e.getRpcAnswered().getTookMicros() : null;
     return new Seen(
@@ -151,19 +148,8 @@ public final class Messages implements LabCommand {
   }
 
   /** Empty for other events, and for what a node received: the sender's event shows it already. */
-  private static Optional<Message> message(Event e) {
-    RpcHeld released = e.getRpcReleased().getMessage();
-    Message message =
-        switch (e.getKindCase()) {
-          case RPC_SENT -> new Message(e.getRpcSent().getKind(), e.getRpcSent().getTo());
-          case RPC_ANSWERED ->
-              new Message(e.getRpcAnswered().getKind(), e.getRpcAnswered().getTo());
-          case RPC_DROPPED -> new Message(e.getRpcDropped().getKind(), e.getRpcDropped().getTo());
-          case RPC_FAILED -> new Message(e.getRpcFailed().getKind(), e.getRpcFailed().getTo());
-          case RPC_HELD -> new Message(e.getRpcHeld().getKind(), e.getRpcHeld().getTo());
-          case RPC_RELEASED -> new Message(released.getKind(), released.getTo());
-          default -> new Message("", "");
-        };
-    return Optional.of(message).filter(m -> !m.kind().isEmpty());
+  private static Optional<ReportedCall> message(Event e) {
+    return ReportedCall.of(e)
+        .filter(call -> !call.kind().isEmpty() && !e.hasRpcReceived() && !e.hasRuleApplied());
   }
 }

@@ -43,6 +43,7 @@ import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFact;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
@@ -306,7 +307,7 @@ public final class Status implements LabCommand {
     boolean empty = n.lastIndex() < Math.max(1, n.firstIndex());
     String line = "  %s %s %s term %s".formatted(Style.NODE.of(n.id()), state, n.zone(), n.term());
     line += empty ? " log empty" : " log " + n.firstIndex() + ".." + n.lastIndex();
-    line += " committed %s applied %s".formatted(n.commitIndex(), n.appliedIndex());
+    line += " " + NodeFact.text(NodeFact.Screen.STATUS, n, " ");
     line +=
         !view.sites().storesChunks(n.id())
             ? " witness"

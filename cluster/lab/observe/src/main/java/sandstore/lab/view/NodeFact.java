@@ -1,0 +1,84 @@
+package sandstore.lab.view;
+
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The numbers that screens show about a node, each with its label on each {@link Screen}. A new
+ * constant with one label appears on all of them. The role, the term and the conditions have their
+ * own places, and are not listed here.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+public enum NodeFact {
+  FIRST_INDEX("firstIndex", NodeView::firstIndex, ""),
+  LAST_INDEX("lastIndex", NodeView::lastIndex, "", "last", "log up to", "log up to", "log"),
+  COMMIT_INDEX(
+      "commitIndex",
+      NodeView::commitIndex,
+      "committed",
+      "commit",
+      "committed up to",
+      "committed",
+      "commit"),
+  APPLIED_INDEX("appliedIndex", NodeView::appliedIndex, "applied", "applied", "", "applied", ""),
+  SNAPSHOT_INDEX("snapshotIndex", NodeView::snapshotIndex, ""),
+  CHUNKS("chunks", NodeView::chunks, ""),
+  CHUNK_BYTES("chunkBytes", NodeView::chunkBytes, "");
+
+  /** The places that list facts, in the order of the labels. */
+  public enum Screen {
+    /** A node's line in {@code status}. */
+    STATUS,
+    /** The columns of the view {@code overview}. */
+    TABLE,
+    /** The details of a selected node in the first view. */
+    SELECTION,
+    /** The sentences of {@code describe}. */
+    DESCRIPTION,
+    /** A node's box on the web page. */
+    PAGE
+  }
+
+  private final String field;
+  private final ToLongFunction<NodeView> value;
+  private final ImmutableList<String> labels;
+
+  /**
+   * @param labels one for all screens, or one for each. An empty label leaves the fact out
+   */
+  NodeFact(String field, ToLongFunction<NodeView> value, String... labels) {
+    this.field = field;
+    this.value = value;
+    this.labels = ImmutableList.copyOf(labels);
+  }
+
+  /** Its name in the frames of the web page. */
+  public String field() {
+    return field;
+  }
+
+  /** What this node has last reported. */
+  public long of(NodeView node) {
+    return value.applyAsLong(node);
+  }
+
+  /** Empty if the screen does not list this fact. */
+  public String label(Screen screen) {
+    return labels.get(labels.size() == 1 ? 0 : screen.ordinal());
+  }
+
+  /** The facts that a screen lists. */
+  public static List<NodeFact> on(Screen screen) {
+    return Stream.of(values()).filter(fact -> !fact.label(screen).isEmpty()).toList();
+  }
+
+  /** The same with the values of a node: {@code log 7, commit 5}. */
+  public static String text(Screen screen, NodeView node, String separator) {
+    return on(screen).stream()
+        .map(fact -> fact.label(screen) + " " + fact.of(node))
+        .collect(Collectors.joining(separator));
+  }
+}
