@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lessons.script.Lesson;
 
 /** The lessons as a course: which are done, and which comes next. */
@@ -96,7 +97,7 @@ public final class Course {
     boolean done = progress.done(id);
     List<String> missing = missing(lesson, progress);
     boolean open = done || missing.isEmpty();
-    String name = String.format("%-" + widest + "s", id);
+    String name = TextTable.pad(id, widest);
     String unbegun = id.equals(next) ? Style.NODE.of("→") : open ? "·" : Style.DIM.of("∙");
     String mark = done ? Style.GOOD.of("✓") : progress.hasBegun(id) ? Style.WARN.of("▸") : unbegun;
     String state = state(lesson, progress) + (id.equals(next) ? ", next" : "");

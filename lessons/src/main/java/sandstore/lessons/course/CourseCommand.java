@@ -2,7 +2,6 @@
 package sandstore.lessons.course;
 
 import com.google.auto.service.AutoService;
-import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -11,6 +10,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 
 /** Gives the course map. A terminal and the page draw it; scripts get it as text. */
 @AutoService(LabCommand.class)
@@ -42,7 +42,7 @@ public final class CourseCommand implements ImmediateCommand {
         text.add(
             item.state().symbol()
                 + " "
-                + Strings.padEnd(item.line(), widest + 2, ' ')
+                + TextTable.pad(item.line(), widest + 2)
                 + Style.DIM.of(item.progress()));
       }
     }

@@ -21,6 +21,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.rules.RaftRule;
 
@@ -161,7 +162,7 @@ public final class DrillCommand implements ImmediateCommand {
         continue;
       }
       double share = (double) score.right() / score.asked();
-      text.add("%-22s %-10s ".formatted(known.id(), score) + Style.DIM.of(known.source()));
+      text.add(TextTable.row("%-22s %-10s ", known.id(), score) + Style.DIM.of(known.source()));
       fields.add(new Score(score.asked(), score.right(), known.id()));
       if (share < lowest && Situations.RULES.contains(known)) {
         lowest = share;

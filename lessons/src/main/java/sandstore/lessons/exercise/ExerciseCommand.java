@@ -26,6 +26,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
 import sandstore.lessons.ownraft.ExerciseFields;
@@ -205,18 +206,20 @@ public final class ExerciseCommand implements ImmediateCommand {
     all.forEach(
         e ->
             text.add(
-                Style.STRONG.of("%-9s".formatted(e.name()))
-                    + "%-30s".formatted(e.description())
-                    + Style.DIM.of("after the lesson " + e.lesson())));
+                TextTable.row(
+                    "%-9s%-30s%s",
+                    Style.STRONG.of(e.name()),
+                    e.description(),
+                    Style.DIM.of("after the lesson " + e.lesson()))));
     text.addAll(List.of("", "Break a Raft that lacks one rule, without code:"));
     for (MissingRule rule : MissingRule.values()) {
-      text.add(Style.STRONG.of("%-25s".formatted(rule)) + rule.subject());
+      text.add(TextTable.row("%-25s%s", Style.STRONG.of(rule), rule.subject()));
     }
     text.addAll(
         List.of(
             "",
             "Write Raft yourself, in any language:",
-            Style.STRONG.of("%-9s".formatted(RaftExercise.NAME))
+            TextTable.pad(Style.STRONG.of(RaftExercise.NAME), 9)
                 + "Four stages; then your Raft runs the store.",
             ""));
     text.add("begin with: " + Style.NODE.of("exercise start read"));

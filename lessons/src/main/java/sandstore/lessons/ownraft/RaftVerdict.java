@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
@@ -243,7 +244,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
 
   static List<String> numbered(List<String> steps) {
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> "%3s  %s".formatted(i + 1, steps.get(i)))
+        .mapToObj(i -> TextTable.row("%3s  %s", i + 1, steps.get(i)))
         .toList();
   }
 }

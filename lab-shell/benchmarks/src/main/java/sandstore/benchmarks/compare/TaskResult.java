@@ -5,12 +5,14 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import sandstore.benchmarks.compare.ComparisonRound.Trial;
+import sandstore.lab.reply.TextTable;
 
 /** The result of one task. Passes with the same index ran one after the other. */
 record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
   static final String HEADER =
-      "%-26s %10s %10s %13s (lowest .. highest pair) wanted | processor: ours, HDFS, ratio"
-          .formatted("", "ours", "HDFS", "ratio");
+      TextTable.row(
+          "%-26s %10s %10s %13s (lowest .. highest pair) wanted | processor: ours, HDFS, ratio",
+          "", "ours", "HDFS", "ratio");
 
   private static double median(List<Trial> of, ToDoubleFunction<Trial> what) {
     return middle(of.stream().mapToDouble(what).sorted().toArray());
@@ -40,8 +42,7 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
   String describe() {
     double[] ratios = ratios(Trial::rate);
     double scale = task.movesBytes() ? 1e6 : 1;
-    return String.format(
-        Locale.ROOT,
+    return TextTable.row(
         "%-26s %10.1f %10.1f %-6s %6.2f (%.2f .. %.2f) %6s | %s",
         task.name(),
         median(ours, Trial::rate) / scale,

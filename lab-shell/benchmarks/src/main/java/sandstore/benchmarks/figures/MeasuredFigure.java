@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.reply.TextTable;
 
 /**
  * One measured quantity.
@@ -62,13 +63,14 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
   /** {@code up raft, 3 nodes median 1.21 s (1.10 .. 1.40, 5 samples, goal 1.50 s)}. */
   public String describe() {
     if (samples.isEmpty()) {
-      return String.format(Locale.ROOT, "%-44s not measured: this system does not report it", name);
+      return TextTable.row("%-44s not measured: this system does not report it", name);
     }
     String wanted = Double.isNaN(goal) ? "" : ", goal " + number(goal) + " " + unit;
     String spread =
         "%s .. %s, p99 %s".formatted(number(min()), number(max()), number(quantile(0.99)));
-    return "%-44s median %8s %-6s (%s, %s samples%s)"
-        .formatted(name, number(median()), unit, spread, samples.size(), wanted);
+    return TextTable.row(
+        "%-44s median %8s %-6s (%s, %s samples%s)",
+        name, number(median()), unit, spread, samples.size(), wanted);
   }
 
   private static String number(double value) {

@@ -18,6 +18,7 @@ import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 
 /** Lists the invariants and their states. */
@@ -125,7 +126,7 @@ public final class InvariantsCommand implements LabCommand {
           case BROKEN -> Style.BAD.of("broken");
           case UNKNOWN -> Style.WARN.of("not judged");
         };
-    return "%-3s  ".formatted(report.id()) + state + "  " + report.says();
+    return TextTable.row("%-3s  ", report.id()) + state + "  " + report.says();
   }
 
   /** For completion. */

@@ -30,6 +30,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.settings.TopologyKind;
@@ -140,7 +141,7 @@ public final class NemesisCommand implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Listed> fields = new ArrayList<>();
     for (Nemesis n : Nemesis.CATALOG.all()) {
-      text.add(Style.STRONG.of(String.format("%-13s", n.name())) + n.description());
+      text.add(TextTable.row("%-13s%s", Style.STRONG.of(n.name()), n.description()));
       fields.add(new Listed(n.description(), n.name()));
     }
     context.result(new Nemeses(fields), text);
@@ -265,7 +266,7 @@ public final class NemesisCommand implements LabCommand {
       String effect = result.seen() ? Style.GOOD.of("seen") : Style.BAD.of("no effect was seen");
       String state = result.active() ? Style.WARN.of("active") : effect;
       String problem = result.problem().isEmpty() ? "" : "; " + Style.sanitize(result.problem());
-      text.add("  %-13s %-40s %s%s".formatted(step.nemesis(), step.what(), state, problem));
+      text.add(TextTable.row("  %-13s %-40s %s%s", step.nemesis(), step.what(), state, problem));
     }
     context.result(new Played(faults, schedule.seed()), text);
   }

@@ -19,6 +19,7 @@ import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.text.English;
@@ -157,7 +158,7 @@ public final class WorkloadCommand implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Listed> fields = new ArrayList<>();
     for (Workload w : Workload.CATALOG.all()) {
-      text.add(Style.STRONG.of(String.format("%-11s", w.name())) + w.description());
+      text.add(TextTable.row("%-11s%s", Style.STRONG.of(w.name()), w.description()));
       fields.add(new Listed(w.description(), w.clients(), w.name()));
     }
     context.result(new Available(fields), text);
@@ -242,7 +243,7 @@ public final class WorkloadCommand implements LabCommand {
         Locale.ROOT,
         "%s %2d clients, %s %.1f s: %d operations answered, of which %d writes acknowledged (%.0f/s);"
             + " %d refused, %d unknown",
-        Style.STRONG.of(String.format("%-11s", s.name())),
+        TextTable.pad(Style.STRONG.of(s.name()), 11),
         s.clients(),
         s.running() ? "running for" : "ran",
         s.seconds(),

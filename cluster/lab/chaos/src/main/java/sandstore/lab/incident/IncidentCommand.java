@@ -21,6 +21,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.wire.text.English;
@@ -167,8 +168,9 @@ public final class IncidentCommand implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Listed> fields = new ArrayList<>();
     for (Incident t : Incident.CATALOG.all()) {
-      String name = Style.STRONG.of("%-16s".formatted(t.name()));
-      text.add(name + t.description() + "; shown by " + t.evidence());
+      text.add(
+          TextTable.row(
+              "%-16s%s; shown by %s", Style.STRONG.of(t.name()), t.description(), t.evidence()));
       fields.add(new Listed(t.description(), t.name(), t.evidence()));
     }
     context.result(new Incidents(fields), text);

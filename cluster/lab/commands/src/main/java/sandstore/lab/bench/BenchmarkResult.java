@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.ResultKind;
+import sandstore.lab.reply.TextTable;
 
 /**
  * The measurements of a {@link BenchmarkLoad}, and their conditions.
@@ -166,7 +167,7 @@ public record BenchmarkResult(
     latencies.forEach(
         (kind, latency) ->
             lines.add(
-                "%-7s %9s ".formatted(kind.word(), latency.count())
+                TextTable.row("%-7s %9s ", kind.word(), latency.count())
                     + rates("%9.1f %10.1f   ", latency, 1 << 20)
                     + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
     lines.add("promised: " + guarantee);

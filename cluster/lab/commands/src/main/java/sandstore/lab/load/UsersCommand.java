@@ -15,6 +15,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClockView;
 import sandstore.proto.LoadMeasured;
@@ -117,8 +118,8 @@ public final class UsersCommand implements LabCommand {
 
   private static String row(int ago, LoadMeasured second) {
     int others = Math.max(0, Math.min(MAX_BAR, second.getAttempts()) - second.getOk());
-    return "%5s  %8s  %2s  %8s  "
-            .formatted(ago, second.getAttempts(), second.getOk(), second.getRetrying())
+    return TextTable.row(
+            "%5s  %8s  %2s  %8s  ", ago, second.getAttempts(), second.getOk(), second.getRetrying())
         + Style.GOOD.of("#".repeat(second.getOk()))
         + Style.BAD.of(".".repeat(others));
   }

@@ -1,6 +1,5 @@
 package sandstore.lab.eventtext;
 
-import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EntryState;
 import sandstore.lab.view.LogTerms;
@@ -110,7 +110,7 @@ public final class LogPicture {
       String heading, List<NodeView> nodes, Function<NodeView, String> cell) {
     List<String> cells = Stream.concat(Stream.of(heading), nodes.stream().map(cell)).toList();
     int width = cells.stream().mapToInt(String::length).max().orElse(0);
-    return cells.stream().map(text -> Strings.padEnd(text, width, ' ') + GAP).toList();
+    return cells.stream().map(text -> TextTable.pad(text, width) + GAP).toList();
   }
 
   /** The newest column is always shown. */

@@ -1,6 +1,5 @@
 package sandstore.lab.eventtext;
 
-import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.CopyState;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
@@ -110,7 +110,7 @@ public final class PlacementPicture {
     for (String site : nodes.stream().map(sites::siteOf).distinct().toList()) {
       int width =
           column * (int) nodes.stream().filter(node -> sites.siteOf(node).equals(site)).count();
-      line.append(Strings.padEnd("[" + site, width - 1, ' ')).append(']');
+      line.append(TextTable.pad("[" + site, width - 1)).append(']');
     }
     return line.toString();
   }
@@ -200,9 +200,8 @@ public final class PlacementPicture {
   }
 
   private static String line(String chunk, String bytes, List<String> cells, int width) {
-    StringBuilder line = new StringBuilder(String.format("%-12s %10s", chunk, bytes));
-    cells.forEach(
-        c -> line.append("  ").append(c).append(" ".repeat(Math.max(0, width - c.length()))));
+    StringBuilder line = new StringBuilder(TextTable.row("%-12s %10s", chunk, bytes));
+    cells.forEach(c -> line.append("  ").append(TextTable.pad(c, width)));
     return line.toString().stripTrailing();
   }
 }

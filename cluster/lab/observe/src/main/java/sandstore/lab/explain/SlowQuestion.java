@@ -13,6 +13,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClockView;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
@@ -121,11 +122,11 @@ public final class SlowQuestion implements Question {
           case CHUNKS -> "chunks, a few at once: " + nodes;
           case FAILED, UNRECOGNIZED -> "calls that failed, the first to " + nodes;
         };
-    return "%7s  %-13s  %s"
-        .formatted(
-            UploadTimeText.time(step.getMicros()),
-            step.getRoundTrips() == 0 ? "" : English.count(step.getRoundTrips(), "round trip"),
-            what);
+    return TextTable.row(
+        "%7s  %-13s  %s",
+        UploadTimeText.time(step.getMicros()),
+        step.getRoundTrips() == 0 ? "" : English.count(step.getRoundTrips(), "round trip"),
+        what);
   }
 
   private static List<Timed> operations(EventStory story) {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -33,6 +32,7 @@ import sandstore.lab.command.file.LocalTarget;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -124,8 +124,7 @@ record TypedRequests(
       for (VersionPage.Entry entry : page.entries()) {
 
         lines.add(
-            String.format(
-                Locale.ROOT,
+            TextTable.row(
                 "%13s  id %-6s %-6s  %s",
                 entry.marker() ? "delete marker" : ByteSizes.of(entry.bytes()),
                 entry.id(),
@@ -316,7 +315,7 @@ record TypedRequests(
         String name = UriText.decode(object.textOf("Key"));
         long bytes = Long.parseLong(object.textOf("Size"));
         objects.add(new Listed(bytes, object.textOf("ETag"), name));
-        lines.add("%10s  %s".formatted(ByteSizes.of(bytes), Style.sanitize(name)));
+        lines.add(TextTable.row("%10s  %s", ByteSizes.of(bytes), Style.sanitize(name)));
       }
       context.result(new Listing(objects), lines.isEmpty() ? List.of("no objects") : lines);
       token = page.textOf("NextContinuationToken");

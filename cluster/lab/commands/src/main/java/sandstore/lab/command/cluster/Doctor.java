@@ -17,6 +17,7 @@ import sandstore.lab.doctor.HealthCheck;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -53,7 +54,7 @@ public final class Doctor implements ImmediateCommand {
             case PROBLEM -> Style.BAD;
           };
       String level = f.level().name().toLowerCase(Locale.ROOT);
-      text.add("%s %-11s %s".formatted(style.of("%-8s".formatted(level)), f.about(), f.found()));
+      text.add(TextTable.row("%-8s %-11s %s", style.of(level), f.about(), f.found()));
       if (!f.remedy().isEmpty()) {
         text.add("         " + f.remedy());
       }

@@ -20,6 +20,7 @@ import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.MetadataLookup;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -224,10 +225,10 @@ public final class Member implements LabCommand {
           view.node(id).map(n -> n.process().name().toLowerCase(Locale.ROOT)).orElse("exited");
       String vote = votes ? "voter" : learns ? "learner" : "none";
       members.add(new Listed(id, generation, vote, cluster.zoneOf(id), process));
-      String name = Style.NODE.of("%-7s".formatted(id));
-      String place = "%-8s %s".formatted(cluster.zoneOf(id), process);
       text.add(
-          "  %s %-8s generation %-3s %s".formatted(name, vote, generation, place)
+          TextTable.row(
+                  "  %-7s %-8s generation %-3s %-8s %s",
+                  Style.NODE.of(id), vote, generation, cluster.zoneOf(id), process)
               + attention(cluster, id, votes || learns));
     }
     text.add(cluster.membershipChanges().quorumText());

@@ -24,6 +24,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.MetricsResponse;
@@ -81,12 +82,12 @@ public final class Df implements LabCommand {
     for (NodeView node : view.nodes().values()) {
       boolean full = view.nodeFault(node.id()).filter(NodeRule::getDiskFull).isPresent();
       text.add(
-          "%-7s %8s %11s %11s"
-                  .formatted(
-                      node.id(),
-                      node.chunks(),
-                      ByteSizes.of(node.chunkBytes()),
-                      Optional.ofNullable(onDisk.get(node.id())).map(ByteSizes::of).orElse("?"))
+          TextTable.row(
+                  "%-7s %8s %11s %11s",
+                  node.id(),
+                  node.chunks(),
+                  ByteSizes.of(node.chunkBytes()),
+                  Optional.ofNullable(onDisk.get(node.id())).map(ByteSizes::of).orElse("?"))
               + Optional.ofNullable(freeOnHosts.get(node.id()))
                   .map(bytes -> "  " + ByteSizes.of(bytes) + " free")
                   .orElse("")

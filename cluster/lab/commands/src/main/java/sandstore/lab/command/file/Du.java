@@ -20,6 +20,7 @@ import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.proto.FileInfo;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.chunk.StoragePolicy;
@@ -96,6 +97,7 @@ public final class Du implements LabCommand {
   private static String line(FileInfo info) {
     String files =
         info.getFolder() ? Style.DIM.of("  " + English.count(info.getFilesBelow(), "file")) : "";
-    return "%10s  %s%s".formatted(ByteSizes.of(bytes(info)), Style.sanitize(info.getPath()), files);
+    return TextTable.row(
+        "%10s  %s%s", ByteSizes.of(bytes(info)), Style.sanitize(info.getPath()), files);
   }
 }

@@ -24,6 +24,7 @@ import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.wire.text.English;
@@ -152,14 +153,14 @@ public final class Ls implements LabCommand {
         info.getFolder()
             ? English.count(info.getEntries(), "entry")
             : English.count(info.getChunkCount(), "chunk");
-    return "%-16s  %-4s %-11s"
-        .formatted(time, info.getFolder() ? "" : "v" + info.getVersion(), parts);
+    return TextTable.row(
+        "%-16s  %-4s %-11s", time, info.getFolder() ? "" : "v" + info.getVersion(), parts);
   }
 
   private static String line(FileInfo info) {
     String name = Style.sanitize(name(info));
     return info.getFolder()
-        ? String.format("%10s  %s", "", Style.NODE.of(name + "/"))
-        : String.format("%10s  %s", ByteSizes.of(info.getLength()), name);
+        ? TextTable.row("%10s  %s", "", Style.NODE.of(name + "/"))
+        : TextTable.row("%10s  %s", ByteSizes.of(info.getLength()), name);
   }
 }

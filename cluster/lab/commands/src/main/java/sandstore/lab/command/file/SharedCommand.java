@@ -23,6 +23,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 
@@ -149,7 +150,7 @@ public final class SharedCommand implements LabCommand {
   private static String row(String name, List<String> cells) {
     return cells.stream()
         .map("%10s"::formatted)
-        .collect(Collectors.joining("", "  %-16s".formatted(name), ""));
+        .collect(Collectors.joining("", TextTable.row("  %-16s", name), ""));
   }
 
   /** Rounds down, so that 100 % means all. */

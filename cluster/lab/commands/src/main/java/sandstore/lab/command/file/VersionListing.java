@@ -17,6 +17,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
@@ -156,8 +157,8 @@ final class VersionListing {
                 ? ""
                 : Style.WARN.of(
                     "removed " + TIME.format(Instant.ofEpochMilli(version.getRemovedMillis())));
-    return "  version %-4s %10s  %s  %s"
-        .formatted(
+    return TextTable.row(
+            "  version %-4s %10s  %s  %s",
             info.getVersion(),
             ByteSizes.of(info.getLength()),
             TIME.format(Instant.ofEpochMilli(info.getModifiedMillis())),

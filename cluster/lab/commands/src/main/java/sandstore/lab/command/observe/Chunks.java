@@ -33,6 +33,7 @@ import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkOwner;
@@ -141,7 +142,8 @@ public final class Chunks implements LabCommand {
     for (NodeView n : view.nodes().values()) {
       String chunks = English.count(n.chunks(), "chunk ", "chunks");
       String bytes = ByteSizes.of(n.chunkBytes());
-      text.add("%s  %-6s  %13s  %10s".formatted(Style.NODE.of(n.id()), n.zone(), chunks, bytes));
+      text.add(
+          TextTable.row("%s  %-6s  %13s  %10s", Style.NODE.of(n.id()), n.zone(), chunks, bytes));
       nodes.add(new Share(n.chunkBytes(), n.chunks(), n.id(), n.zone()));
     }
     FaultToleranceText.Summary summary = new FaultToleranceText(view).summary(cluster);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import sandstore.lab.command.shared.OperationText;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.proto.LogItem;
 import sandstore.proto.LogResponse;
 import sandstore.proto.TermRun;
@@ -42,12 +43,12 @@ record EntryListing(LogResponse log, List<TermRun> terms) {
               .count();
       String range = first.getIndex() + (folded > 1 ? ".." + (first.getIndex() + folded - 1) : "");
       String line =
-          "%8s  term %-3s %-11s %s"
-              .formatted(
-                  range,
-                  first.getTerm(),
-                  state(first),
-                  folded > 0 ? "bookkeeping (--all shows it)" : describe(first));
+          TextTable.row(
+              "%8s  term %-3s %-11s %s",
+              range,
+              first.getTerm(),
+              state(first),
+              folded > 0 ? "bookkeeping (--all shows it)" : describe(first));
       lines.add(
           state(first).equals("uncommitted")
               ? Style.WARN.of(line)

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Survival;
@@ -169,7 +170,8 @@ final class FaultToleranceText {
               ? FaultTolerance.NOTHING_TO_LOSE
               : new FaultTolerance(count.getNodes(), count.getZones());
       String noun = count.getFiles() == 1 ? "file " : "files";
-      text.add("%8s %s  %s".formatted(count.getFiles(), noun, words(tolerance, count.getCoded())));
+      text.add(
+          TextTable.row("%8s %s  %s", count.getFiles(), noun, words(tolerance, count.getCoded())));
       availability(tolerance).ifPresent(line -> text.add(" ".repeat(16) + line));
       files.add(new Count(count.getFiles(), fields(tolerance, count.getCoded())));
     }

@@ -27,6 +27,7 @@ import sandstore.lab.glossary.Glossary;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 
@@ -203,7 +204,7 @@ public final class Help implements LabCommand {
     }
     List<String> text = new ArrayList<>();
     for (String names : lines) {
-      String head = "%-11s".formatted(text.isEmpty() ? group : "");
+      String head = TextTable.row("%-11s", text.isEmpty() ? group : "");
       text.add(Style.STRONG.of(head) + Style.NODE.of(names.stripTrailing()));
     }
     return text;
@@ -220,7 +221,7 @@ public final class Help implements LabCommand {
     List<String> text = new ArrayList<>(List.of(Style.STRONG.of(group)));
     for (CommandSpec spec : specs) {
       String description = String.join(" ", spec.usageMessage().description());
-      text.add("  " + Style.NODE.of("%-10s".formatted(spec.name())) + " " + description);
+      text.add(TextTable.row("  %-10s %s", Style.NODE.of(spec.name()), description));
     }
     List<String> names = specs.stream().map(CommandSpec::name).toList();
     context.result(new ScreenResult.LongText(), new Commands(names, group), text);
@@ -268,7 +269,7 @@ public final class Help implements LabCommand {
     for (OptionSpec o : visible(spec.options())) {
       text.add(detail(otherName(o) + label(o), o));
     }
-    text.add("  %-22s %s".formatted("--json", "the result as JSON, for programs"));
+    text.add(TextTable.row("  %-22s %s", "--json", "the result as JSON, for programs"));
     if (spec.usageMessage().footer().length > 0) {
       text.add("");
       text.addAll(footer);
@@ -305,7 +306,8 @@ public final class Help implements LabCommand {
 
   private static String detail(String label, ArgSpec argument) {
     String description = String.join(" ", argument.description());
-    return "  %-22s %s"
-        .formatted(label, description.replace("${DEFAULT-VALUE}", argument.defaultValueString()));
+    return TextTable.row(
+        "  %-22s %s",
+        label, description.replace("${DEFAULT-VALUE}", argument.defaultValueString()));
   }
 }

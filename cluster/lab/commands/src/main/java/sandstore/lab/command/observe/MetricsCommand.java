@@ -28,6 +28,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.proto.Metric;
 import sandstore.proto.MetricsRequest;
 import sandstore.proto.MetricsResponse;
@@ -148,8 +149,8 @@ public final class MetricsCommand implements LabCommand {
         metric.perSecond() == null
             ? ""
             : ", " + amount(metric.perSecond(), metric.unit()) + " a second";
-    return "  %-20s %-40s %s%s"
-        .formatted(metric.name(), tags, amount(metric.value(), metric.unit()), rate);
+    return TextTable.row(
+        "  %-20s %-40s %s%s", metric.name(), tags, amount(metric.value(), metric.unit()), rate);
   }
 
   private static String amount(double value, String unit) {

@@ -42,6 +42,7 @@ import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFact;
 import sandstore.lab.view.NodeFault;
@@ -300,7 +301,7 @@ public final class Status implements LabCommand {
         n.process() == NodeView.Process.RUNNING
             && !roleWord(n.role()).isEmpty()
             && !view.abilities(n.id()).has(NodeCondition.JOINING);
-    String state = style.of("%-8s".formatted(hasRole ? roleWord(n.role()) : process));
+    String state = TextTable.pad(style.of(hasRole ? roleWord(n.role()) : process), 8);
     if (isRemoteOnly(n)) {
       return "  %s %s %s".formatted(Style.NODE.of(n.id()), state, Style.DIM.of(n.exitCause()));
     }

@@ -19,6 +19,7 @@ import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -99,7 +100,7 @@ public final class Why implements LabCommand {
     text.add(Style.STRONG.of(explanation.says()));
     explanation.details().forEach(detail -> text.add(asksHealth ? detail : "  " + detail));
     for (var cause : explanation.chain()) {
-      text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
+      text.add(TextTable.row("%8s  %s", Style.DIM.of(cause.id()), cause.says()));
       because.add(new Evidence(cause.event().order(), cause.says()));
     }
     context.result(

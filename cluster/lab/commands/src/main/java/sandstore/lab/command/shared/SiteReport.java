@@ -12,6 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteLink;
@@ -40,13 +41,13 @@ public final class SiteReport {
         .forEach(
             site ->
                 text.add(
-                    "  %-15s  %s"
-                        .formatted(
-                            SiteText.title(sites, site),
-                            NodeText.joined(
-                                sites.processesIn(site).stream()
-                                    .sorted(Comparator.comparing(process -> !process.isNode()))
-                                    .toList()))));
+                    TextTable.row(
+                        "  %-15s  %s",
+                        SiteText.title(sites, site),
+                        NodeText.joined(
+                            sites.processesIn(site).stream()
+                                .sorted(Comparator.comparing(process -> !process.isNode()))
+                                .toList()))));
     SiteLink.of(view).forEach(link -> text.add("  " + link.describe()));
 
     return text;
