@@ -88,6 +88,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <auto-service.version>1.1.1</auto-service.version>
+    <auto-value.version>1.11.1</auto-value.version>
     <awaitility.version>4.4.1</awaitility.version>
     <aws-sdk.version>2.61.7</aws-sdk.version>
     <ecj.version>3.47.0</ecj.version>
@@ -532,6 +533,12 @@
         <artifactId>auto-service-annotations</artifactId>
         <version>${auto-service.version}</version>
         <scope>provided</scope>
+      </dependency>
+      <!-- @AutoBuilder: generates the builder of a record -->
+      <dependency>
+        <groupId>com.google.auto.value</groupId>
+        <artifactId>auto-value-annotations</artifactId>
+        <version>${auto-value.version}</version>
       </dependency>
 
       <!-- writes the container image, without a Docker engine -->

@@ -83,7 +83,8 @@ return JSON.parse(cards).flatMap(card => {
         card.toBuilder()
             .presented(true)
             .where(CardPosition.parse("lesson 1/4 ?"))
-            .place(12, 34)
+            .number(12)
+            .count(34)
             .actions(List.of("hint", "undo", "retry", "solution", "skip"));
     ClassPoll prediction = new ClassPoll("What happens?", Map.of("a", "This.", "b", "That."));
     prediction.close(card.kind() == Card.Kind.TASK ? Map.of("a", 70, "b", 50) : Map.of());

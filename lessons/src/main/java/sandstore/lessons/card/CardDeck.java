@@ -154,7 +154,8 @@ public final class CardDeck {
    */
   public Card card(int coming) {
     return slots.get(reading).card().toBuilder()
-        .place(reading + 1, slots.size() + coming)
+        .number(reading + 1)
+        .count(slots.size() + coming)
         .earlier(isEarlier())
         .back(reading > 0 ? "back" : "")
         .build();

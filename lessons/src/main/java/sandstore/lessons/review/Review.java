@@ -157,7 +157,8 @@ public final class Review implements CardSequence {
     return Card.builder(kind)
         .where(kind == Card.Kind.QUESTION ? where.asking() : where)
         .title("Review: " + missed.get(index).lesson().title())
-        .place(index + 1, missed.size())
+        .number(index + 1)
+        .count(missed.size())
         .actions(List.of("review quit"));
   }
 

@@ -94,11 +94,11 @@ final class CardScreenTest {
       replies.turn();
       replies.add(List.of("of card " + number));
       replies.end(false);
-      replies.arrive(Stories.task().toBuilder().place(number, 2).build());
+      replies.arrive(Stories.task().toBuilder().number(number).count(2).build());
     }
     replies.turn();
     replies.end(false);
-    replies.arrive(Stories.task().toBuilder().place(1, 2).build());
+    replies.arrive(Stories.task().toBuilder().number(1).count(2).build());
     assertThat(draw("140x45")).containsOnlyOnce("of card 1").doesNotContain("of card 2");
   }
 

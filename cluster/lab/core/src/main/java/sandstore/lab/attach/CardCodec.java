@@ -74,7 +74,8 @@ final class CardCodec {
         Card.builder(named(sent.getKind(), Card.Kind.TEXT))
             .where(CardPosition.parse(sheet.getWhere()))
             .title(sheet.getTitle())
-            .place(sent.getNumber(), sent.getCount())
+            .number(sent.getNumber())
+            .count(sent.getCount())
             .text(sent.getText())
             .choices(
                 sent.getChoicesList().stream()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.card;
 
+import com.google.auto.value.AutoBuilder;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.reply.Reply;
@@ -53,7 +54,26 @@ public record Card(
   public static final String ON_CARD = "onCard";
 
   /** No lesson, puzzle or quiz is active. */
-  public static final Card NONE = builder(Kind.TEXT).build();
+  public static final Card NONE =
+      new AutoBuilder_Card_Builder()
+          .kind(Kind.TEXT)
+          .where(CardPosition.NONE)
+          .title("")
+          .number(0)
+          .count(0)
+          .text("")
+          .choices(List.of())
+          .checklist(List.of())
+          .notice("")
+          .suggestion("")
+          .picture(CardPicture.LIVE)
+          .practice(Practice.NONE)
+          .earlier(false)
+          .back("")
+          .onward("")
+          .actions(List.of())
+          .presented(false)
+          .build();
 
   /** What the reader does with a card. */
   public enum Kind {
@@ -157,159 +177,56 @@ public record Card(
 
   /** Begins a card whose other components are empty. */
   public static Builder builder(Kind kind) {
-    return new Builder(kind);
+    return NONE.toBuilder().kind(kind);
   }
 
   /** Begins a changed copy. */
   public Builder toBuilder() {
-    Builder copy = builder(kind).where(where).place(number, count);
-    verdict.ifPresent(copy::verdict);
-    return copy.title(title)
-        .text(text)
-        .choices(choices)
-        .checklist(checklist)
-        .notice(notice)
-        .suggestion(suggestion)
-        .picture(picture)
-        .practice(practice)
-        .earlier(earlier)
-        .back(back)
-        .onward(onward)
-        .actions(actions)
-        .presented(presented);
+    return new AutoBuilder_Card_Builder(this);
   }
 
-  /** Each method sets the component of its name. */
-  public static final class Builder {
-    private Kind kind;
-    private CardPosition where = CardPosition.NONE;
-    private String title = "";
-    private int number;
-    private int count;
-    private String text = "";
-    private List<Option> choices = List.of();
-    private List<Tick> checklist = List.of();
-    private Optional<Judgement> verdict = Optional.empty();
-    private String notice = "";
-    private String suggestion = "";
-    private CardPicture picture = CardPicture.LIVE;
-    private Practice practice = Practice.NONE;
-    private boolean earlier;
-    private String back = "";
-    private String onward = "";
-    private List<String> actions = List.of();
-    private boolean presented;
+  /**
+   * Each method sets the component of its name. AutoBuilder generates the code, and checks that
+   * none is missing.
+   */
+  @AutoBuilder
+  public interface Builder {
+    Builder kind(Kind value);
 
-    private Builder(Kind kind) {
-      this.kind = kind;
-    }
+    Builder where(CardPosition value);
 
-    public Builder kind(Kind value) {
-      kind = value;
-      return this;
-    }
+    Builder title(String value);
 
-    public Builder where(CardPosition value) {
-      where = value;
-      return this;
-    }
+    Builder number(int value);
 
-    public Builder title(String value) {
-      title = value;
-      return this;
-    }
+    Builder count(int value);
 
-    public Builder place(int card, int of) {
-      number = card;
-      count = of;
-      return this;
-    }
+    Builder text(String value);
 
-    public Builder text(String value) {
-      text = value;
-      return this;
-    }
+    Builder choices(List<Option> value);
 
-    public Builder choices(List<Option> value) {
-      choices = value;
-      return this;
-    }
+    Builder checklist(List<Tick> value);
 
-    public Builder checklist(List<Tick> value) {
-      checklist = value;
-      return this;
-    }
+    Builder verdict(Judgement value);
 
-    public Builder verdict(Judgement value) {
-      verdict = Optional.of(value);
-      return this;
-    }
+    Builder notice(String value);
 
-    public Builder notice(String value) {
-      notice = value;
-      return this;
-    }
+    Builder suggestion(String value);
 
-    public Builder suggestion(String value) {
-      suggestion = value;
-      return this;
-    }
+    Builder picture(CardPicture value);
 
-    public Builder picture(CardPicture value) {
-      picture = value;
-      return this;
-    }
+    Builder practice(Practice value);
 
-    public Builder practice(Practice value) {
-      practice = value;
-      return this;
-    }
+    Builder earlier(boolean value);
 
-    public Builder earlier(boolean value) {
-      earlier = value;
-      return this;
-    }
+    Builder back(String value);
 
-    public Builder back(String value) {
-      back = value;
-      return this;
-    }
+    Builder onward(String value);
 
-    public Builder onward(String value) {
-      onward = value;
-      return this;
-    }
+    Builder actions(List<String> value);
 
-    public Builder actions(List<String> value) {
-      actions = value;
-      return this;
-    }
+    Builder presented(boolean value);
 
-    public Builder presented(boolean value) {
-      presented = value;
-      return this;
-    }
-
-    public Card build() {
-      return new Card(
-          kind,
-          where,
-          title,
-          number,
-          count,
-          text,
-          choices,
-          checklist,
-          verdict,
-          notice,
-          suggestion,
-          picture,
-          practice,
-          earlier,
-          back,
-          onward,
-          actions,
-          presented);
-    }
+    Card build();
   }
 }

@@ -42,7 +42,8 @@ final class CardCodecTest {
             new CardMark.OfFile("/a"));
     Card full =
         TASK.toBuilder()
-            .place(2, 9)
+            .number(2)
+            .count(9)
             .choices(List.of(new Card.Option("a", "A", true), new Card.Option("b", "B", false)))
             .verdict(new Card.Judgement(Card.Ruling.RIGHT, "Right.", "seen"))
             .notice("Stuck.")
