@@ -54,6 +54,12 @@ import sandstore.wire.transport.Keepalive;
  * this class resets the backoff ten times a second while a connection fails.
  */
 public final class Channels implements AutoCloseable {
+  /**
+   * If this system property is true, new connections use no multiplexed stream and no data
+   * connection. It serves to measure their gain.
+   */
+  public static final String PLAIN_GRPC = "sandstore.plainGrpc";
+
   /** Largest message; chunks are streamed in smaller frames. */
   public static final int MAX_MESSAGE_BYTES = 4 << 20;
 
@@ -364,18 +370,23 @@ public final class Channels implements AutoCloseable {
         new DataConnectionPool(
             handshake, at, tls.isEnabled() ? () -> tls.newClientEngine(peer) : null, free(peer));
     watch(peer, channel, pool);
-    Channel multiplexed =
-        new MultiplexedChannel(
-            channel,
-            ClientInterceptors.intercept(channel, clusterTimeouts),
-            token.credentials(peer),
-            self.name(),
-            timeoutTimer,
-            () -> tls.isEnabled() ? null : pool.borrow());
+    Channel calls = ClientInterceptors.intercept(channel, clusterTimeouts);
+    if (Boolean.getBoolean(PLAIN_GRPC)) {
+      pool.close();
+    } else {
+      calls =
+          new MultiplexedChannel(
+              channel,
+              calls,
+              token.credentials(peer),
+              self.name(),
+              timeoutTimer,
+              () -> tls.isEnabled() ? null : pool.borrow());
+    }
     var routine = new RoutineTraffic(gate, new Link(self, peer), tap);
     var link = new LinkClientInterceptor(self, peer, gate, tap, routine, timeouts);
     return new Connection(
-        address, channel, ClientInterceptors.intercept(multiplexed, link), pool, routine);
+        address, channel, ClientInterceptors.intercept(calls, link), pool, routine);
   }
 
   /** Follows the state of a connection. */

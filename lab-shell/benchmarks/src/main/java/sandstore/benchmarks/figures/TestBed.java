@@ -1,7 +1,10 @@
 package sandstore.benchmarks.figures;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -11,6 +14,7 @@ import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.bench.BenchmarkResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StartMode;
 import sandstore.lab.cluster.control.NodeEndpoints;
@@ -18,6 +22,8 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.figures.ProcessMeter;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.settings.TopologyKind;
@@ -45,6 +51,10 @@ public record TestBed(
 
   /** Starts a lab, and deletes the cluster that its home still has. */
   public Lab emptyLab() throws IOException, InterruptedException {
+    return emptyLab(settings);
+  }
+
+  static Lab emptyLab(LabSettings settings) throws IOException, InterruptedException {
     Lab lab = new LocalLab(settings);
     try {
       lab.lifecycle().reset();
@@ -93,6 +103,21 @@ public record TestBed(
     try (Subscription subscription = lab.listen(listener)) {
       return body.run();
     }
+  }
+
+  /** Runs a line with {@code bench}, and returns the operations of its first kind in a second. */
+  public static double rate(Lab lab, String line) {
+    List<BenchmarkResult.Fields> results = new ArrayList<>();
+    CommandResult end =
+        lab.run(
+            line,
+            reply -> {
+              if (reply instanceof Reply.Result result) {
+                result.as(BenchmarkResult.Fields.class).ifPresent(results::add);
+              }
+            });
+    checkState(end.status() == 0, "%s: %s", line, end.message());
+    return results.get(0).operations().get(0).perSecond();
   }
 
   /** Processor time of this process and of all nodes, in seconds. */

@@ -18,7 +18,6 @@ import sandstore.benchmarks.figures.BenchmarkSuite;
 import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
-import sandstore.lab.bench.BenchmarkResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -76,7 +75,7 @@ public final class WebSuite implements BenchmarkSuite {
             one.add(watched(lab, 1, idle) - alone);
             thirty.add(watched(lab, CLASS, idle) - alone);
           }
-          TestBed.Action<Double> rate = () -> putRate(lab);
+          TestBed.Action<Double> rate = () -> TestBed.rate(lab, PUTS);
           watched(lab, CLASS, rate); // warms up
           double before = rate.run();
           int rounds = PUT_ROUNDS * bed.times();
@@ -99,15 +98,6 @@ public final class WebSuite implements BenchmarkSuite {
     double before = TestBed.cpuSeconds(cluster);
     Thread.sleep(PERIOD.toMillis());
     return 100 * (TestBed.cpuSeconds(cluster) - before) / PERIOD.toSeconds();
-  }
-
-  private static double putRate(Lab lab) throws IOException {
-    return run(lab, PUTS)
-        .as(BenchmarkResult.Fields.class)
-        .orElseThrow()
-        .operations()
-        .get(0)
-        .perSecond();
   }
 
   private static Reply.Result run(Lab lab, String line) throws IOException {
