@@ -1,6 +1,7 @@
 package sandstore.shell.view;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -152,10 +153,16 @@ final class JsonManual {
   }
 
   private static List<BeanPropertyDefinition> properties(Class<?> type) {
-    return JsonLines.MAPPER
-        .getSerializationConfig()
-        .introspect(JsonLines.MAPPER.constructType(type))
-        .findProperties();
+    List<BeanPropertyDefinition> all =
+        JsonLines.MAPPER
+            .getSerializationConfig()
+            .introspect(JsonLines.MAPPER.constructType(type))
+            .findProperties();
+    assertThat(all)
+        .as("the fields of %s are components, or have @JsonProperty", type)
+        .allMatch(
+            property -> property.hasConstructorParameter() || property.isExplicitlyIncluded());
+    return all;
   }
 
   private static Class<?> element(JavaType type) {
