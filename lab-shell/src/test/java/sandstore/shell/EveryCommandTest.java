@@ -24,6 +24,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import sandstore.TestNodes;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -101,6 +102,19 @@ class EveryCommandTest {
     List<String> lines = lines(CommandCatalog.load());
     for (int i = 0; i < lines.size(); i += 3) {
       answersInWords(lab, lines.get(i));
+    }
+  }
+
+  @Test
+  void aCommandIsRefusedOnAClusterThatLacksItsNeed() {
+    for (String line : List.of("member", "transfer node1", "snapshot", "elect node1", "recover")) {
+      assertThat(run(line))
+          .isEqualTo(
+              new CommandResult(
+                  2,
+                  line.split(" ", 2)[0]
+                      + " needs the topology raft, and this cluster has another one",
+                  ClusterLifecycle.replacementHint("up raft")));
     }
   }
 

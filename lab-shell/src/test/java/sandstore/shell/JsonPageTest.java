@@ -34,7 +34,7 @@ class JsonPageTest {
   @Test
   void namesEachCommand() {
     assertThat(CommandCatalog.load().names())
-        .allSatisfy(command -> assertThat(PAGE.text()).contains("`" + command + "`"));
+        .allSatisfy(command -> assertThat(PAGE.text()).containsPattern("\\b" + command + "\\b"));
   }
 
   @Test

@@ -30,7 +30,7 @@ final class PromisesTest {
           "policy / --versions 1; put file /coded --code 2+1; put file /three --copies 3; put file /three --copies 3; put file /two");
       lab.ok("wait underReplicated == 0 within 60s; chunks /three");
       assertThat(promise(lab, "chunks"))
-          .isEqualTo("{bytes={nodes=2, zones=2}, available={nodes=2, zones=1}}");
+          .isEqualTo("{available={nodes=2, zones=1}, bytes={nodes=2, zones=2}}");
       assertThat(text(lab, "chunks"))
           .contains(
               "the data survives the loss of any two zones",
@@ -41,7 +41,7 @@ final class PromisesTest {
           lab,
           () ->
               assertThat(promise(lab, "status"))
-                  .isEqualTo("{bytes={nodes=1, zones=0}, available={nodes=0, zones=0}}"));
+                  .isEqualTo("{available={nodes=0, zones=0}, bytes={nodes=1, zones=0}}"));
 
       lab.ok("start zone2; wait underReplicated == 0 within 60s");
       var unused = lab.run("invariants judge");
@@ -74,7 +74,7 @@ final class PromisesTest {
       for (String command : List.of("put", "policy", "chunks", "status")) {
         assertThat(promise(lab, command))
             .as(command)
-            .isEqualTo("{bytes={nodes=2, zones=1}, available={nodes=1, zones=0}}");
+            .isEqualTo("{available={nodes=1, zones=0}, bytes={nodes=2, zones=1}}");
         assertThat(text(lab, command).contains("voters")).isEqualTo(!command.equals("put"));
       }
 

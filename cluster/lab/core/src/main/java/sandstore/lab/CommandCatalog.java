@@ -109,4 +109,13 @@ public final class CommandCatalog {
   public CommandSearch search() {
     return search.get();
   }
+
+  /**
+   * Throws a usage error if the lab's cluster lacks something that the command declares to need.
+   */
+  static void requireNeeds(CommandSpec command, Lab lab) {
+    for (ClusterNeed need : rights(command).needs()) {
+      lab.cluster().ifPresent(cluster -> need.require(cluster, command.name()));
+    }
+  }
 }

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import picocli.CommandLine.Model.CommandSpec;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.control.HomeFormat;
 import sandstore.lab.cluster.control.NodeCalls;
@@ -156,13 +154,6 @@ public final class CommandContext {
   public void endTurn(boolean unknownOutcome) {
     turn.ifPresent(held -> held.release(unknownOutcome));
     turn = Optional.empty();
-  }
-
-  /** Throws a usage error if the cluster lacks something that the command declares to need. */
-  void requireNeeds(CommandSpec command) {
-    for (ClusterNeed need : CommandCatalog.rights(command).needs()) {
-      lab.cluster().ifPresent(cluster -> need.require(cluster, command.name()));
-    }
   }
 
   boolean hasTurn() {

@@ -53,7 +53,7 @@ record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Acce
               .filter(argument -> NODE_LABELS.contains(argument.paramLabel()))
               .flatMap(DryRun::nodeWords)
               .toList();
-      context.requireNeeds(parser.getCommandSpec());
+      CommandCatalog.requireNeeds(parser.getCommandSpec(), context.lab());
       parser.<LabCommand>getCommand().requireApplicable(context);
       return nodes.containsAll(words)
           && (nodes.isEmpty() || !context.ends(nodes).isEmpty())

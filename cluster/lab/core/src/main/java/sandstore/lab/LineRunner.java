@@ -179,7 +179,7 @@ final class LineRunner {
               requirePermission(parser, statement, source);
               ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
               requireClock(use, statement, source);
-              context.requireNeeds(parser.getCommandSpec());
+              CommandCatalog.requireNeeds(parser.getCommandSpec(), context.lab());
               detachable.set(
                   use != ClockUse.IMMEDIATE
                       && !source.waitsForClock()

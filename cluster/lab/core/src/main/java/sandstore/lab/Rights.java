@@ -5,7 +5,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import sandstore.lab.cluster.ClusterNeed;
 
 /**
  * Declares where a {@link LabCommand} may run. A command without this annotation is refused over

@@ -2,10 +2,10 @@ package sandstore.lessons.engine.driver;
 
 import java.io.IOException;
 import java.util.Optional;
+import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LearnerProgress;

@@ -39,8 +39,7 @@ public record LessonText(CardPrinter printer, String kind) {
   }
 
   /**
-   * A part of a lesson, from {@code lesson}, {@code puzzle}, {@code next}, {@code back}, {@code
-   * skip}, {@code show}, {@code task}, {@code answer} and {@code hint}.
+   * A part of a lesson, from lesson, puzzle, next, back, skip, show, task, answer or hint.
    *
    * @param onCard whether the card in the picture shows the same text
    */

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.ClockUse;
+import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.ClusterNeed;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
@@ -56,7 +56,7 @@ public final class SceneCommand implements LabCommand {
       description = "next: play one act; a, b ..: play up to that act; the default is all acts")
   private @Nullable String act;
 
-  /** {@code scene} alone. */
+  /** The command without a name. */
   @ResultKind("scenes")
   record Scenes(List<Listed> scenes) {}
 

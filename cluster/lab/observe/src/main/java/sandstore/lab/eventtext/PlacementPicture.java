@@ -192,10 +192,12 @@ public final class PlacementPicture {
   private static CopyState mark(
       ChunkRef chunk, NodeId node, @Nullable Map<ChunkKey, ChunkState.Condition> stored) {
     boolean listed = chunk.getReplicasList().contains(node.name());
-    ChunkState.Condition reported = stored == null ? null : stored.get(ChunkKey.of(chunk.getId()));
-    boolean absent = reported == null || reported == ChunkState.Condition.TRASHED;
+    ChunkState.Condition none = ChunkState.Condition.MISSING;
+    ChunkState.Condition reported =
+        stored == null ? none : stored.getOrDefault(ChunkKey.of(chunk.getId()), none);
     CopyState state =
-        CopyState.of(absent ? ChunkState.Condition.MISSING : reported, listed, stored != null);
+        CopyState.of(
+            reported == ChunkState.Condition.TRASHED ? none : reported, listed, stored != null);
     return state == CopyState.STORED && !listed ? CopyState.EXTRA : state;
   }
 

@@ -67,7 +67,7 @@ public enum NodeFact {
 
   /** Empty if the screen does not list this fact. */
   public String label(Screen screen) {
-    return labels.get(labels.size() == 1 ? 0 : screen.ordinal());
+    return labels.get(labels.size() == 1 ? 0 : List.of(Screen.values()).indexOf(screen));
   }
 
   /** The facts that a screen lists. */

@@ -64,7 +64,7 @@ public final class Events implements LabCommand {
   @Mixin private LatestOption latest = new LatestOption();
 
   /**
-   * {@code events} prints one line for each event.
+   * One line of the command "events".
    *
    * @param event the kind of event, such as {@code VOTE_CAST}
    * @param incarnation how often the reporting process was started

@@ -1,10 +1,10 @@
-package sandstore.lab.cluster;
+package sandstore.lab;
 
-import sandstore.lab.ClusterLifecycle;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.syntax.UsageException;
 
 /**
- * What a command can need from its cluster. A command declares its needs in {@code Rights}; if only
+ * What a command can need from its cluster. A command declares its needs in {@link Rights}; if only
  * some arguments have a need, it calls {@link #require}.
  */
 public enum ClusterNeed {
