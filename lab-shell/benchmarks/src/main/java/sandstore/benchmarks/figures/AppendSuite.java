@@ -18,22 +18,11 @@ import sandstore.wire.NodeId;
 
 /** Measures the disk space of 100 and of 1,000 appends of 1 KB, with all versions kept. */
 @AutoService(BenchmarkSuite.class)
-public final class AppendSuite implements BenchmarkSuite {
+public final class AppendSuite extends BenchmarkSuite {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(1), false);
 
-  @Override
-  public String name() {
-    return "append";
-  }
-
-  @Override
-  public int order() {
-    return 55;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public AppendSuite() {
+    super("append", 55, Runs.ON_REQUEST);
   }
 
   @Override

@@ -11,22 +11,11 @@ import java.util.List;
  * minute.
  */
 @AutoService(BenchmarkSuite.class)
-public final class BusySuite implements BenchmarkSuite {
+public final class BusySuite extends BenchmarkSuite {
   private static final int LOOPS_PER_PROCESSOR = 8;
 
-  @Override
-  public String name() {
-    return "busy";
-  }
-
-  @Override
-  public int order() {
-    return 80;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public BusySuite() {
+    super("busy", 80, Runs.ON_REQUEST);
   }
 
   @Override

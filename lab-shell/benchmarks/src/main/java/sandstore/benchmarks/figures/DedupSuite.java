@@ -19,24 +19,13 @@ import sandstore.proto.Policy;
 
 /** Stores thirty equal files of 50 MiB, and asks the nodes what their disks hold. */
 @AutoService(BenchmarkSuite.class)
-public final class DedupSuite implements BenchmarkSuite {
+public final class DedupSuite extends BenchmarkSuite {
   private static final int FILES = 30;
   private static final long BYTES = 50L << 20;
   private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(5), false);
 
-  @Override
-  public String name() {
-    return "dedup";
-  }
-
-  @Override
-  public int order() {
-    return 60;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public DedupSuite() {
+    super("dedup", 60, Runs.ON_REQUEST);
   }
 
   @Override

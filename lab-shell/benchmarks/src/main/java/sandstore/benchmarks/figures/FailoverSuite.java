@@ -13,18 +13,12 @@ import sandstore.wire.NodeId;
 
 /** Measures the time from killing the leader to the next acknowledged write. */
 @AutoService(BenchmarkSuite.class)
-public final class FailoverSuite implements BenchmarkSuite {
+public final class FailoverSuite extends BenchmarkSuite {
   private static final int KILLS_PER_TIME = 6;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  @Override
-  public String name() {
-    return "failover";
-  }
-
-  @Override
-  public int order() {
-    return 30;
+  public FailoverSuite() {
+    super("failover", 30, Runs.BY_DEFAULT);
   }
 
   @Override

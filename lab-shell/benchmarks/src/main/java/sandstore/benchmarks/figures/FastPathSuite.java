@@ -11,23 +11,12 @@ import sandstore.wire.Channels;
 
 /** Runs small operations on three nodes with and without the fast paths beside gRPC, in turns. */
 @AutoService(BenchmarkSuite.class)
-public final class FastPathSuite implements BenchmarkSuite {
+public final class FastPathSuite extends BenchmarkSuite {
   private static final List<String> LOADS =
       List.of("creates --threads 1", "creates --threads 16", "puts --size 10KiB --threads 1");
 
-  @Override
-  public String name() {
-    return "fast-paths";
-  }
-
-  @Override
-  public int order() {
-    return 46;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public FastPathSuite() {
+    super("fast-paths", 46, Runs.ON_REQUEST);
   }
 
   @Override

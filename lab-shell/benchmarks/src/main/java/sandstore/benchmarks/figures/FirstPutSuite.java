@@ -12,20 +12,14 @@ import sandstore.lab.figures.RandomBytes;
 
 /** Measures the first puts of a new lab at its prompt. */
 @AutoService(BenchmarkSuite.class)
-public final class FirstPutSuite implements BenchmarkSuite {
+public final class FirstPutSuite extends BenchmarkSuite {
   static final long BYTES = 50L << 20;
 
   /** A user needs at least this time to type the put. */
   static final Duration TYPING = Duration.ofSeconds(2);
 
-  @Override
-  public String name() {
-    return "first-put";
-  }
-
-  @Override
-  public int order() {
-    return 15;
+  public FirstPutSuite() {
+    super("first-put", 15, Runs.BY_DEFAULT);
   }
 
   @Override

@@ -13,7 +13,7 @@ import sandstore.wire.NodeId;
 
 /** Measures the processor time and the memory of idle nodes, and the delay of their events. */
 @AutoService(BenchmarkSuite.class)
-public final class IdleSuite implements BenchmarkSuite {
+public final class IdleSuite extends BenchmarkSuite {
   private static final Duration IDLE = Duration.ofSeconds(10);
 
   /** After a start, nodes register. */
@@ -25,14 +25,8 @@ public final class IdleSuite implements BenchmarkSuite {
    */
   private static final Duration COMPILE = Duration.ofSeconds(60);
 
-  @Override
-  public String name() {
-    return "idle";
-  }
-
-  @Override
-  public int order() {
-    return 20;
+  public IdleSuite() {
+    super("idle", 20, Runs.BY_DEFAULT);
   }
 
   @Override

@@ -25,7 +25,7 @@ import sandstore.wire.transport.DaemonThreads;
  * The client runs in this process, so its figure includes the lab.
  */
 @AutoService(BenchmarkSuite.class)
-public final class MemorySuite implements BenchmarkSuite {
+public final class MemorySuite extends BenchmarkSuite {
   private static final int NODES = 3;
   private static final long BYTES = 4L << 30;
   private static final String PATH = "/passing";
@@ -33,19 +33,8 @@ public final class MemorySuite implements BenchmarkSuite {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final long SAMPLE_MILLIS = 50;
 
-  @Override
-  public String name() {
-    return "memory";
-  }
-
-  @Override
-  public int order() {
-    return 60;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public MemorySuite() {
+    super("memory", 60, Runs.ON_REQUEST);
   }
 
   @Override

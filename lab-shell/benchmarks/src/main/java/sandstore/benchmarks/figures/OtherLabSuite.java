@@ -23,7 +23,7 @@ import sandstore.lab.syntax.UsageException;
  * the other launcher, which must have built its lab.
  */
 @AutoService(BenchmarkSuite.class)
-public final class OtherLabSuite implements BenchmarkSuite {
+public final class OtherLabSuite extends BenchmarkSuite {
   static final String VARIABLE = "SANDSTORE_OTHER_LAB";
   private static final Duration SETTLE = Duration.ofSeconds(45);
   private static final Duration IDLE = Duration.ofSeconds(15);
@@ -51,19 +51,8 @@ public final class OtherLabSuite implements BenchmarkSuite {
     }
   }
 
-  @Override
-  public String name() {
-    return "other-lab";
-  }
-
-  @Override
-  public int order() {
-    return 95;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public OtherLabSuite() {
+    super("other-lab", 95, Runs.ON_REQUEST);
   }
 
   @Override

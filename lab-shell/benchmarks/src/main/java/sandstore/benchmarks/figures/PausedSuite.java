@@ -17,23 +17,12 @@ import sandstore.lab.command.shared.RemoteFiles;
  * dead.
  */
 @AutoService(BenchmarkSuite.class)
-public final class PausedSuite implements BenchmarkSuite {
+public final class PausedSuite extends BenchmarkSuite {
   private static final int FILES = 200;
   private static final String NODES = "node4,node5";
 
-  @Override
-  public String name() {
-    return "paused";
-  }
-
-  @Override
-  public int order() {
-    return 35;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public PausedSuite() {
+    super("paused", 35, Runs.ON_REQUEST);
   }
 
   @Override

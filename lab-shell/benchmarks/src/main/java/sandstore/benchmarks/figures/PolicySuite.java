@@ -30,7 +30,7 @@ import sandstore.wire.chunk.StoragePolicy;
 
 /** Codes, compression and copies beside three plain copies, in turns on the same five nodes. */
 @AutoService(BenchmarkSuite.class)
-public final class PolicySuite implements BenchmarkSuite {
+public final class PolicySuite extends BenchmarkSuite {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(120), false);
   private static final long BYTES = 256L << 20;
   private static final int WARM_UP_ROUNDS = 3;
@@ -43,19 +43,8 @@ public final class PolicySuite implements BenchmarkSuite {
   private static final Policy CODED = Policy.newBuilder().setData(3).setParity(2).build();
   private static final Policy COMPRESSED = Policy.newBuilder().setCompress(true).build();
 
-  @Override
-  public String name() {
-    return "policy";
-  }
-
-  @Override
-  public int order() {
-    return 45;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public PolicySuite() {
+    super("policy", 45, Runs.ON_REQUEST);
   }
 
   @Override

@@ -19,7 +19,7 @@ import sandstore.wire.NodeId;
 
 /** Kills a node that has 1 GiB, and measures the time until every chunk has three replicas. */
 @AutoService(BenchmarkSuite.class)
-public final class RepairSuite implements BenchmarkSuite {
+public final class RepairSuite extends BenchmarkSuite {
   private static final int NODES = 5;
   private static final long FILE_BYTES = 128L << 20;
   private static final long BYTES_ON_NODE = 1L << 30;
@@ -32,14 +32,8 @@ public final class RepairSuite implements BenchmarkSuite {
   private final AtomicLong repairedNanos = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
 
-  @Override
-  public String name() {
-    return "repair";
-  }
-
-  @Override
-  public int order() {
-    return 50;
+  public RepairSuite() {
+    super("repair", 50, Runs.BY_DEFAULT);
   }
 
   @Override

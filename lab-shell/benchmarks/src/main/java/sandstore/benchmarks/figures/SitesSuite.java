@@ -19,26 +19,15 @@ import sandstore.wire.NodeId;
  * Measures what a round trip of 100 ms adds. The local time is that of the same cluster at 1 ms.
  */
 @AutoService(BenchmarkSuite.class)
-public final class SitesSuite implements BenchmarkSuite {
+public final class SitesSuite extends BenchmarkSuite {
   private static final double ADDED_SECONDS = 0.099;
   private static final long LARGE = 64L << 20;
   private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(1), false);
   private static final String CAUGHT_UP =
       "wait underReplicated == 0 && nodes.all(n, n.lastIndex == node(leader).commitIndex) within 60s";
 
-  @Override
-  public String name() {
-    return "sites";
-  }
-
-  @Override
-  public int order() {
-    return 60;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public SitesSuite() {
+    super("sites", 60, Runs.ON_REQUEST);
   }
 
   @Override

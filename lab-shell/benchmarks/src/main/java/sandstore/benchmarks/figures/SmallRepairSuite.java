@@ -19,20 +19,9 @@ import sandstore.wire.chunk.StoragePolicy;
  * alternately.
  */
 @AutoService(BenchmarkSuite.class)
-public final class SmallRepairSuite implements BenchmarkSuite {
-  @Override
-  public String name() {
-    return "repair-small";
-  }
-
-  @Override
-  public int order() {
-    return 51;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+public final class SmallRepairSuite extends BenchmarkSuite {
+  public SmallRepairSuite() {
+    super("repair-small", 51, Runs.ON_REQUEST);
   }
 
   @Override

@@ -19,7 +19,7 @@ import sandstore.wire.settings.TopologyKind;
 
 /** Measures the start of the prompt and of clusters. */
 @AutoService(BenchmarkSuite.class)
-public final class StartSuite implements BenchmarkSuite {
+public final class StartSuite extends BenchmarkSuite {
   private static final long TIMEOUT_SECONDS = 60;
   private static final List<Integer> SIZES = List.of(3, 5, 7, 9, 15);
   private static final Map<Integer, Double> GOAL_SECONDS = Map.of(3, 1.3, 5, 1.7, 15, 12.0);
@@ -40,14 +40,8 @@ public final class StartSuite implements BenchmarkSuite {
    */
   record TimedStart(double firstEntrySeconds, double seconds, boolean inFirstTerm) {}
 
-  @Override
-  public String name() {
-    return "start";
-  }
-
-  @Override
-  public int order() {
-    return 10;
+  public StartSuite() {
+    super("start", 10, Runs.BY_DEFAULT);
   }
 
   @Override

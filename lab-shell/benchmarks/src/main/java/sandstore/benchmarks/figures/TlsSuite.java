@@ -20,25 +20,14 @@ import sandstore.lab.figures.RandomBytes;
 
 /** Stores and fetches 256 MiB on three nodes with and without TLS, in turns. */
 @AutoService(BenchmarkSuite.class)
-public final class TlsSuite implements BenchmarkSuite {
+public final class TlsSuite extends BenchmarkSuite {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(5), false);
   private static final long BYTES = 256L << 20;
 
   private record Seconds(double put, double get) {}
 
-  @Override
-  public String name() {
-    return "tls";
-  }
-
-  @Override
-  public int order() {
-    return 45;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public TlsSuite() {
+    super("tls", 45, Runs.ON_REQUEST);
   }
 
   @Override

@@ -14,19 +14,13 @@ import sandstore.lab.figures.RandomBytes;
 
 /** Storing and fetching 256 MiB with three copies: rate, and processor time of all processes. */
 @AutoService(BenchmarkSuite.class)
-public final class TransferSuite implements BenchmarkSuite {
+public final class TransferSuite extends BenchmarkSuite {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long BYTES = 256L << 20;
   private static final double MEBI = 1 << 20;
 
-  @Override
-  public String name() {
-    return "transfer";
-  }
-
-  @Override
-  public int order() {
-    return 40;
+  public TransferSuite() {
+    super("transfer", 40, Runs.BY_DEFAULT);
   }
 
   @Override

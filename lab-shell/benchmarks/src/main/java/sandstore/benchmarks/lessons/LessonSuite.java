@@ -17,7 +17,7 @@ import sandstore.lab.reply.Reply;
 
 /** Measures how long a learner waits: for the next screen, a tick, a new cluster. */
 @AutoService(BenchmarkSuite.class)
-public final class LessonSuite implements BenchmarkSuite {
+public final class LessonSuite extends BenchmarkSuite {
   private static final int SCREENS = 10;
   private static final int TIMEOUT_SECONDS = 30;
   private static final String PROSE =
@@ -51,14 +51,8 @@ public final class LessonSuite implements BenchmarkSuite {
       </details>
       """;
 
-  @Override
-  public String name() {
-    return "lesson";
-  }
-
-  @Override
-  public int order() {
-    return 65;
+  public LessonSuite() {
+    super("lesson", 65, Runs.BY_DEFAULT);
   }
 
   @Override

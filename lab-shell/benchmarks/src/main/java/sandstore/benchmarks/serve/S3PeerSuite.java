@@ -24,9 +24,13 @@ import sandstore.lab.syntax.UsageException;
  * SANDSTORE_S3_PEER=http://KEY:SECRET@127.0.0.1:PORT} names it. It must have a bucket {@code
  * bench}.
  */
-public abstract class S3PeerSuite implements BenchmarkSuite {
+public abstract class S3PeerSuite extends BenchmarkSuite {
   private static final Pattern PEER =
       Pattern.compile("http://([\\w-]+):([\\w-]+)@(127\\.0\\.0\\.1:[0-9]+)");
+
+  private S3PeerSuite(String name) {
+    super(name, 91, Runs.ON_REQUEST);
+  }
 
   /** Many small objects: cold on default nodes, and then warm on those of {@code up --lasting}. */
   @AutoService(BenchmarkSuite.class)
@@ -35,9 +39,8 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
     private static final String GET = "get 1,000 x 10 KB";
     private static final double MIN_WARM_UP_SECONDS = 20;
 
-    @Override
-    public String name() {
-      return "s3-small";
+    public Small() {
+      super("s3-small");
     }
 
     @Override
@@ -89,9 +92,8 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
   /** One large object. The upload in parts is compared with this server's single put. */
   @AutoService(BenchmarkSuite.class)
   public static final class Large extends S3PeerSuite {
-    @Override
-    public String name() {
-      return "s3-large";
+    public Large() {
+      super("s3-large");
     }
 
     @Override
@@ -126,16 +128,6 @@ public abstract class S3PeerSuite implements BenchmarkSuite {
 
   private interface Tasks {
     void run(S3Suite.Turns turns, Cluster cluster) throws IOException, InterruptedException;
-  }
-
-  @Override
-  public int order() {
-    return 91;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
   }
 
   /** Starts the S3 server, and runs the tasks on it and on the peer. */

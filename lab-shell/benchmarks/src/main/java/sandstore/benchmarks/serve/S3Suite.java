@@ -17,7 +17,7 @@ import sandstore.lab.serve.RunningServer;
 
 /** Measures the S3 server beside the store's own client, in turns. */
 @AutoService(BenchmarkSuite.class)
-public final class S3Suite implements BenchmarkSuite {
+public final class S3Suite extends BenchmarkSuite {
   static final long LARGE = 1L << 30;
   static final int SMALL = 10_000;
 
@@ -25,19 +25,8 @@ public final class S3Suite implements BenchmarkSuite {
     double seconds(MeasuredStore store) throws IOException, InterruptedException;
   }
 
-  @Override
-  public String name() {
-    return "s3";
-  }
-
-  @Override
-  public int order() {
-    return 90;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public S3Suite() {
+    super("s3", 90, Runs.ON_REQUEST);
   }
 
   @Override

@@ -18,24 +18,13 @@ import sandstore.lab.view.NodeView;
  * up to {@link TestBed#files}.
  */
 @AutoService(BenchmarkSuite.class)
-public final class ScaleSuite implements BenchmarkSuite {
+public final class ScaleSuite extends BenchmarkSuite {
   private static final int FEWEST_FILES = 2_000;
   private static final int FILE_BYTES = 220;
   private static final int WRITERS = 32;
 
-  @Override
-  public String name() {
-    return "scale";
-  }
-
-  @Override
-  public int order() {
-    return 92;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public ScaleSuite() {
+    super("scale", 92, Runs.ON_REQUEST);
   }
 
   @Override

@@ -25,23 +25,12 @@ import sandstore.lab.serve.RunningServer;
 
 /** Measures the heap of the HTTP server, a scrape, and a listing of a large bucket. */
 @AutoService(BenchmarkSuite.class)
-public final class ServerCostSuite implements BenchmarkSuite {
+public final class ServerCostSuite extends BenchmarkSuite {
   private static final long BYTES = 512L << 20;
   private static final int COPIES = 4;
 
-  @Override
-  public String name() {
-    return "server";
-  }
-
-  @Override
-  public int order() {
-    return 91;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public ServerCostSuite() {
+    super("server", 91, Runs.ON_REQUEST);
   }
 
   @Override

@@ -30,7 +30,7 @@ import sandstore.shell.Main;
 
 /** Measures how long a new lab needs to play a recording of a million events. */
 @AutoService(BenchmarkSuite.class)
-public final class ReplaySuite implements BenchmarkSuite {
+public final class ReplaySuite extends BenchmarkSuite {
   private static final long EVENTS = 1_000_000;
   private static final int NODES = 3;
   private static final int CLIENTS = 16;
@@ -39,14 +39,8 @@ public final class ReplaySuite implements BenchmarkSuite {
   private static final String MOST_HEAP = "-Xmx384m";
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(30), false);
 
-  @Override
-  public String name() {
-    return "replay";
-  }
-
-  @Override
-  public int order() {
-    return 70;
+  public ReplaySuite() {
+    super("replay", 70, Runs.BY_DEFAULT);
   }
 
   @Override

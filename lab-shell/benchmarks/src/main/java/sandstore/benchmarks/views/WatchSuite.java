@@ -21,7 +21,7 @@ import sandstore.lab.cluster.Cluster;
 
 /** Measures the cost and the delay of a view of 120x40 over five nodes. */
 @AutoService(BenchmarkSuite.class)
-public final class WatchSuite implements BenchmarkSuite {
+public final class WatchSuite extends BenchmarkSuite {
   private static final int NODES = 5;
   private static final Duration PERIOD = Duration.ofSeconds(10);
   private static final Duration WARM_UP = Duration.ofSeconds(40);
@@ -32,14 +32,8 @@ public final class WatchSuite implements BenchmarkSuite {
   private static final int CHANGES_A_SECOND = 20;
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(30), false);
 
-  @Override
-  public String name() {
-    return "watch";
-  }
-
-  @Override
-  public int order() {
-    return 60;
+  public WatchSuite() {
+    super("watch", 60, Runs.BY_DEFAULT);
   }
 
   @Override

@@ -28,7 +28,7 @@ import sandstore.wire.transport.DaemonThreads;
  * the stream; their time counts, too.
  */
 @AutoService(BenchmarkSuite.class)
-public final class WebSuite implements BenchmarkSuite {
+public final class WebSuite extends BenchmarkSuite {
   private static final int NODES = 5;
   private static final int CLASS = 30;
   private static final Duration PERIOD = Duration.ofSeconds(6);
@@ -43,19 +43,8 @@ public final class WebSuite implements BenchmarkSuite {
   /** The rate of puts varies more than the page costs, so it needs many short rounds. */
   private static final int PUT_ROUNDS = 5;
 
-  @Override
-  public String name() {
-    return "web";
-  }
-
-  @Override
-  public int order() {
-    return 61;
-  }
-
-  @Override
-  public boolean runsByDefault() {
-    return false;
+  public WebSuite() {
+    super("web", 61, Runs.ON_REQUEST);
   }
 
   @Override

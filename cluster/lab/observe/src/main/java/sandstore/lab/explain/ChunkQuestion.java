@@ -27,19 +27,13 @@ import sandstore.wire.member.NodeCondition;
 
 /** Explains where the copies of a chunk are, and why some are missing. */
 @AutoService(Question.class)
-public final class ChunkQuestion implements Question {
+public final class ChunkQuestion extends Question {
   private static final Pattern NUMBER = Pattern.compile("c?([0-9]{1,6})");
   private static final String USAGE =
       "like this: why chunk c9 missing, or why chunk /big 9 missing";
 
-  @Override
-  public String name() {
-    return "chunk";
-  }
-
-  @Override
-  public String example() {
-    return "chunk c9 missing";
+  public ChunkQuestion() {
+    super("chunk", "chunk c9 missing");
   }
 
   @Override

@@ -24,15 +24,9 @@ import sandstore.wire.NodeId;
 
 /** Explains why an entry is not committed: which nodes have it, and why the others do not. */
 @AutoService(Question.class)
-public final class CommitQuestion implements Question {
-  @Override
-  public String name() {
-    return "not";
-  }
-
-  @Override
-  public String example() {
-    return "not committed 17";
+public final class CommitQuestion extends Question {
+  public CommitQuestion() {
+    super("not", "not committed 17");
   }
 
   @Override

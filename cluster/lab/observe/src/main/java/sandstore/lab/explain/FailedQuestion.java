@@ -19,15 +19,9 @@ import sandstore.proto.OperationUnknown;
 
 /** Explains the last operation without an OK, by the state of the cluster at that time. */
 @AutoService(Question.class)
-public final class FailedQuestion implements Question {
-  @Override
-  public String name() {
-    return "failed";
-  }
-
-  @Override
-  public String example() {
-    return "failed";
+public final class FailedQuestion extends Question {
+  public FailedQuestion() {
+    super("failed", "failed");
   }
 
   @Override

@@ -18,15 +18,9 @@ import sandstore.wire.text.English;
 
 /** Explains which chunks the last change made garbage, and why it left others. */
 @AutoService(Question.class)
-public final class GarbageQuestion implements Question {
-  @Override
-  public String name() {
-    return "garbage";
-  }
-
-  @Override
-  public String example() {
-    return "garbage";
+public final class GarbageQuestion extends Question {
+  public GarbageQuestion() {
+    super("garbage", "garbage");
   }
 
   @Override

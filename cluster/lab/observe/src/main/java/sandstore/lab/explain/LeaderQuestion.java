@@ -18,15 +18,9 @@ import sandstore.wire.settings.TopologyKind;
  * started an election, which nodes voted for it, and what ended its leadership.
  */
 @AutoService(Question.class)
-public final class LeaderQuestion implements Question {
-  @Override
-  public String name() {
-    return "leader";
-  }
-
-  @Override
-  public String example() {
-    return "leader node3";
+public final class LeaderQuestion extends Question {
+  public LeaderQuestion() {
+    super("leader", "leader node3");
   }
 
   @Override

@@ -21,15 +21,9 @@ import sandstore.wire.settings.TopologyKind;
 
 /** Explains why no node leads, and what would help. */
 @AutoService(Question.class)
-public final class NoLeaderQuestion implements Question {
-  @Override
-  public String name() {
-    return "no";
-  }
-
-  @Override
-  public String example() {
-    return "no leader";
+public final class NoLeaderQuestion extends Question {
+  public NoLeaderQuestion() {
+    super("no", "no leader");
   }
 
   @Override

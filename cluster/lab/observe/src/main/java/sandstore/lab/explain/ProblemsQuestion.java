@@ -15,7 +15,7 @@ import sandstore.proto.Failure;
 
 /** Says what is wrong now. A bare {@code why} asks this. */
 @AutoService(Question.class)
-public final class ProblemsQuestion implements Question {
+public final class ProblemsQuestion extends Question {
   private static final Set<Failure.Code> CAUSED_BY_CALLER =
       Set.of(
           Failure.Code.CANCELLED,
@@ -23,14 +23,8 @@ public final class ProblemsQuestion implements Question {
           Failure.Code.UNSUPPORTED,
           Failure.Code.VERSION_GONE);
 
-  @Override
-  public String name() {
-    return "broken";
-  }
-
-  @Override
-  public String example() {
-    return "broken";
+  public ProblemsQuestion() {
+    super("broken", "broken");
   }
 
   @Override

@@ -32,17 +32,11 @@ import sandstore.wire.text.English;
  * the last one that was slow or that the store failed, or else the last one.
  */
 @AutoService(Question.class)
-public final class RequestQuestion implements Question {
+public final class RequestQuestion extends Question {
   private static final int MAX_CITED = 12;
 
-  @Override
-  public String name() {
-    return "request";
-  }
-
-  @Override
-  public String example() {
-    return "request r17";
+  public RequestQuestion() {
+    super("request", "request r17");
   }
 
   @Override

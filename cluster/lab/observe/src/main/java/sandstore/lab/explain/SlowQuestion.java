@@ -26,7 +26,7 @@ import sandstore.wire.text.English;
  * operation that waits for another site counts as slow.
  */
 @AutoService(Question.class)
-public final class SlowQuestion implements Question {
+public final class SlowQuestion extends Question {
   private static final int MAX_CITED = 8;
 
   private record Timed(LabEvent start, LabEvent end, ClockView clock) {
@@ -39,14 +39,8 @@ public final class SlowQuestion implements Question {
     }
   }
 
-  @Override
-  public String name() {
-    return "slow";
-  }
-
-  @Override
-  public String example() {
-    return "slow";
+  public SlowQuestion() {
+    super("slow", "slow");
   }
 
   @Override

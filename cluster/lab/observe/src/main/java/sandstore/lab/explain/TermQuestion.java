@@ -22,15 +22,9 @@ import sandstore.wire.settings.TopologyKind;
  * while the node is cut off.
  */
 @AutoService(Question.class)
-public final class TermQuestion implements Question {
-  @Override
-  public String name() {
-    return "term";
-  }
-
-  @Override
-  public String example() {
-    return "term node2";
+public final class TermQuestion extends Question {
+  public TermQuestion() {
+    super("term", "term node2");
   }
 
   @Override
