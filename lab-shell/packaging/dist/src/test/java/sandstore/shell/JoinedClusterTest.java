@@ -85,7 +85,7 @@ final class JoinedClusterTest extends JoinedLab {
     assertThat(scratch.resolve("copy")).hasContent("later");
 
     assertThat(refused("reset")).contains("never deletes");
-    assertThat(refused("clock stop")).contains("share no clock");
+    assertThat(refused("clock stop")).contains("clock needs the lab's own cluster");
     assertThat(refused("lesson start first-hour")).contains("own cluster");
     assertThat(ok("pause node3; down")).contains("is still running");
     assertThat(nodes.verb(3, "status").output()).startsWith("state=running");

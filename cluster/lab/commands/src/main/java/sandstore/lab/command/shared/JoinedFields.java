@@ -16,18 +16,18 @@ import sandstore.wire.NodeId;
  * @param format the data format in use
  */
 public record JoinedFields(
-    Map<NodeId, Long> clockOffsetMillis,
-    String faultsHeldBy,
     Path file,
     int format,
-    List<NodeId> ready) {
+    List<NodeId> ready,
+    String faultsHeldBy,
+    Map<NodeId, Long> clockOffsetMillis) {
   /** The state that the lab last observed. */
   public static JoinedFields of(JoinedCluster cluster) {
     return new JoinedFields(
-        new TreeMap<>(cluster.clockOffsets()),
-        cluster.faultHolder(),
         cluster.file().file(),
         cluster.format(),
-        List.copyOf(cluster.ready()));
+        List.copyOf(cluster.ready()),
+        cluster.faultHolder(),
+        new TreeMap<>(cluster.clockOffsets()));
   }
 }

@@ -13,13 +13,13 @@ import sandstore.proto.Lag;
  * @param unavailableFiles files that cannot be read now
  */
 public record LagFields(
-    List<Exposed> exposed,
-    long lagBytes,
     long lagChunks,
+    long lagBytes,
     long lagSeconds,
     long laggingFiles,
+    long unavailableFiles,
     long restorableFiles,
-    long unavailableFiles) {
+    List<Exposed> exposed) {
   /**
    * @param safeVersion 0 if the file has no readable safe version
    */
@@ -29,17 +29,17 @@ public record LagFields(
   public static LagFields of(ExposedResponse answer) {
     Lag lag = answer.getLag();
     return new LagFields(
+        lag.getChunks(),
+        lag.getBytes(),
+        lag.getSeconds(),
+        answer.getLaggingFiles(),
+        answer.getUnavailableFiles(),
+        answer.getRestorableFiles(),
         answer.getFilesList().stream()
             .map(
                 f ->
                     new Exposed(
                         f.getPath(), f.getSafeVersion(), f.getUnavailable(), f.getVersion()))
-            .toList(),
-        lag.getBytes(),
-        lag.getChunks(),
-        lag.getSeconds(),
-        answer.getLaggingFiles(),
-        answer.getRestorableFiles(),
-        answer.getUnavailableFiles());
+            .toList());
   }
 }
