@@ -98,7 +98,6 @@ public final class WatchCommand implements LabCommand {
     ViewOptions options = ViewSettings.options(view, look);
     Moment moment = Moment.live(context.lab());
     var asked = new ScreenResult.OpenView(view, named, once, ascii, look, size != null);
-
     List<String> lines =
         CardScreen.still(frameSize, moment, options.showing("", card)).lines(ascii);
     context.result(asked, new Still(asked, lines, sentences(moment, view)), lines);

@@ -173,7 +173,6 @@ public final class LogView implements View {
 
     private void entry(int y, NodeView n, long i, boolean committed) {
       long term = LogTerms.termAt(n.terms(), i);
-
       int x = at(i);
       if (committed) {
         canvas.put(x, y, '▐', Ink.term(term));

@@ -150,7 +150,6 @@ public final class IncidentCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-
     switch (verb) {
       case LIST -> list(context);
       case START -> start(context);

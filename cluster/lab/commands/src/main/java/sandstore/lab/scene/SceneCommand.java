@@ -72,7 +72,6 @@ public final class SceneCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-
     if (name == null) {
       list(context);
       return;

@@ -107,7 +107,6 @@ public record ForcedRecovery(
   }
 
   private void requireLostMajority(ClusterView view) {
-
     for (NodeView node : view.nodes().values()) {
       if (node.process() == NodeView.Process.PAUSED
           || node.process() == NodeView.Process.STARTING) {

@@ -172,7 +172,6 @@ public final class ServeCommand implements ImmediateCommand {
           new ClientSettings.Served(server.addresses()),
           "serving " + what + " at " + server.names().address());
     } else {
-
       List<String> text =
           isForRoom()
               ? invitation

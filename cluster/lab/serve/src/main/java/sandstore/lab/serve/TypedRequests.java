@@ -119,10 +119,8 @@ record TypedRequests(
   void listVersions() throws IOException, InterruptedException {
     for (String next = VersionPage.query(key, PAGE); !next.isEmpty(); ) {
       VersionPage page = versionPage(next);
-
       List<String> lines = new ArrayList<>();
       for (VersionPage.Entry entry : page.entries()) {
-
         lines.add(
             TextTable.row(
                 "%13s  id %-6s %-6s  %s",

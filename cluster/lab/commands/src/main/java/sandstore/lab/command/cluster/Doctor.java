@@ -45,7 +45,6 @@ public final class Doctor implements ImmediateCommand {
       throws InterruptedException {
     List<CheckFinding> findings = new HealthCheck(home, System.getenv()).run();
     List<String> text = new ArrayList<>();
-
     for (CheckFinding f : findings) {
       Style style =
           switch (f.level()) {

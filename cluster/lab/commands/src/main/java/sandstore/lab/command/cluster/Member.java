@@ -179,11 +179,9 @@ public final class Member implements LabCommand {
     ClusterView view = context.view();
     boolean added = verb.equals("add");
     String state = view.voters().contains(changed) ? " is a voter" : " is a learner";
-
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
     String quorum = changes.quorumText();
     boolean reported = !steps.isEmpty() && steps.get(steps.size() - 1).endsWith(quorum);
-
     List<String> lines = new ArrayList<>(List.of(reported ? text : text + "; " + quorum));
     warnings.forEach(warning -> lines.add(Style.WARN.of("warning: " + warning)));
     context.result(

@@ -123,7 +123,6 @@ public final class Recover implements LabCommand {
       throw new UsageException(
           "no cluster is up", "up --survivors starts the nodes that still have data");
     }
-
     RecoveryState recovery = context.cluster().recovery();
     if (confirm) {
       confirm(context, recovery);

@@ -106,7 +106,6 @@ public final class Cp implements LabCommand {
       warning = safety.check(source, inFolder, true, force);
       copy = client.copy(source, inFolder, ifEtag, call);
     }
-
     List<String> text = new ArrayList<>();
     text.add(
         RemoteFiles.describe(copy)

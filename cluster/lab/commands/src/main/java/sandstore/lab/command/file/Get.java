@@ -135,7 +135,6 @@ public final class Get implements LabCommand {
       target.finish();
       fetched = out.getCount();
     }
-
     String part = range.equals(Range.WHOLE) ? "" : ByteSizes.of(fetched) + " of ";
     String text = part + RemoteFiles.describe(info) + " -> " + to + report.timing();
     context.result(new Fetched(FileFields.of(info), to, report.seconds()), text);

@@ -132,12 +132,9 @@ final class TransferReport implements Progress {
    * @param remark of the source; may be empty
    */
   synchronized void uploaded(String kind, FileInfo info, String remark) {
-
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info) + storage(info) + timing());
-
     int replicas = context.spec().replicas();
-
     SiteGroups sites = context.cluster().view().sites().groups();
     boolean lags =
         !info.getShared()
@@ -224,7 +221,6 @@ final class TransferReport implements Progress {
     for (ChunkRef chunk : chunks) {
       bytes = bytes.and(rule.survives(ReplicaList.of(chunk), counted::contains));
     }
-
     if (info.hasPolicy() || view.hasSharedZones()) {
       SurvivalText.warning(bytes, view).map(Style.WARN::of).ifPresent(text::add);
     }

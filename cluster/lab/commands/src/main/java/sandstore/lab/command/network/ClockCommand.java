@@ -72,7 +72,6 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-
     if (!cluster.clock().isControllable()) {
       throw new UsageException(
           "this cluster runs on real time, because the lab could not write the clock's file",

@@ -171,7 +171,6 @@ public final class Chunks implements LabCommand {
     FaultTolerance tolerance = toleranceText.of(chunks, states);
     boolean coded = chunks.stream().anyMatch(c -> c.getData() > 1);
     String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance, coded);
-
     List<String> storage = new ArrayList<>();
     toleranceText.availability(tolerance).ifPresent(storage::add);
     PolicyFields.Storage stored = null;

@@ -115,7 +115,6 @@ public final class Log implements LabCommand {
     List<String> text = new ArrayList<>(listing.lines(!all));
     List<Entry> entries = new ArrayList<>();
     for (LogItem item : log.getItemsList()) {
-
       String subject = OperationText.subject(item.getOperation());
       entries.add(
           new Entry(item.getIndex(), item.getTerm(), item.getKind(), listing.state(item), subject));

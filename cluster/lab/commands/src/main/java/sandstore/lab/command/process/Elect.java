@@ -50,7 +50,6 @@ public final class Elect implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     List<NodeId> nodes = context.nodes(targets);
-
     nodes.forEach(cluster.processes()::requireRunning);
     // This note comes before those on the election.
     context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");

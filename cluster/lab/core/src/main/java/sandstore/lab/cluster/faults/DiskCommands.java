@@ -129,7 +129,6 @@ public record DiskCommands(
 
   /** Throws a usage error if the node runs. */
   public void requireWipeable(NodeId node) {
-
     if (processes.process(node).isPresent()) {
       throw new UsageException(node + " is running", "stop " + node + " first");
     }

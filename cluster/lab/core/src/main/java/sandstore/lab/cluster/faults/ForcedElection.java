@@ -54,7 +54,6 @@ public final class ForcedElection {
    * @throws UsageException if the node is not running
    */
   public String campaign(NodeId node) throws InterruptedException {
-
     control.require(node);
     long own = term(feed.view(), node);
     long before = feed.view().term();

@@ -29,7 +29,6 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
 
   /** Returns when the view shows the new leader. */
   void run() throws InterruptedException {
-
     Duration blocked = Duration.ZERO;
     for (int i = 0; i < MAX_ATTEMPTS && blocked.compareTo(TIMEOUT) < 0 && !leads(view()); i++) {
       awaitCatchUp();

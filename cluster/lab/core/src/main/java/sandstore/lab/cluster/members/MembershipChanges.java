@@ -60,7 +60,6 @@ public final class MembershipChanges {
    * it.
    */
   public TableResponse tableOn(NodeId node) {
-
     return steps
         .leader()
         .calls()
@@ -143,7 +142,6 @@ public final class MembershipChanges {
 
   /** Makes a node save a snapshot now, however long that takes. */
   public SnapshotCall.Saved snapshot(NodeId node) throws InterruptedException {
-
     return snapshots.save(node);
   }
 

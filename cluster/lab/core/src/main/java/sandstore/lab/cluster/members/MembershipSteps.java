@@ -45,7 +45,6 @@ record MembershipSteps(
   private static final Duration LISTING_POLL = Duration.ofMillis(200);
 
   TableResponse table() throws InterruptedException {
-
     try {
       return readTable();
     } catch (DefiniteFailure e) {
