@@ -14,8 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +31,7 @@ import sandstore.wire.chunk.ChunkKey;
 
 /** Forged replicas and refused conversions, for the ways to store a file. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StorageFormFaultsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Call PATIENT = new Call(Optional.empty(), TIMEOUT, false);
@@ -73,7 +77,9 @@ final class StorageFormFaultsTest {
     assertThat(Files.mismatch(lab.path("copy"), lab.path("large"))).isEqualTo(bytes.length);
   }
 
+  /** It runs first, because a full disk would find room in the trash of the other tests. */
   @Test
+  @Order(1)
   void aFullDiskEndsAConversionAfterOneUpload() throws Exception {
     lab.ok("put small /d/f; disk node2 full");
     AtomicInteger fragments = new AtomicInteger();
