@@ -88,7 +88,8 @@ public final class Stories {
     return Card.builder(Card.Kind.TASK)
         .where(CardPosition.parse("elections 2/4"))
         .title("Two nodes fall silent")
-        .number(7).count(20)
+        .number(7)
+        .count(20)
         .back("back")
         .suggestion("kill node1 node2")
         .text(
