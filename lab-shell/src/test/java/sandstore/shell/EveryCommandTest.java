@@ -24,7 +24,6 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import sandstore.TestNodes;
-import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -114,7 +113,7 @@ class EveryCommandTest {
                   2,
                   line.split(" ", 2)[0]
                       + " needs the topology raft, and this cluster has another one",
-                  ClusterLifecycle.replacementHint("up raft")));
+                  "only raft has elections, changes of members, and snapshots on request"));
     }
   }
 

@@ -12,7 +12,7 @@ public enum ClusterNeed {
   RAFT(
       "the topology raft",
       "this cluster has another one",
-      ClusterLifecycle.replacementHint("up raft")),
+      "only raft has elections, changes of members, and snapshots on request"),
   /** The store's own Raft, and not the program of a learner. */
   SOFAJRAFT("SOFAJRaft", "this cluster runs your own Raft", ""),
   /** Nodes that the lab has started on this machine. */

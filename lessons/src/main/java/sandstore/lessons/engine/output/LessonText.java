@@ -39,7 +39,8 @@ public record LessonText(CardPrinter printer, String kind) {
   }
 
   /**
-   * A part of a lesson, from lesson, puzzle, next, back, skip, show, task, answer or hint.
+   * A part of a lesson. The commands lesson, puzzle, next, back, skip, show, task, answer and hint
+   * print it.
    *
    * @param onCard whether the card in the picture shows the same text
    */

@@ -56,7 +56,7 @@ public final class SceneCommand implements LabCommand {
       description = "next: play one act; a, b ..: play up to that act; the default is all acts")
   private @Nullable String act;
 
-  /** The command without a name. */
+  /** The list that the command "scene" prints. */
   @ResultKind("scenes")
   record Scenes(List<Listed> scenes) {}
 
