@@ -209,4 +209,37 @@ class HabitsTest {
     assertThat(ok("help ★")).contains("in watch overview", "leads in term");
     Glossary.TERMS.forEach(term -> assertThat(ok("help " + term.title())).contains(term.meaning()));
   }
+
+  @Test
+  void atATerminalAGuessRunsOnlyIfItReads() {
+    ok("put --text hello /guessed");
+    List<String> seen = new CopyOnWriteArrayList<>();
+    CommandSource prompt =
+        new CommandSource(folder, CommandSource.Access.FULL, reply -> seen.add(reply.toString()))
+            .on(CommandSource.Surface.PROMPT);
+    for (String guess :
+        List.of("leader", "nodes", "read /guessed", "what is a quorum", "hdfs dfs -ls /")) {
+      assertThat(lab.runFrom(prompt, guess).status()).as(guess).isZero();
+      assertThat(text(lab, guess, 2)).as("in a script").isNotEmpty();
+    }
+    assertThat(String.join("\n", seen))
+        .contains("here the command is: status", "here the command is: cat /guessed", "hello");
+    for (String guess :
+        List.of(
+            "hdfs dfs -rm /guessed",
+            "sudo rm /guessed",
+            "vi /guessed",
+            "hdfs dfs -get /guessed",
+            "chmod 600 /guessed")) {
+      assertThat(lab.runFrom(prompt, guess).status()).as(guess).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void theWordsOfACardAreACommand() {
+    assertThat(ok("cut node2 node3")).contains("node2 -> node3", "node3 -> node2");
+    assertThat(ok("heal; cut the link between node2 and node3")).contains("node3 -> node2");
+    ok("heal");
+    assertThat(text(lab, "step", 2)).contains("clock stop");
+  }
 }

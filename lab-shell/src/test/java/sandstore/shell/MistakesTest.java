@@ -159,8 +159,8 @@ class MistakesTest {
               did you mean leader? known names: topology, leader, leaders, term, nodes, faults,\
              files, chunks, underReplicated, lagChunks, lagBytes, lagSeconds, crossedBytes,\
              storedBytes, clientSite, corrupt, orphans, draining, drained,\
-             awaited, quorum, voters, learners, elections, operations, held, clock, health, unsafe,\
-             node(..), job(..)
+             awaited, quorum, voters, learners, elections, operations, chain, p50Millis, p99Millis,\
+             held, clock, health, unsafe, node(..), job(..)
             refused: equality is written == (at character 8)
               as in leader == 'node1'
             refused: there is no field colour (at character 15)
@@ -208,7 +208,7 @@ class MistakesTest {
             "put file /x --at node8",
             "sample 1KiB file",
             "slow node1 -> client 12",
-            "slow node1 client 12ms",
+            "slow node1 ->",
             "lose node1 -> client 200%",
             "cut node1 -> node1",
             "partition node1",

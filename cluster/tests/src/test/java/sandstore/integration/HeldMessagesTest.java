@@ -195,10 +195,10 @@ class HeldMessagesTest {
             Map.entry("hold AppendEntries where index is 3", "where index >= 7"),
             Map.entry("hold AppendEntries where index", "where index >= 7"),
             Map.entry("hold CommitFile client -> leader where index > 3", "leave out"),
-            Map.entry("deliver node1.99", "hold a message first"),
-            Map.entry("drop first", "hold a message first"),
-            Map.entry("dup all", "hold a message first"),
-            Map.entry("step", "hold a message first"),
+            Map.entry("deliver node1.99", "help hold shows how"),
+            Map.entry("drop first", "help hold shows how"),
+            Map.entry("dup all", "help hold shows how"),
+            Map.entry("step", "help hold shows how"),
             Map.entry("why me", "ask why"),
             Map.entry("why leader node9", "status lists"));
     mistakes.forEach(

@@ -146,7 +146,7 @@ final class ReasonsTest {
             .contains("node1 queues the reply of node2", "JRaft's rule");
       }
       assertThat(text(lab, "deliver " + replies.get(0), "deliver"))
-          .contains("node1 commits entries 3 to 4", "the reply that JRaft had queued");
+          .contains("node1 commits entries 3 to 4", "the reply that had arrived earlier");
 
       List<String> requests = appends(lab, 1, 3, 4);
       lab.ok(

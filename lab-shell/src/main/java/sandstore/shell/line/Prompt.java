@@ -71,6 +71,7 @@ public final class Prompt {
     this.views = views;
     this.workingFolder = workingFolder;
     this.lab = lab;
+    lab.usePrompt();
     this.terminal = Keyboard.attachTo(terminal);
     this.abilities = abilities;
     this.history = home.resolve("history");

@@ -4,7 +4,9 @@ package sandstore.shell.web;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClockSentences;
+import sandstore.lab.step.Bookkeeping;
 import sandstore.lab.step.NextSteps;
 import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
@@ -32,6 +34,13 @@ import sandstore.wire.NodeId;
 final class ClockSection implements PageSection {
   private static final int MAX_TIMERS = 20;
 
+  private final Bookkeeping bookkeeping = new Bookkeeping();
+
+  @Override
+  public void add(PageState state, LabEvent event, boolean listed) {
+    bookkeeping.add(event);
+  }
+
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
     ClockView clock = view.clock();
@@ -39,6 +48,7 @@ final class ClockSection implements PageSection {
     state.set(
         "clock", "label", ClockLabel.of(clock).replaceFirst("^\\W+", "")); // the page has icons
     state.set("clock", "words", ClockSentences.state(clock));
+    state.set("clock", "bookkeeping", clock.showsBookkeeping());
     state.set("clock", "sentence", clock.sentence());
     ClockChanged last =
         clock.changes().isEmpty()
@@ -57,7 +67,9 @@ final class ClockSection implements PageSection {
     state.replace("electionsDue", elections);
 
     boolean waits = !clock.isNormal() || !view.heldMessages().held().isEmpty();
-    state.replace("next", waits ? next(state, NextSteps.of(view, nanos)) : Map.of());
+    state.replace(
+        "next",
+        waits ? next(state, bookkeeping.inOrder(NextSteps.of(view, nanos), view)) : Map.of());
   }
 
   private static Map<String, Double> since(PageState state, ClockChanged change) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class PageDocument {
   private static final String COMMON =
-      "dom frames player timeline keys clock flights site-layout overview logs messages chunks metrics ";
+      "dom frames player timeline keys clock flights marks flows site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
       script(
           COMMON

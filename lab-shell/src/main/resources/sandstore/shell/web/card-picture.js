@@ -1,66 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // The picture beside a card: only the parts that it needs, with its objects marked.
-/* global h, scrolling */
+/* global h, scrolling, flowRows, shownFlows, CardMarks, selectionMarks */
 /* exported viewForCard, drawCardPicture, scrollToMarks */
 
-/** @typedef {{kind: string, node?: string, index?: number, from?: string, to?: string, path?: string}} CardMark */
 /**
  * @typedef {object} CardPicture
  * @property {string} view
  * @property {string[]} parts empty if the card leaves the choice to the page
+ * @property {boolean} aboutChunks
  * @property {CardMark[]} marks
  * @property {{t: number, e: number}} [moment]
  * @property {Sketch} [sketch]
  */
-/** @typedef {{first: number, last: number, file?: string, cells?: Record<string, string>}} RangeRow */
 /** @typedef {{from: string, to: string, t: number, text: string, fate: string}} ListedCall */
 
 const LISTED_CALLS = 4;
-
-/** Each method returns the class of a marked object, or an empty string. */
-class CardMarks {
-  #marks;
-
-  /** @param {CardMark[]} marks */
-  constructor(marks) {
-    this.#marks = marks;
-    this.links = marks.filter(mark => mark.kind === 'message');
-  }
-
-  /**
-   * @param {string} kind
-   * @param {(mark: CardMark) => boolean} matches
-   */
-  #any(kind, matches) {
-    return this.#marks.some(mark => mark.kind === kind && matches(mark)) ? 'marked' : '';
-  }
-
-  /** @param {string} id */
-  node(id) {
-    return this.#any('node', mark => mark.node === id);
-  }
-
-  /** @param {{from: string, to: string}} message */
-  message({from, to}) {
-    return this.#any('message', mark => mark.from === from && mark.to === to);
-  }
-
-  /**
-   * @param {RangeRow} row
-   * @param {string} node empty for the whole row
-   */
-  entry(row, node = '') {
-    return this.#any('entry', mark => mark.node === node && hasIndex(row, mark) && (!node || Boolean(row.cells?.[node])));
-  }
-
-  /** @param {RangeRow} row */
-  chunk(row) {
-    return this.#any('file', mark => mark.path === row.file) || this.#any('chunk', mark => mark.path === row.file && hasIndex(row, mark));
-  }
-}
-
-/** @type {(row: RangeRow, mark: CardMark) => boolean} */
-const hasIndex = ({first, last}, {index = -1}) => first <= index && index <= last;
+const LOOKUPS = /^(Stat|Conduit|Probe|Report)/;
 
 /**
  * Adds the card's marks to a state. While a question is open, the sides of a partition do not say which has a quorum.
@@ -70,7 +25,7 @@ const hasIndex = ({first, last}, {index = -1}) => first <= index && index <= las
 function viewForCard(view, {picture, asks}) {
   const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', ...Object.keys(view.chunks ?? {}).length ? ['chunks'] : []];
   const cluster = asks && view.cluster ? {...view.cluster, sides: view.cluster.sides.map((/** @type {object} */ side) => ({...side, title: ''}))} : view.cluster;
-  return {...view, cluster, parts, marks: new CardMarks(picture.marks), flat: innerWidth >= 960 && (parts.includes('logs') || parts.includes('chunks'))};
+  return {...view, cluster, parts, marks: new CardMarks([...picture.marks, ...selectionMarks()]), aboutChunks: picture.aboutChunks, flat: innerWidth >= 960 && (parts.includes('logs') || parts.includes('chunks'))};
 }
 
 /**
@@ -87,6 +42,7 @@ function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, 
       !ring && [`${sign} ${state}`, ...view.cluster.nodeLabels?.[id] ?? []].map(text => h('div', {class: 'legend'}, text)));
   return [
     ring && drawRing(view, actions),
+    view.story.measured?.length > 0 && h('ul', {id: 'measured'}, view.story.measured.map((/** @type {string} */ line) => h('li', {}, line))),
     shows('messages') && drawLastCalls(view),
     h('div', {class: 'parts'},
       shows('logs') && drawLogTable(view, actions, heading),
@@ -96,11 +52,16 @@ function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, 
 }
 
 /**
- * The last call of each marked link, and whether heartbeats have followed it. Without marks, the last calls between any nodes.
- * @param {{messages?: Record<string, ListedCall>, heartbeats?: Record<string, ListedCall>, marks: CardMarks}} view
+ * The last call of each marked link, and whether heartbeats have followed it. Without such marks, the ways of the marked file, or else the last calls.
+ * @param {{messages?: Record<string, ListedCall>, heartbeats?: Record<string, ListedCall>, marks: CardMarks, clock: ClockState, aboutChunks: boolean}} view
  */
-function drawLastCalls({messages = {}, heartbeats = {}, marks}) {
-  const calls = Object.values(messages).filter(call => call.from !== 'lab').reverse();
+function drawLastCalls(view) {
+  const {messages = {}, heartbeats = {}, marks} = view;
+  if (view.aboutChunks && !marks.links.length) {
+    const rows = flowRows(shownFlows(view), marks);
+    return h('div', {id: 'calls'}, rows.length > 0 && scrolling('The ways of the chunks', h('table', {class: 'grid'}, rows)));
+  }
+  const calls = Object.values(messages).filter(call => call.from !== 'lab' && (view.clock.bookkeeping || !LOOKUPS.test(call.text))).reverse();
   const marked = marks.links.flatMap(({from, to}) => {
     const sent = (/** @type {ListedCall} */ call) => call.from === from && call.to === to;
     const last = calls.find(sent) ?? calls.find(call => call.from === to && call.to === from);

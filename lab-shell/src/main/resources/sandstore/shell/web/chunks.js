@@ -54,7 +54,7 @@ function drawChunkTable(view, rows, actions, heading) {
     sites && h('tr', {}, h('td', {}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
     h('tr', {}, h('th', {scope: 'col'}, 'chunk'), nodes.map(heading)),
     Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank).map(row => h('tr', {class: `${row.tone} ${view.marks?.chunk(row) ?? ''}`},
-      h('td', {}, `${row.file} #${row.positions} `, h('span', {class: 'legend'}, row.summary)),
+      h('td', {onclick: () => selectFile(selectedFile === row.file ? '' : row.file)}, `${row.file} #${row.positions} `, h('span', {class: 'legend'}, row.summary)),
       nodes.map(node => drawCopy(row, node.id, actions))))));
 }
 
@@ -67,5 +67,9 @@ function drawCopy(row, node, actions) {
   const sign = row.copies[node] ?? '·';
   const [meaning, tone] = COPIES[sign] ?? [`fragment ${sign}`, 'good'];
   const details = `Chunk ${parseInt(row.positions)} of ${row.file}: ${row.summary}. On ${node}: ${meaning}.`;
-  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: () => showDetails(details, actions, `copy=${node},${row.chunk}`)}, sign));
+  const open = () => {
+    selectFile(row.file);
+    showDetails(details, actions, `copy=${node},${row.chunk}`);
+  };
+  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: open}, sign));
 }

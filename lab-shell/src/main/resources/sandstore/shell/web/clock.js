@@ -11,6 +11,7 @@
  * @property {string} words
  * @property {string} sentence
  * @property {boolean} reached
+ * @property {boolean} bookkeeping whether steps and pictures include it
  * @property {{t: number, cluster: number, rate: number, limit?: number}} [since]
  */
 /** @typedef {{text: string, due: number, routine: boolean}} PendingTimer */
@@ -44,7 +45,7 @@ function drawClockSign(clock) {
  * @param {boolean} past
  */
 function drawClock(clock, actions, past) {
-  const controls = actions?.offered.controls ?? [];
+  const controls = (actions?.offered.controls ?? []).filter(action => action.id !== 'bookkeeping'); // that one stands beside the steps
   const stopped = clock.state === 'stopped';
   const normal = !clock.label;
   /** @type {Record<string, Child>} */
@@ -68,8 +69,9 @@ function drawNextSteps({clock, next, waiting = {}, marks}, time, actions) {
   if (!next?.messages) return false;
   const now = clusterTime(clock, time);
   const picks = actions && clock.state !== 'slow' && next.messages.length > 0;
+  const bookkeeping = actions?.offered.controls.find(action => action.id === 'bookkeeping');
   return [
-    h('h2', {}, clock.state === 'running' ? 'Held messages' : 'What can happen next'),
+    h('h2', {}, clock.state === 'running' ? 'Held messages' : 'What can happen next', bookkeeping && clock.state !== 'running' && actions?.button(bookkeeping)),
     h('ol', {tabindex: 0, 'aria-label': 'Messages and timers'},
       next.messages.map(id => drawNextMessage(id, waiting[id], clock, actions, marks?.message(waiting[id]))),
       next.more > 0 && h('li', {class: 'dim'}, `and ${next.more} more; the command "held" lists all`),

@@ -11,6 +11,7 @@ const COURSE_SIGNS = {new: '○', begun: '◐', done: '✔'};
 class CourseDialog {
   #dialog = document.body.appendChild(Object.assign(document.createElement('dialog'), {id: 'course', ariaLabel: 'The course'}));
   #presents = false;
+  #listsAll = false;
   #source;
   #runner;
 
@@ -51,12 +52,20 @@ class CourseDialog {
       class: `item ${item.state}`, autofocus: item.id === map.selected, 'aria-current': item.id === map.selected, 'aria-disabled': item.local,
       onfocus: () => this.#draw(map, item), onpointermove: () => item === pointed || this.#draw(map, item), onclick: () => this.#start(item),
     }, h('span', {}, item.title), h('b', {'aria-hidden': 'true'}, COURSE_SIGNS[item.state]), h('small', {}, item.progress));
+    const [first, ...others] = map.sections;
+    const beginner = !this.#listsAll && first.items.some(item => item.id === map.selected)
+      && others.flatMap(section => section.items).every(item => item.state === 'new' || item.id === 'review');
+    const listAll = () => {
+      this.#listsAll = true;
+      this.#draw(map);
+    };
     render(this.#dialog,
       h('div', {class: 'row'}, h('h2', {}, 'The course'),
         h('label', {}, h('input', {type: 'checkbox', checked: this.#presents, onchange: () => this.#presents = !this.#presents}), ' Present to a class'),
         h('button', {onclick: () => this.#dialog.close()}, 'Close')),
-      h('div', {class: 'scroll'}, h('div', {class: 'sections'}, map.sections.map(({title, progress, items}) =>
+      h('div', {class: 'scroll'}, h('div', {class: 'sections'}, (beginner ? [first] : map.sections).map(({title, progress, items}) =>
         h('div', {}, h('h3', {}, title, h('small', {}, progress)), items.map(drawItem))))),
+      beginner && h('button', {id: 'more-sections', onclick: listAll}, `${others.length} more sections`),
       h('p', {role: 'status'}, pointed?.about, pointed?.local && [' Start it in the terminal: ', h('code', {}, pointed.line)]));
   }
 

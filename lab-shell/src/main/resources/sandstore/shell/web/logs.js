@@ -24,11 +24,21 @@ function drawLogs(view, actions) {
 function drawLogTable(view, actions, heading) {
   const nodes = nodesOf(view);
   const rows = Object.values(view.entries ?? {}).sort((a, b) => b.first - a.first || b.term - a.term);
+  const brief = !view.clock.bookkeeping && (view.parts || view.clock.state !== 'running');
   return scrolling('Logs', h('table', {id: 'logs', class: 'grid'},
     h('tr', {}, h('th', {scope: 'col'}, 'log entry'), nodes.map(heading)),
-    rows.map(row => h('tr', {class: `${row.diverges ? 'diverges warn' : row.user ? '' : 'bookkeeping dim'} ${view.marks?.entry(row) ?? ''}`, onclick: () => showDetails(row.details, actions, `entry=${row.first}`)},
-      h('td', {}, h('button', {class: 'bare'}, `${row.indexes}${row.diverges ? ' ≠' : ''} ${row.label}`)),
+    rows.map(row => h('tr', {class: `${row.diverges ? 'diverges warn' : row.user ? '' : 'bookkeeping dim'} ${view.marks?.entry(row) ?? ''}`, onclick: () => showEntry(row, actions)},
+      h('td', {}, h('button', {class: 'bare'}, `${row.indexes}${row.diverges ? ' ≠' : ''} ${brief ? row.brief : row.label} ${row.effect}`.trim())),
       nodes.map(node => h('td', {class: view.marks?.entry(row, node.id)}, drawEntry(row.term, row.cells[node.id])))))));
+}
+
+/**
+ * @param {{first: number, file: string, details: string}} row
+ * @param {Actions | undefined} actions
+ */
+function showEntry(row, actions) {
+  selectFile(row.file);
+  showDetails(row.details, actions, `entry=${row.first}`);
 }
 
 /**

@@ -44,9 +44,9 @@ function draw() {
   lesson?.draw();
   const {mode, moment, time} = player;
   const card = lesson?.card;
-  const view = card ? viewForCard(moment.view, card) : moment.view;
+  const view = card ? viewForCard(moment.view, card) : viewWithSelection(moment.view);
   const [drawView, ...sections] = VIEWS[shownView];
-  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, card, card && view.messages, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
+  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, selectedFile, card, card && view.messages, card && view.flows, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
   if (changed('status', moment.view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
   if (changed('tabs', shownView, source.newest.view.actions)) {
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
@@ -58,7 +58,7 @@ function draw() {
     render($('picture'), card && lesson.drawPicture(view, actions) || (nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.')));
     if (card) scrollToMarks();
   }
-  const moves = changed('motion', mode, gestures?.drag?.to, pickedMessage(), view.waiting, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
+  const moves = changed('motion', mode, gestures?.drag?.to, pickedMessage(), view.waiting, view.flows, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
   if ((fresh || moves) && $('dots')) drawMotion(view, player, actions, gestures?.drag);
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
@@ -81,7 +81,7 @@ function showClock(view) {
     drawClock(view.clock, actions, past);
   }
   const counting = view.next?.timers?.length > 0 && Math.floor(time / COUNTDOWN_MILLIS);
-  if (changed('next', past, view.clock, view.next, lesson?.card, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
+  if (changed('next', past, view.clock, present.actions, view.next, lesson?.card, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
 }
 
 function drawStatus(view) {

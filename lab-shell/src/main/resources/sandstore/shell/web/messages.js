@@ -55,7 +55,7 @@ function drawCall(call, at, actions) {
     arrow(start, along(start, middle, Math.min(1, way))),
     way > 1 && arrow(answer, along(answer, end, way - 1), 'dashed'),
     h('text', {class: `halo ${middle.x < start.x ? 'leftward' : 'rightward'}`, x: start.x + 6 * Math.sign(middle.x - start.x), y: start.y}, call.text, held && ` to ${call.to}: held`),
-    call.fate !== 'ok' && !held && h('text', {class: 'halo', ...tip, dy: way > 1 ? 4 : 14}, call.fate === 'open' ? 'no reply yet' : call.fate));
+    call.fate !== 'ok' && call.fate !== 'arrived' && !held && h('text', {class: 'halo', ...tip, dy: way > 1 ? 4 : 14}, call.fate === 'open' ? 'no reply yet' : call.fate));
 }
 
 const along = (a, b, part) => ({x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part});

@@ -9,31 +9,29 @@ const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C
 const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
 /** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
 const LANE = 11;
-/** This part of a client's link stays free for the word in the middle. */
-const CLIENTS_PART = 0.17;
 
-/** Places the nodes on an ellipse. Clients are in its middle. Sites, and the sides of a partition, get frames instead. A `flat` view has tables below. */
+/** Places the client and the nodes on an ellipse, so that no link crosses a box. Sites, and the sides of a partition, get frames instead. A `flat` view has tables below. */
 function ringLayout(view) {
   const {sites, sides} = view.cluster;
   if (sites || sides.length > 1) return siteLayout(sites ?? sides, BOX, view.flat ? 2 : 3);
-  const ids = Object.keys(view.nodes ?? {}).sort(byName);
-  const ry = Math.max(view.flat ? 95 : 140, (view.flat ? 23 : 26) * ids.length);
+  const ids = ['client', ...Object.keys(view.nodes ?? {}).sort(byName)];
+  const ry = Math.max(view.flat ? 95 : 140, (view.flat ? 22 : 25) * ids.length);
   const rx = ry * (view.flat ? 2.4 : innerWidth < 640 ? 1.1 : 1.3);
   const places = new Map(ids.map((id, i) => {
     const angle = 2 * Math.PI * i / ids.length;
-    return [id, {x: rx * Math.sin(angle), y: -ry * Math.cos(angle)}];
+    return [id, {x: -rx * Math.cos(angle), y: -ry * Math.sin(angle)}];
   }));
-  const bottom = Math.max(0, ...[...places.values()].map(place => place.y));
-  const viewBox = [-rx - BOX.width / 2 - 4, -ry - BOX.height / 2 - 4, 2 * rx + BOX.width + 8, ry + bottom + BOX.height + 8].join(' ');
-  return {viewBox, at: id => places.get(id) ?? {x: 0, y: 0}};
+  const bottom = Math.max(BOX.height / 2, ...[...places.values()].map(place => place.y));
+  const right = Math.max(...[...places.values()].map(place => place.x));
+  const viewBox = [-rx - BOX.width / 2 - 10, -bottom - BOX.height / 2 - 10, rx + right + BOX.width + 20, 2 * bottom + BOX.height + 28].join(' ');
+  return {viewBox, at: id => places.get(id) ?? places.get('client')};
 }
 
 /** A point between the edges of two boxes; `part` goes from 0 to 1. */
 function between(a, b, part) {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const edge = Math.min(0.45, (BOX.width / 2 + 8) / Math.abs(dx), (BOX.height / 2 + 8) / Math.abs(dy));
-  const [start, end] = [a.x || a.y ? edge : CLIENTS_PART, 1 - (b.x || b.y ? edge : CLIENTS_PART)];
-  const way = start + part * (end - start);
+  const way = edge + part * (1 - 2 * edge);
   return {x: a.x + dx * way, y: a.y + dy * way};
 }
 
@@ -50,11 +48,23 @@ function drawRing(view, actions) {
       h('g', {}, nodes.map((a, i) => nodes.slice(0, i).filter(b => !areApart(view, a.id, b.id)).map(b =>
         h('g', {onclick: () => onLink(b.id, a.id)}, lineOf(at(a.id), at(b.id), 'faint'), lineOf(at(a.id), at(b.id), 'handle'))))),
       h('g', {}, frames?.map(frame => drawSite(frame, at))),
-      !view.cluster.sites && h('text', {class: 'dim halo', dy: 4, ...at('client')}, 'clients'),
       h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
       view.marks && drawRingMarks(view.marks, nodes, at),
-      h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions, view.cluster.nodeLabels?.[node.id] ?? [])))),
+      !view.cluster.sites && drawClient(view.story, at('client')),
+      h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions, view.cluster.nodeLabels?.[node.id] ?? [], view.aboutChunks)))),
     h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'}));
+}
+
+/**
+ * @param {{operation?: string, stage?: string}} story its newest operation
+ * @param {{x: number, y: number}} place
+ */
+function drawClient({operation = '', stage = ''}, place) {
+  const short = (/** @type {string} */ text) => text.length > 19 ? `${text.slice(0, 18)}…` : text;
+  return h('g', {id: 'client', class: 'client dim', transform: translate(place), role: 'img', 'aria-label': ['client', operation, stage].filter(Boolean).join(', ')},
+    h('rect', {class: 'box', x: -BOX.width / 2, y: -BOX.height / 2, rx: 24, ...BOX}),
+    h('text', {class: 'name', y: -16}, 'client'),
+    [operation, stage].map((fact, i) => h('text', {class: 'fact', y: 4 + 16 * i}, short(fact))));
 }
 
 /**
@@ -87,7 +97,7 @@ function drawOverview(view, actions) {
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
       view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; at the tick, this node starts an election'],
       links.length > 0 && ['dashed link', 'a fault; with an arrow, only in that direction'],
-      ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'At full speed, messages are drawn slower than they are.'),
+      ['⟶', 'the way of a chunk; dashed: its acknowledgement'], ['✔ rank 1', 'a node that the hash of the chunk chose'], ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'At full speed, messages are drawn slower than they are.'),
     actions && view.clock.state === 'running' && caption('Click a node, link, message, entry or chunk. Drag from node to node to cut a link, or across the picture to cut a partition.'),
   ];
 }
@@ -104,7 +114,7 @@ const drawSiteLinks = ({siteLinks, sides}) =>
 function drawRingMarks(marks, nodes, at) {
   const [width, height] = [BOX.width + 14, BOX.height + 14];
   return h('g', {},
-    nodes.map(({id}) => marks.node(id) && h('rect', {class: 'marked', x: at(id).x - width / 2, y: at(id).y - height / 2, rx: 16, width, height})),
+    [...nodes, {id: 'client'}].map(({id}) => marks.node(id) && h('rect', {class: 'marked', x: at(id).x - width / 2, y: at(id).y - height / 2, rx: 16, width, height})),
     marks.links.map(link => h('g', {class: 'marked'}, arrow(...[0, 0.97].map(part => placeOf({...link, word: true, part, lane: 0}, at))))));
 }
 
@@ -121,10 +131,11 @@ function drawSite({title, clients, ...box}, at) {
  * @param {{x: number, y: number}} place
  * @param {Actions | undefined} actions
  * @param {string[]} labels its conditions and faults; they take the place of its vote and, if they are long, of its log
+ * @param {boolean} [aboutChunks] whether the box shows the disk instead of the term, the log and the vote
  */
-function drawNode(node, place, actions, labels) {
+function drawNode(node, place, actions, labels, aboutChunks) {
   const vote = node.votedFor && `voted for ${node.votedFor === node.id ? 'itself' : node.votedFor}`;
-  const facts = [`${node.state}, term ${node.term}`, node.facts, vote];
+  const facts = aboutChunks ? [node.state, count(node.chunks, 'chunk'), bytes(node.chunkBytes)] : [`${node.state}, term ${node.term}`, node.facts, vote];
   const half = labels.join(', ').length > 19 ? Math.ceil(labels.length / 2) : 0;
   const faults = [labels.slice(0, half).join(', '), labels.slice(half).join(', ')].filter(Boolean);
   const rows = [...facts.slice(0, facts.length - faults.length), ...faults];
@@ -195,7 +206,8 @@ function drawMotion(view, player, actions, drag) {
   // While the clock is stopped or slow, only the messages that wait for it are on their way.
   const calls = view.clock.state !== 'running' ? [] : [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})].filter(call => !call.fate.endsWith('held'));
   render($('dots'),
-    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), silenceOf(node, view, player.time), view.timeouts?.[node.id]))),
+    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && !view.aboutChunks && drawTimer(node, at(node.id), silenceOf(node, view, player.time), view.timeouts?.[node.id]))),
+    drawFlows(shownFlows(view, player.time), at, BOX.height, (from, to, style) => arrow(...[0, 1].map(part => placeOf({from, to, word: true, part, lane: 0}, at)), style)),
     h('g', {}, calls.map(call => drawCallDot(call, still ? stillProgress(call, player) : progress(call, player), at, actions))),
     h('g', {class: 'warn'}, waiting.map(flight => picked && flight.id === picked && arrow(placeOf(flight, at), placeOf({...flight, part: 1}, at), 'dashed'))),
     h('g', {}, waiting.map(flight => drawFlight(flight, Boolean(picked) && flight.id === picked, at, player.mode === 'live' ? actions : undefined))),
@@ -226,7 +238,7 @@ function drawTimer(node, place, silence, ownTimeout) {
 
 /** How far a call was seen to get: 0 to 1 is the request's way, 1 to 2 the reply's. */
 function reach(call) {
-  return {open: call.received ? 1 : 0.9, held: 0.2, lost: 0.5, failed: 0.5, 'reply held': 1.2, 'reply lost': 1.5}[call.fate] ?? 2;
+  return {open: call.received ? 1 : 0.9, arrived: 1, held: 0.2, lost: 0.5, failed: 0.5, 'reply held': 1.2, 'reply lost': 1.5}[call.fate] ?? 2;
 }
 
 /** Where the dot of a call is; undefined if it has none now. */

@@ -26,6 +26,8 @@ function siteLayout(sites, box, rows) {
     clients.forEach(id => places.set(id, {x: x + width / 2, y: height - label}));
     return {title, clients, x, y: 0, width, height};
   });
-  const viewBox = [-4, -4, right + 8, height + gap + 4].join(' ');
-  return {viewBox, frames, at: (/** @type {string} */ id) => places.get(id) ?? {x: right / 2, y: height + gap / 2}};
+  const hasClients = frames.some(frame => frame.clients.length > 0);
+  const below = hasClients ? gap / 2 : 2 * gap + box.height / 2; // without sites, the client has a box below the frames
+  const viewBox = [-4, -4, right + 8, height + below + (hasClients ? gap : box.height) / 2 + 12].join(' ');
+  return {viewBox, frames, at: (/** @type {string} */ id) => places.get(id) ?? {x: right / 2, y: height + below}};
 }

@@ -51,9 +51,9 @@ final class ClockPictureTest {
     "0.02,+,clock run 1/30",
     "0.1,m,clock stop",
     "0,H,clock run",
-    "0,N,clock next",
-    "0,2N,clock next",
-    "0,md,clock next node1.2",
+    "0,N,clock step",
+    "0,2N,clock step",
+    "0,md,clock step node1.2",
     "0,mx,drop node1.2",
     "0,' N',nothing",
     "0,' Ue',nothing"

@@ -50,6 +50,7 @@ final class LessonPageTest {
       finish(browser, web);
       press(browser, "Continue");
       browser.awaitText("#course .done", "First steps");
+      browser.find("#more-sections").click();
       press(browser, "Find the damage");
       browser.awaitText("#card", "known now: 0", "a file was read");
       type(browser, "scrub now");

@@ -58,6 +58,7 @@ final class PageClockTest {
 
   private static void commitByKeys(Browser browser, WebLab web) {
     awaitDrawn(browser, web);
+    act(browser, web, "B", "clock bookkeeping on");
     stepUntil(browser, web, () -> browser.text("#next").contains("Only heartbeats"));
     act(browser, web, "f", "put --text hello /file1");
     stepUntil(browser, web, () -> awaitMessages(browser).contains("AppendEntries"));
@@ -67,7 +68,7 @@ final class PageClockTest {
     long entry = leader.lastIndex();
 
     select(browser, Keys.ARROW_DOWN, "AppendEntries " + leader.id() + " → " + follower);
-    act(browser, web, "d", "clock next " + leader.id());
+    act(browser, web, "d", "clock step " + leader.id());
     eventually(
         () ->
             assertThat(web.lab.view().nodeIds(node -> node.lastIndex() == entry))

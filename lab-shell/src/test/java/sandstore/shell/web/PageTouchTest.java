@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import sandstore.OnProcesses;
 import sandstore.TestNodes;
@@ -53,12 +54,13 @@ final class PageTouchTest {
     browser.awaitText("#state", state);
   }
 
-  /** node3 is at the left of the ring. */
+  /** node3 is at the bottom of the ring, so the cut runs just above it. */
   private static void diverge(Browser browser) {
+    WebElement node3 = browser.find("#node3");
     new Actions(browser.driver)
-        .moveToElement(browser.find(".ring"), -95, -100)
+        .moveToElement(node3, -100, -node3.getRect().getHeight() / 2 - 4)
         .clickAndHold()
-        .moveByOffset(0, 200)
+        .moveByOffset(200, 0)
         .release()
         .perform();
     browser.awaitText(".ring", "2 of 3, quorum", "1 of 3, no quorum");

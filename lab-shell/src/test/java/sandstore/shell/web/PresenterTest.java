@@ -113,7 +113,7 @@ kill node1
     vote(browser, web);
     assertThat(browser.value("document.body.innerText"))
         .contains("node1 is the only node")
-        .doesNotContain("f14", "no faults", "Events");
+        .doesNotContain("/f14 #", "no faults", "Events");
     assertThat(browser.value("JSON.stringify(source.newest.view.lesson)"))
         .doesNotContain("counts", "votes", "ends the process");
     forward(browser, "Reveal");

@@ -48,6 +48,8 @@ public record CoursePath(String title, List<Lesson> lessons) {
               "snapshots",
               "two-planes",
               "tour"),
+          "Following a file",
+          List.of("chain", "slow-replica", "new-node"),
           "Real incidents",
           List.of("case-cloudflare", "case-ebs", "case-fsync"));
 

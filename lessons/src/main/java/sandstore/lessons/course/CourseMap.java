@@ -39,7 +39,7 @@ public record CourseMap(List<Section> sections, String selected)
   }
 
   /**
-   * A lesson, a puzzle, an exercise, the drill or the review.
+   * A lesson, a puzzle, an exercise, the drill, an incident or the review.
    *
    * @param state {@code new}, {@code begun} or {@code done}
    * @param progress a few words: {@code 12 min}, {@code at 2 of 4}, {@code done}
@@ -85,6 +85,18 @@ public record CourseMap(List<Section> sections, String selected)
   /** The items of all sections, in order. */
   public List<Item> items() {
     return sections.stream().flatMap(section -> section.items().stream()).toList();
+  }
+
+  /** The sections to list. A beginner sees only the first path, until the selection leaves it. */
+  public List<Section> listed() {
+    Section first = sections.get(0);
+    boolean beginner =
+        first.items().stream().anyMatch(item -> item.id().equals(selected))
+            && sections.stream()
+                .skip(1)
+                .flatMap(section -> section.items().stream())
+                .allMatch(item -> item.state() == State.NEW || item.id().equals("review"));
+    return beginner ? List.of(first) : sections;
   }
 
   /** The item whose id is {@link #selected}. */

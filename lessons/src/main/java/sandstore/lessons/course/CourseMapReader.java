@@ -56,7 +56,7 @@ final class CourseMapReader {
             "Exercises with code",
             Stream.concat(Exercise.CATALOG.all().stream().map(this::nodeRule), Stream.of(ownRaft()))
                 .toList()));
-    sections.add(new Section("Drill and review", List.of(drill(), review())));
+    sections.add(new Section("Drill and review", List.of(drill(), incident(), review())));
     String firstOpen =
         sections.stream()
             .flatMap(section -> section.items().stream())
@@ -162,6 +162,17 @@ final class CourseMapReader {
         drill.known() + " of " + drill.rules() + " rules",
         "You see a node and a message, and choose what the node does. A rule counts once you have applied it correctly.",
         "drill",
+        false);
+  }
+
+  private static Item incident() {
+    return new Item(
+        "incident",
+        "Incident: find a hidden fault",
+        State.NEW,
+        "",
+        "The lab breaks a cluster in secret. Find out what is wrong, and where, as an operator would.",
+        "incident",
         false);
   }
 

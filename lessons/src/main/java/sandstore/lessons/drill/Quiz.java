@@ -191,7 +191,7 @@ public abstract class Quiz implements CardSequence {
     String reason = Markup.markdown(decision) + ".";
     String score =
         key.counts() && !audience.isPresent()
-            ? "Your score for " + rule + ": " + new RuleScores(lab.home()).count(rule, right) + "."
+            ? "Your score for this rule: " + new RuleScores(lab.home()).count(rule, right) + "."
             : "";
     Card.Ruling ruling =
         !key.counts() || letter.isEmpty()

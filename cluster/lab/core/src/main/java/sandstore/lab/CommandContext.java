@@ -187,7 +187,7 @@ public final class CommandContext {
 
   /** Whether the line comes from an interface that draws cards. */
   public boolean showsCards() {
-    return source.showsCards();
+    return source.surface() == CommandSource.Surface.CARDS;
   }
 
   /** Whether the line has {@code --json}. Most commands need not know. */

@@ -18,7 +18,7 @@ import sandstore.lab.reply.Reply;
  * @param currentFolder relative paths of the store begin there; {@code cd} changes it
  * @param waitsForClock whether its commands wait as long as the clock is stopped, instead of
  *     becoming jobs
- * @param showsCards whether the interface draws cards, so that a lesson waits at each one
+ * @param surface where the user types the lines
  */
 public record CommandSource(
     Path workingFolder,
@@ -28,7 +28,21 @@ public record CommandSource(
     Consumer<Reply> replies,
     AtomicReference<CurrentFolder> currentFolder,
     boolean waitsForClock,
-    boolean showsCards) {
+    Surface surface) {
+  /** Where the lines are typed. */
+  public enum Surface {
+    /** A script or a program. */
+    NONE,
+    /** A person's prompt, where a guess that only reads may run. */
+    PROMPT,
+    /** Like a prompt, but the interface also draws cards, so a lesson waits at each one. */
+    CARDS;
+
+    /** The surface of a session in this state. */
+    public static Surface of(boolean hasPrompt, boolean showsCards) {
+      return showsCards ? CARDS : hasPrompt ? PROMPT : NONE;
+    }
+  }
 
   /** What the commands of a source may do. */
   public enum Access {
@@ -64,7 +78,7 @@ public record CommandSource(
         replies,
         new AtomicReference<>(CurrentFolder.ROOT),
         false,
-        access == Access.PAGE);
+        access == Access.PAGE ? Surface.CARDS : Surface.NONE);
   }
 
   /** A source without standard input. */
@@ -74,12 +88,12 @@ public record CommandSource(
 
   CommandSource withJson(boolean asJson) {
     return new CommandSource(
-        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock, showsCards);
+        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock, surface);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
     return new CommandSource(
-        workingFolder, access, input, json, others, currentFolder, waitsForClock, showsCards);
+        workingFolder, access, input, json, others, currentFolder, waitsForClock, surface);
   }
 
   /**
@@ -94,19 +108,19 @@ public record CommandSource(
         replies,
         new AtomicReference<>(folder),
         waitsForClock,
-        showsCards);
+        surface);
   }
 
   /** A copy whose commands never become jobs by themselves. */
   public CommandSource waitingForClock() {
     return new CommandSource(
-        workingFolder, access, input, json, replies, currentFolder, true, showsCards);
+        workingFolder, access, input, json, replies, currentFolder, true, surface);
   }
 
-  /** A copy for an interface that draws cards, or for one that does not. */
-  public CommandSource showingCards(boolean shown) {
+  /** A copy for another interface. */
+  public CommandSource on(Surface other) {
     return new CommandSource(
-        workingFolder, access, input, json, replies, currentFolder, waitsForClock, shown);
+        workingFolder, access, input, json, replies, currentFolder, waitsForClock, other);
   }
 
   CurrentFolder folder() {

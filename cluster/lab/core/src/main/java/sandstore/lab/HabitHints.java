@@ -18,8 +18,16 @@ import sandstore.lab.syntax.Word;
 
 /** Hints for lines that work in other tools. The rules are in {@code habits.txt}. */
 final class HabitHints {
-  /** A hint: the line that it recommends first, and the words around that line. */
-  record Advice(String before, String line, String after) {
+  /**
+   * A hint: the line that it recommends first, and the words around that line.
+   *
+   * @param equivalent whether that line does what the user has asked for
+   */
+  record Advice(String before, String line, String after, boolean equivalent) {
+    Advice with(String otherLine, boolean stillEquivalent) {
+      return new Advice(before, otherLine, after, equivalent && stillEquivalent);
+    }
+
     String text() {
       return before + line + after;
     }
@@ -39,17 +47,19 @@ final class HabitHints {
               Resources.getResource(HabitHints.class, "habits.txt"), StandardCharsets.UTF_8)
           .stream()
           .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split(" +=> ", 2))
-          .map(parts -> new Rule(Pattern.compile(parts[0]), advice(parts[1])))
+          .map(HabitHints::rule)
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static Advice advice(String hint) {
-    String[] parts = hint.split("`", 3);
-    return new Advice(parts[0], parts[1], parts[2].replace("`", ""));
+  private static Rule rule(String line) {
+    String[] sides = line.split(" +=[>=] ", 2);
+    String[] parts = sides[1].split("`", 3);
+    return new Rule(
+        Pattern.compile(sides[0]),
+        new Advice(parts[0], parts[1], parts[2].replace("`", ""), line.contains(" == ")));
   }
 
   /** The hints of all rules that match the line, in the order of the rules. */
@@ -63,7 +73,7 @@ final class HabitHints {
             GROUP
                 .matcher(hint.line())
                 .replaceAll(group -> Matcher.quoteReplacement(value(group, match)));
-        found.add(new Advice(hint.before(), filled, hint.after()));
+        found.add(hint.with(filled, true));
       }
     }
     return found;

@@ -93,6 +93,9 @@ public interface LabSession extends AutoCloseable {
    */
   default void showCards(boolean shown) {}
 
+  /** Says that a person types the lines from now on, so a guess that only reads may run. */
+  default void usePrompt() {}
+
   /**
    * Calls the listener, on any thread, with replies that belong to no command, until the handle is
    * closed.

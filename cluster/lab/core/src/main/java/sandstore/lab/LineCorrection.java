@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import sandstore.lab.HabitHints.Advice;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -22,6 +23,13 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
   private static final int MAX_LINE = 300;
 
   private static final int MAX_MISTAKES = 4;
+
+  /**
+   * The commands that a guess may run. Others that only observe can write a local file, as get
+   * does, or never end.
+   */
+  private static final Set<String> READERS =
+      Set.of("cat", "chunks", "df", "du", "help", "log", "ls", "stat", "status", "votes", "why");
 
   /** Gives the refusal a hint with the corrected line, if there is one. */
   CommandResult addTo(CommandResult refusal, Statement typed) {
@@ -44,6 +52,19 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
     return hint.map(
             text -> new CommandResult(refusal.status(), refusal.message(), Style.sanitize(text)))
         .orElse(refusal);
+  }
+
+  /** The line that an unknown command means, if that line changes nothing and writes no file. */
+  Optional<String> readingEquivalent(Statement typed) {
+    return Optional.of(typed)
+        .filter(statement -> statement.source().length() <= MAX_LINE)
+        .flatMap(statement -> correct(statement, MAX_MISTAKES))
+        .filter(Advice::equivalent)
+        .map(Advice::line)
+        .filter(
+            line ->
+                CommandLineParser.parse(line).stream()
+                    .allMatch(one -> READERS.contains(one.name())));
   }
 
   /** Turns {@code node 2} into {@code node2}, except in quotes. */
@@ -83,7 +104,9 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
     }
     if (statements.size() == 1) {
       Statement only = statements.get(0);
-      return isCorrect(only) ? Optional.of(advice) : correct(only, mistakes);
+      return isCorrect(only)
+          ? Optional.of(advice)
+          : correct(only, mistakes).map(next -> next.with(next.line(), advice.equivalent()));
     }
     List<String> lines = new ArrayList<>();
     for (Statement statement : statements) {
@@ -100,7 +123,7 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
         lines.add(corrected.get().line());
       }
     }
-    return Optional.of(new Advice(advice.before(), String.join("; ", lines), advice.after()));
+    return Optional.of(advice.with(String.join("; ", lines), false));
   }
 
   private boolean isCorrect(Statement statement) {
@@ -123,7 +146,7 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
         .filter(command -> !CommandCatalog.rights(command).destructive())
         .map(command -> withName(statement, command.name()))
         .filter(guess -> dryRun.acceptsWithNodes(guess, nodes))
-        .map(guess -> new Advice("did you mean ", guess.source(), "?"));
+        .map(guess -> new Advice("did you mean ", guess.source(), "?", false));
   }
 
   private static Statement withName(Statement statement, String name) {

@@ -88,7 +88,7 @@ final class LineRunner {
   private CommandResult complete(Prepared prepared, Statement statement, CommandSource source) {
     CommandResult result = prepared.work().apply(source);
     if (result.status() == 2) {
-      result = statement.withAmbiguityHint(withCorrection(result, statement, source));
+      result = statement.withAmbiguityHint(correction(statement, source).addTo(result, statement));
     }
     result =
         new CommandResult(
@@ -101,12 +101,13 @@ final class LineRunner {
     return result;
   }
 
-  private CommandResult withCorrection(
-      CommandResult refusal, Statement statement, CommandSource source) {
-    CommandContext context =
-        new CommandContext(lab, this::run, statement, source, new CompletedChanges());
-    return new LineCorrection(catalog, new DryRun(catalog, context, source.access()))
-        .addTo(refusal, statement);
+  private LineCorrection correction(Statement statement, CommandSource source) {
+    return new LineCorrection(
+        catalog, new DryRun(catalog, contextOf(statement, source), source.access()));
+  }
+
+  private CommandContext contextOf(Statement statement, CommandSource source) {
+    return new CommandContext(lab, this::run, statement, source, new CompletedChanges());
   }
 
   private CommandResult startJob(Statement statement, CommandSource source) {
@@ -154,6 +155,19 @@ final class LineRunner {
       Optional<String> line = lab.extension().front().flatMap(e -> e.rewrite(statement.source()));
       if (line.isPresent()) {
         return new Prepared(false, from -> run(line.get(), from));
+      }
+      Optional<String> meant =
+          source.surface() == CommandSource.Surface.NONE
+              ? Optional.empty()
+              : correction(statement, source).readingEquivalent(statement);
+      if (meant.isPresent()) {
+        return new Prepared(
+            false,
+            from -> {
+              contextOf(statement, from)
+                  .note("here the command is: " + Style.sanitize(meant.get()));
+              return run(meant.get(), from);
+            });
       }
       CommandResult unknown = unknownCommand(statement);
       return Prepared.ended(

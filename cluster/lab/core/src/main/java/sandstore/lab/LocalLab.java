@@ -45,6 +45,7 @@ public final class LocalLab implements Lab {
   private final AtomicReference<CurrentFolder> currentFolder =
       new AtomicReference<>(CurrentFolder.ROOT);
   private volatile boolean showsCards;
+  private volatile boolean hasPrompt;
   private volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
   private volatile Runnable beforeClose = () -> {};
   private volatile Optional<InputStream> input = Optional.empty();
@@ -115,7 +116,7 @@ public final class LocalLab implements Lab {
         replies,
         currentFolder,
         false,
-        showsCards);
+        CommandSource.Surface.of(hasPrompt, showsCards));
   }
 
   @Override
@@ -157,6 +158,11 @@ public final class LocalLab implements Lab {
   @Override
   public void showCards(boolean shown) {
     showsCards = shown;
+  }
+
+  @Override
+  public void usePrompt() {
+    hasPrompt = true;
   }
 
   @Override

@@ -11,8 +11,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import sandstore.proto.Chain;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkSent;
+import sandstore.proto.ChunkWritten;
 import sandstore.proto.Failure;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
@@ -55,14 +57,14 @@ record ChunkUpload(
    */
   ChunkRef store(int index, byte[] bytes, int length) throws InterruptedException {
     if (!policy.compress()) {
-      return write(index, bytes, length);
+      return write(index, bytes, length, false);
     }
     byte[] buffer = ChunkBuffers.take(BlockCompression.bufferBytes(bytes.length));
     int compressed = BlockCompression.compress(bytes, length, buffer);
     ChunkRef chunk =
         compressed < 0
-            ? write(index, bytes, length)
-            : write(index, buffer, compressed).toBuilder().setPlain(length).build();
+            ? write(index, bytes, length, false)
+            : write(index, buffer, compressed, true).toBuilder().setPlain(length).build();
     ChunkBuffers.release(buffer);
     meter.moved(
         length - chunk.getLength(),
@@ -71,7 +73,8 @@ record ChunkUpload(
     return chunk;
   }
 
-  private ChunkRef write(int index, byte[] bytes, int length) throws InterruptedException {
+  private ChunkRef write(int index, byte[] bytes, int length, boolean compressed)
+      throws InterruptedException {
     Redundancy redundancy = policy.redundancy().forLength(length);
     List<ReplicaOutcome> failed = new ArrayList<>();
     int minReplicas = 1;
@@ -90,7 +93,8 @@ record ChunkUpload(
         awaitFailureDetection(index);
       }
       ChunkKey key = new ChunkKey(upload, index, attempt);
-      List<NodeId> planned = plan.chain(index);
+      Chain placed = plan.placement(index);
+      List<NodeId> planned = placed.getNodesList().stream().map(NodeId::new).toList();
       List<NodeId> chain =
           planned.subList(0, Math.min(planned.size(), redundancy.nodes(planned.size())));
       minReplicas = redundancy.equals(policy.redundancy()) ? plan.minReplicas(index) : 2;
@@ -99,7 +103,7 @@ record ChunkUpload(
         continue; // it would only leave orphans. The last attempt tests whether there is room again
       }
       sites = plan.sites(index);
-      reportSending(key, chain, redundancy);
+      reportSending(key, chain, placed, redundancy, compressed);
       Sent sent = new Sent();
       long began = client.clock().nanos();
       List<ReplicaOutcome> outcomes =
@@ -110,10 +114,21 @@ record ChunkUpload(
           outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
       List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
       avoid(notStored, redundancy, Duration.ofNanos(client.clock().nanos() - began));
-      if (stored.size() >= minReplicas
-          && sent.length == length
-          && sites.survivesAnySite(
-              stored.stream().map(NodeId::new).toList(), redundancy.needed())) {
+      boolean enough =
+          stored.size() >= minReplicas
+              && sent.length == length
+              && sites.survivesAnySite(
+                  stored.stream().map(NodeId::new).toList(), redundancy.needed());
+      client
+          .listener()
+          .written(
+              ChunkWritten.newBuilder()
+                  .setId(key.toProto())
+                  .addAllReplicas(outcomes)
+                  .setRequired(minReplicas)
+                  .setEnough(enough)
+                  .build());
+      if (enough) {
         call.trace().transferred(length, stored.stream().map(NodeId::new).toList());
         call.deadline().progressed();
         ChunkRef.Builder ref = ChunkRef.newBuilder().setId(key.toProto()).setLength(length);
@@ -143,6 +158,16 @@ record ChunkUpload(
     }
   }
 
+  /**
+   * The client cannot know that the lab holds a message further down the chain. It must not take
+   * another route meanwhile.
+   */
+  private Duration attemptLimit() {
+    return client.channels().holdsChains()
+        ? call.deadline().remaining()
+        : call.deadline().remaining(LIMIT);
+  }
+
   /** Only a node that runs can report a code. */
   private static boolean noneRefused(List<ReplicaOutcome> failed) {
     return failed.stream().allMatch(outcome -> outcome.getCodeValue() == 0);
@@ -161,7 +186,8 @@ record ChunkUpload(
     fullNodes(notStored).forEach(plan::avoid);
   }
 
-  private void reportSending(ChunkKey key, List<NodeId> nodes, Redundancy redundancy) {
+  private void reportSending(
+      ChunkKey key, List<NodeId> nodes, Chain placed, Redundancy redundancy, boolean compressed) {
     client
         .listener()
         .sending(
@@ -169,8 +195,10 @@ record ChunkUpload(
                 .setId(key.toProto())
                 .setPath(plan.path())
                 .addAllNodes(NodeId.names(nodes))
+                .addAllChoices(placed.getChoicesList())
                 .setChunks(meter.chunkCount())
                 .setCoded(redundancy.isCoded())
+                .setCompressed(compressed)
                 .build());
   }
 
@@ -211,7 +239,7 @@ record ChunkUpload(
         };
     var outcomes =
         new FragmentUpload(client, policy.redundancy(), nodes)
-            .send(key, bytes, length, call.deadline().remaining(LIMIT), progress);
+            .send(key, bytes, length, attemptLimit(), progress);
     meter.moved(length - sent.length, key.index(), nodes);
     return outcomes;
   }
@@ -332,7 +360,7 @@ record ChunkUpload(
     Duration timeout = ChunkSender.idleTimeout(chain.size());
     List<String> next = chain.stream().skip(1).map(NodeId::name).toList();
     var header = WriteHeader.newBuilder().setId(key.toProto()).setLength(length).addAllNext(next);
-    var to = ChunkSender.open(client.channels(), chain.get(0), call.deadline().remaining(LIMIT));
+    var to = ChunkSender.open(client.channels(), chain.get(0), attemptLimit());
     try {
       to.send(header.build());
       Iterator<Integer> crc32cs = Collections.emptyIterator();

@@ -24,7 +24,8 @@ record FragmentDownloads(
     ClientResources client,
     CallContext call,
     Set<NodeId> failed,
-    Map<NodeId, StoreException> problems) {
+    Map<NodeId, StoreException> problems,
+    ReadTrace trace) {
   /** A node is late if others have replied and it has not after this time. */
   private static final Duration LATE = Duration.ofMillis(150);
 
@@ -99,6 +100,7 @@ record FragmentDownloads(
     var race =
         new ChunkDownload.Race(
             client.clock(), part.piece(), part.to().array(), part.to().position(), zeroCopy);
+    trace.askedForFragment(part.node(), part.fragment());
     try {
       downloads.add(new ChunkDownload(client, part.node(), race, call.deadline()).start());
       return true;
@@ -121,8 +123,10 @@ record FragmentDownloads(
         from.await();
         checksums.put(part.fragment(), from.crc32c());
         problems.remove(part.node());
+        trace.served(part.node());
         return;
       } catch (StoreException e) {
+        trace.failed(part.node(), e);
         if (tries > 1 || !from.arrivedDamaged() || !start(part, false, downloads)) {
           fail(part, e);
           return;
@@ -133,6 +137,7 @@ record FragmentDownloads(
   }
 
   private void fail(Part part, StoreException e) {
+    trace.failed(part.node(), e);
     failed.add(part.node());
     problems.put(part.node(), e);
     call.trace().retried(part.node().name(), e.failure().getMessage());

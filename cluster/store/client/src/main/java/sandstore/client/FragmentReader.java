@@ -49,7 +49,8 @@ final class FragmentReader {
       CallContext call,
       Piece piece,
       Set<NodeId> failed,
-      RelocationCheck relocation) {
+      RelocationCheck relocation,
+      ReadTrace trace) {
     this.client = client;
     this.call = call;
     this.relocation = relocation;
@@ -57,7 +58,7 @@ final class FragmentReader {
     chunk = piece.chunk();
     code = Redundancy.of(chunk);
     length = ChunkRefs.bytesOnNode(chunk);
-    downloads = new FragmentDownloads(client, call, failed, new LinkedHashMap<>());
+    downloads = new FragmentDownloads(client, call, failed, new LinkedHashMap<>(), trace);
   }
 
   /**

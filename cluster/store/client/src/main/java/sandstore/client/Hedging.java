@@ -23,6 +23,9 @@ final class Hedging {
   /** The maximum number of unused hedges that are saved for later. */
   private static final int MAX_BURST = 5;
 
+  /** Off only for a comparison. Reads then also do not avoid replicas that were slow. */
+  volatile boolean enabled = true;
+
   private final Deque<Long> recentNanos = new ArrayDeque<>();
   private int saved = READS_PER_HEDGE;
   private long reads;
@@ -43,7 +46,7 @@ final class Hedging {
 
   /** Takes one hedge from the budget. Returns false if none is left. */
   synchronized boolean take() {
-    if (saved < READS_PER_HEDGE) {
+    if (!enabled || saved < READS_PER_HEDGE) {
       return false;
     }
     saved -= READS_PER_HEDGE;

@@ -2,7 +2,9 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.List;
+import sandstore.proto.ChunkRead;
 import sandstore.proto.ChunkSent;
+import sandstore.proto.ChunkWritten;
 import sandstore.proto.OperationStep;
 import sandstore.wire.StoreException;
 
@@ -14,11 +16,20 @@ import sandstore.wire.StoreException;
 public interface Listener {
   void invoked(long id, String kind, String path);
 
-  /**
-   * Reports that an upload begins to send a chunk. Unlike the other methods, it runs on a thread of
-   * the client.
-   */
+  /** Reports that an upload begins to send a chunk. It runs on a thread of the client. */
   default void sending(ChunkSent chunk) {}
+
+  /**
+   * Reports the acknowledgements of one attempt to store a chunk. It runs on a thread of the
+   * client.
+   */
+  default void written(ChunkWritten chunk) {}
+
+  /**
+   * Reports which replicas a download has asked for a chunk, and their answers. It runs on a thread
+   * of the client.
+   */
+  default void reading(ChunkRead chunk) {}
 
   /**
    * @param index the log index of a write, or the applied index of the node that served a read

@@ -128,14 +128,19 @@ final class PieceReader {
   }
 
   private List<NodeId> fetchStored(Piece piece, byte[] buffer) throws InterruptedException {
-    if (piece.chunk().getData() <= 1) {
-      return List.of(replicas.fetch(piece, buffer));
-    }
-    if (only.isPresent()) {
+    boolean coded = piece.chunk().getData() > 1;
+    if (coded && only.isPresent()) {
       throw new DefiniteFailure(
           Failure.Code.BAD_REQUEST, "the file is erasure-coded, so no single node has its bytes");
     }
-    return new FragmentReader(client, call, piece, failed, relocation).read(buffer);
+    ReadTrace trace = new ReadTrace(client, piece);
+    try {
+      return coded
+          ? new FragmentReader(client, call, piece, failed, relocation, trace).read(buffer)
+          : List.of(replicas.fetch(piece, buffer, trace));
+    } finally {
+      trace.finish();
+    }
   }
 
   /** For a range, this reads first the table of blocks, and then only the blocks of the range. */

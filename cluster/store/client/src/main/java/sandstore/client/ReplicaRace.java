@@ -28,6 +28,7 @@ final class ReplicaRace implements AutoCloseable {
   private final ClientResources client;
   private final Deadline deadline;
   private final ChunkDownload.Race race;
+  private final ReadTrace trace;
   private final BiConsumer<NodeId, StoreException> onFailure;
   private final List<ChunkDownload> downloads = new ArrayList<>();
   private @Nullable NodeId hedge;
@@ -36,7 +37,9 @@ final class ReplicaRace implements AutoCloseable {
       ClientResources client,
       Deadline deadline,
       ChunkDownload.Race race,
+      ReadTrace trace,
       BiConsumer<NodeId, StoreException> onFailure) {
+    this.trace = trace;
     this.client = client;
     this.deadline = deadline;
     this.race = race;
@@ -56,6 +59,10 @@ final class ReplicaRace implements AutoCloseable {
       ChunkDownload download = start(replicas.get(i));
       if (download != null && i + 1 < replicas.size()) {
         awaitTurn(download, replicas.get(i + 1), usualLatency, suspects);
+        StoreException failure = download.failure();
+        if (failure != null) {
+          trace.failed(download.node(), failure);
+        }
       }
     }
     race.awaitWinner(downloads, REPLY_TIMEOUT);
@@ -76,6 +83,7 @@ final class ReplicaRace implements AutoCloseable {
   }
 
   private @Nullable ChunkDownload start(NodeId node) {
+    trace.asked(node, node.equals(hedge));
     try {
       ChunkDownload download = new ChunkDownload(client, node, race, deadline).start();
       downloads.add(download);

@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.ChunkDownload.Race;
 import sandstore.proto.Failure;
+import sandstore.proto.ReplicaRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -57,16 +59,17 @@ final class ReplicaReader {
    *     DATA_LOSS if all remaining replicas are damaged, UNREACHABLE if a replica did not reply.
    *     With a single node, the code of that node
    */
-  NodeId fetch(Piece piece, byte[] buffer) throws InterruptedException {
+  NodeId fetch(Piece piece, byte[] buffer, ReadTrace trace) throws InterruptedException {
     Map<NodeId, StoreException> problems = new LinkedHashMap<>();
     for (int round = 0; round < ROUNDS; round++) {
       if (round > 0) {
         call.deadline().pause(PAUSE.multipliedBy(round));
       }
-      List<NodeId> untried = new ArrayList<>(order(piece));
+      List<NodeId> untried = new ArrayList<>(order(piece, trace));
       BiConsumer<NodeId, StoreException> onFailure =
           (node, e) -> {
             untried.remove(node);
+            trace.failed(node, e);
             failed.add(node);
             problems.put(node, e);
             call.trace().retried(node.name(), e.failure().getMessage());
@@ -75,8 +78,9 @@ final class ReplicaReader {
         if (call.deadline().passed()) {
           throw readFailure(piece, Failure.Code.TIMEOUT, problems);
         }
-        NodeId sender = download(piece, List.copyOf(untried), buffer, true, onFailure);
+        NodeId sender = download(piece, List.copyOf(untried), buffer, true, trace, onFailure);
         if (sender != null) {
+          trace.served(sender);
           client.awaitLink(sender, client.channels().self(), piece.length(), call);
           return sender;
         }
@@ -100,6 +104,7 @@ final class ReplicaReader {
       List<NodeId> replicas,
       byte[] buffer,
       boolean zeroCopy,
+      ReadTrace trace,
       BiConsumer<NodeId, StoreException> onFailure)
       throws InterruptedException {
     ChunkDownload winner;
@@ -109,21 +114,23 @@ final class ReplicaReader {
             client,
             call.deadline(),
             new Race(client.clock(), piece, buffer, 0, zeroCopy),
+            trace,
             onFailure)) {
       winner = race.run(replicas, Sets.union(failed, client.silent().current()));
       if (winner == null) {
         return null;
       }
       try {
-        intact = receive(winner, piece, zeroCopy);
+        intact = receive(winner, piece, zeroCopy, trace);
       } catch (StoreException e) {
         onFailure.accept(winner.node(), e);
+        trace.cancelOpen();
         return null;
       }
     }
     return intact
         ? winner.node()
-        : download(piece, List.of(winner.node()), buffer, false, onFailure);
+        : download(piece, List.of(winner.node()), buffer, false, trace, onFailure);
   }
 
   /**
@@ -132,12 +139,13 @@ final class ReplicaReader {
    * @return false if the client must read again and let the node verify the bytes. The node can
    *     distinguish damage on its disk from damage in transit, and starts a repair
    */
-  private boolean receive(ChunkDownload from, Piece piece, boolean zeroCopy)
+  private boolean receive(ChunkDownload from, Piece piece, boolean zeroCopy, ReadTrace trace)
       throws InterruptedException {
     try {
       from.await();
     } catch (DefiniteFailure e) {
       if (zeroCopy && from.arrivedDamaged()) {
+        trace.failed(from.node(), e);
         return false;
       }
       throw e;
@@ -150,23 +158,38 @@ final class ReplicaReader {
     return true;
   }
 
-  private List<NodeId> order(Piece piece) {
+  private List<NodeId> order(Piece piece, ReadTrace trace) {
     if (only.isPresent()) {
+      trace.beginsWith(ReplicaRequest.Reason.NAMED);
       return List.of(only.get());
     }
-    List<NodeId> order = new ArrayList<>();
-    piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
-    order.sort(Comparator.comparingInt(client::rttMillis));
-    moveToEnd(order, client.latencies()::isSlow);
-    moveToEnd(order, failed::contains);
-    moveToEnd(order, client.silent().current()::contains);
+    List<NodeId> nearest =
+        piece.chunk().getReplicasList().stream()
+            .map(NodeId::new)
+            .sorted(Comparator.comparingInt(client::rttMillis))
+            .toList();
+    if (!client.channels().sites().isEmpty()) {
+      trace.beginsWith(ReplicaRequest.Reason.NEAREST);
+    }
+    List<NodeId> order = new ArrayList<>(nearest);
+    Map<NodeId, String> conditions = new HashMap<>();
+    boolean avoids = client.hedging().enabled;
+    moveToEnd(order, node -> avoids && client.latencies().isSlow(node))
+        .forEach(node -> conditions.put(node, "slow"));
+    moveToEnd(order, failed::contains).forEach(node -> conditions.put(node, "failing"));
+    Set<NodeId> silent = avoids ? client.silent().current() : Set.of();
+    moveToEnd(order, silent::contains).forEach(node -> conditions.put(node, "not answering"));
+    nearest.stream()
+        .takeWhile(node -> !node.equals(order.get(0)))
+        .forEach(node -> trace.passedOver(node, conditions.getOrDefault(node, "")));
     return order;
   }
 
-  private static void moveToEnd(List<NodeId> order, Predicate<NodeId> which) {
+  private static List<NodeId> moveToEnd(List<NodeId> order, Predicate<NodeId> which) {
     List<NodeId> last = order.stream().filter(which).toList();
     order.removeAll(last);
     order.addAll(last);
+    return last;
   }
 
   /** Whether a retry may succeed. */

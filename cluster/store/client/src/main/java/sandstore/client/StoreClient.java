@@ -133,6 +133,14 @@ public final class StoreClient implements AutoCloseable {
   }
 
   /**
+   * Sets whether reads hedge, and avoid replicas that were slow; true by default. Switch it off
+   * only to show tail latency.
+   */
+  public void hedge(boolean enabled) {
+    resources.hedging().enabled = enabled;
+  }
+
+  /**
    * Returns a client for objects that shares this client's session. It is cheap: make one for each
    * request that you want to trace.
    *

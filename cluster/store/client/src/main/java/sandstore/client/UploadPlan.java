@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.Chain;
 import sandstore.proto.Failure;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.PlanUploadRequest;
@@ -66,9 +67,14 @@ final class UploadPlan {
    * Returns the chain of a chunk, or the nodes of its fragments. It avoids failed and silent nodes
    * if enough others are left.
    */
-  synchronized List<NodeId> chain(int chunk) throws InterruptedException {
+  synchronized Chain placement(int chunk) throws InterruptedException {
     PlanUploadResponse plan = windowOf(chunk);
-    return plan.getChains(chunk - windowStart).getNodesList().stream().map(NodeId::new).toList();
+    return plan.getChains(chunk - windowStart);
+  }
+
+  /** The nodes of {@link #placement}. */
+  List<NodeId> chain(int chunk) throws InterruptedException {
+    return placement(chunk).getNodesList().stream().map(NodeId::new).toList();
   }
 
   /** Returns how many copies a chunk requires, given the nodes that seem alive now. */

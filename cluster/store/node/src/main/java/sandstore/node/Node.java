@@ -157,6 +157,7 @@ public final class Node implements AutoCloseable {
     metadata =
         NodeMetadata.open(
             settings,
+            breakpoints,
             nodeDisk,
             network,
             chunks,
@@ -246,7 +247,8 @@ public final class Node implements AutoCloseable {
                 slowWriters,
                 scheduler,
                 channels,
-                chunks),
+                chunks,
+                publisher),
             new MetadataEndpoint(access),
             new ChunkEndpoint(self, chunks, channels, dataListener),
             new RepairEndpoint(

@@ -13,6 +13,7 @@ import sandstore.node.journal.QuarantinedJournal;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
 import sandstore.node.metadata.MemberTable;
+import sandstore.node.observe.Breakpoints;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.topology.Topology;
 import sandstore.proto.NodeRule;
@@ -30,6 +31,7 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
   /** Recovers the journal from the disk. The caller closes it. */
   static NodeMetadata open(
       NodeSettings settings,
+      Breakpoints breakpoints,
       NodeDisk disk,
       NodeNetwork network,
       ChunkStore chunks,
@@ -56,7 +58,7 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
     parts.add(effects);
     var context =
         new JournalContext(
-            settings, disk.disk(), reporter, effects, fatal, disk.incarnation(), channels.clock());
+            settings, disk.disk(), reporter, effects, fatal, disk.incarnation(), breakpoints);
     Journal created = topology.journal(context, channels, membership);
     obey(created, ActiveFaultConfig.ruleFor(disk.faultConfig(), settings.node()));
     created.suspendElectionTimers(disk.faultConfig().getStarting());

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.membership.PeerActivity;
 import sandstore.node.observe.EventReporter;
-import sandstore.node.observe.RpcReporter;
 import sandstore.node.topology.Topology;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
@@ -13,6 +12,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.events.RpcReporter;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -37,7 +37,8 @@ record NodeNetwork(
     LinkGate linkGate = new LinkGate(clock);
     PeerActivity peerActivity = new PeerActivity();
     RpcReporter rpcReporter =
-        parts.add(new RpcReporter(reporter, Topology.named(settings.topology()).describer()));
+        parts.add(
+            new RpcReporter(reporter::report, Topology.named(settings.topology()).describer()));
     RpcTap rpcTap = rpcReporter.and(peerActivity);
     Channels channels =
         parts.addOutput(new Channels(settings.node(), token, linkGate, rpcTap, tls));

@@ -71,6 +71,6 @@ public final class ReplyOrderRules {
     return decision.adding(
         "it has now also handled "
             + (queued == 1 ? "the reply" : queued + " replies")
-            + " that JRaft had queued");
+            + " that had arrived earlier");
   }
 }

@@ -167,6 +167,6 @@ final class RulesTest {
     assertThat(
             ReplyOrderRules.onBatch(node(PeerRole.LEADER, 4, "a", "144"), batch, Map.of())
                 .sentence("a"))
-        .contains("a steps down", "JRaft had queued");
+        .contains("a steps down", "had arrived earlier");
   }
 }

@@ -169,6 +169,11 @@ public final class Channels implements AutoCloseable {
     return hasHoldRules() || !clock().state().isNormal();
   }
 
+  /** Whether the lab may hold a chunk, or its acknowledgement, between two nodes. */
+  public boolean holdsChains() {
+    return gate.holds().rules().concernCallsOfNodes("WriteChunk");
+  }
+
   /** Whether there is a hold rule of any kind. */
   public boolean hasHoldRules() {
     return !gate.holds().rules().isEmpty();

@@ -29,6 +29,14 @@ public final class HoldRules {
     return rules.isEmpty();
   }
 
+  /** Whether a rule can hold a request of this kind that a node sends, or the reply to one. */
+  public boolean concernCallsOfNodes(String kind) {
+    return rules.stream()
+        .filter(rule -> rule.getKind().equals(kind))
+        .map(rule -> rule.getReply() ? rule.getTo() : rule.getFrom())
+        .anyMatch(caller -> caller.isEmpty() || new NodeId(caller).isNode());
+  }
+
   /** Whether a rule could hold a request, or a reply, on this link. */
   boolean mayHold(Link link, boolean reply) {
     return rules.stream().anyMatch(r -> r.getReply() == reply && isOn(r, link));

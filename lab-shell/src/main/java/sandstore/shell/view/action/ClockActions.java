@@ -18,9 +18,13 @@ public record ClockActions(ClusterView view) {
 
   private static final double SLOWEST = 1.0 / 100;
 
-  /** {@code toggle}, {@code next}, {@code slower} and {@code faster}, in this order. */
+  /**
+   * {@code toggle}, {@code next}, {@code slower}, {@code faster} and {@code bookkeeping}, in this
+   * order.
+   */
   public List<LabAction> controls() {
-    return List.of(toggle(), next(), needsClock(slower()), needsClock(faster()));
+    return List.of(
+        toggle(), next(), needsClock(slower()), needsClock(faster()), needsClock(bookkeeping()));
   }
 
   /** Each runs the clock until the event of its id. The last one, {@code off}, cancels that. */
@@ -28,7 +32,9 @@ public record ClockActions(ClusterView view) {
     return Stream.of(
             until("election", "an election begins")
                 .onlyIf(!view.runs(TopologyKind.BASIC), "a single node has no elections"),
-            until("commit", "an entry is committed"),
+            view.clock().showsBookkeeping()
+                ? until("commit", "an entry is committed")
+                : LabAction.of("commit", 'c', "a write is committed", "clock until write"),
             until("truncation", "a log is truncated")
                 .onlyIf(!view.runs(TopologyKind.BASIC), "a single node never truncates its log"),
             until("snapshot", "a snapshot is taken")
@@ -63,7 +69,14 @@ public record ClockActions(ClusterView view) {
     return view.clock().isNormal()
         ? LabAction.of('N', "next", "step")
             .onlyIf(!view.heldMessages().held().isEmpty(), "the clock runs, and no message is held")
-        : LabAction.of('N', "next", "clock next");
+        : LabAction.of('N', "next", "clock step");
+  }
+
+  private LabAction bookkeeping() {
+    return view.clock().showsBookkeeping()
+        ? LabAction.of("bookkeeping", 'B', "hide bookkeeping", "clock bookkeeping off")
+        : LabAction.of("bookkeeping", 'B', "bookkeeping", "clock bookkeeping on")
+            .onlyIf(!view.clock().isNormal(), "the clock runs at full speed");
   }
 
   private LabAction slower() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.CopyState;
 import sandstore.lab.view.NodeFault;
@@ -100,7 +101,7 @@ public record LabActions(ClusterView view, FreePaths paths) {
       return List.of();
     }
     return List.of(
-        LabAction.of('d', "deliver", (view.clock().isStopped() ? "clock next " : "deliver ") + id),
+        LabAction.of('d', "deliver", (view.clock().isStopped() ? "clock step " : "deliver ") + id),
         LabAction.of('x', "drop", "drop " + id),
         LabAction.of('u', "duplicate", "dup " + id));
   }
@@ -112,7 +113,7 @@ public record LabActions(ClusterView view, FreePaths paths) {
         : List.of();
   }
 
-  /** The actions on a node's copy of the row's first chunk; none unless the node stores it. */
+  /** The actions on a node's copy of the row's first chunk. Faults need a stored copy. */
   public static List<LabAction> onCopy(ChunkRow row, NodeId node) {
     return onCopy(row, row.on(node));
   }
@@ -120,12 +121,24 @@ public record LabActions(ClusterView view, FreePaths paths) {
   /** The same for any chunk of the row. */
   public static List<LabAction> onCopy(ChunkRow row, Selection.OfChunk copy) {
     NodeId node = copy.node();
-    if (row.cell(node).state() != CopyState.STORED) {
-      return List.of();
+    List<LabAction> actions = new ArrayList<>();
+    if (row.cell(node).state() == CopyState.STORED) {
+      actions.addAll(
+          List.of(
+              new LabAction(
+                  "corrupt", 'x', "corrupt", "corrupt " + node + " " + copy.chunk(), "", true),
+              LabAction.of("scrub", 's', "scrub: find damage on " + node, "scrub now " + node)));
     }
-    return List.of(
-        new LabAction("corrupt", 'x', "corrupt", "corrupt " + node + " " + copy.chunk(), "", true),
-        LabAction.of("scrub", 's', "scrub: find damage on " + node, "scrub now " + node));
+    if (row.owner() == ChunkRow.Owner.FILE) {
+      int position = row.first() + Math.max(0, row.chunks().indexOf(copy.chunk()));
+      actions.add(
+          LabAction.of(
+              "why",
+              'y',
+              "why here",
+              "why " + CommandLineParser.quoted(row.file()) + " " + position));
+    }
+    return actions;
   }
 
   /** The command that cuts these nodes off from the others; empty if a side would have no node. */

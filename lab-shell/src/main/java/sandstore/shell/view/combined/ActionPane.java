@@ -121,6 +121,9 @@ record ActionPane(PictureContent content) {
       buttons(line, actions);
       return;
     }
+    if (!content.card().isEmpty() && !content.options().frozen()) {
+      return; // the frame of the card has a row of keys already, and its help lists these
+    }
     int x = 1;
     List<String> keys =
         content.options().frozen()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.card.CardPicture;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.ClickTarget;
 import sandstore.shell.view.draw.Ink;
@@ -28,8 +29,29 @@ public final class CardMarks {
 
   private final List<CardMark> all;
 
-  CardMarks(Card card) {
-    all = card.picture().marks();
+  private final CardPicture picture;
+  private final String selectedFile;
+
+  /**
+   * Creates it.
+   *
+   * @param selectedFile it is marked in each part of the picture; empty for none
+   */
+  CardMarks(Card card, String selectedFile) {
+    picture = card.picture();
+    this.selectedFile = selectedFile;
+    all =
+        selectedFile.isEmpty()
+            ? picture.marks()
+            : Stream.concat(picture.marks().stream(), Stream.of(new CardMark.OfFile(selectedFile)))
+                .toList();
+  }
+
+  /** The files whose entries or messages are marked. A card must name that part. */
+  List<CardMark.OfFile> filesIn(CardPicture.Part part) {
+    return ofKind(CardMark.OfFile.class)
+        .filter(file -> picture.parts().contains(part) || file.path().equals(selectedFile))
+        .toList();
   }
 
   /** The marks of the card that the screen does not show. */

@@ -73,9 +73,20 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
         + (hidden > 0 ? "; " + English.count(hidden, "more row") : "");
   }
 
-  /** If the rows beside a card do not fit, the files that share their chunks have one row. */
+  /** The rows that the chunks fill if each has its own. */
+  int chunks() {
+    return content.chunks().stream().mapToInt(row -> row.chunks().size()).sum();
+  }
+
+  /**
+   * Beside a card, each chunk has a row if there is room. If the rows do not fit, the files that
+   * share their chunks have one row.
+   */
   private List<ChunkRow> rows(int room) {
     List<ChunkRow> all = content.chunks();
+    if (!content.card().isEmpty() && chunks() <= room) {
+      return all.stream().flatMap(row -> row.singles().stream()).toList();
+    }
     if (content.card().isEmpty() || all.size() <= room) {
       return all;
     }
@@ -121,7 +132,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
     int y = 0;
     for (ChunkRow row : VisibleRows.choose(rows, room, chosen, marks::on, rest)) {
       long folded =
-          rows.size() == content.chunks().size()
+          rows.size() >= content.chunks().size()
               ? 0
               : sharers(content.chunks(), row) - sharers(rows, row);
       chunk(
@@ -217,6 +228,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
         brief,
         brief.replaceFirst(".*shared by.*", "shared"),
         copies.amount(),
+        copies.amount().replace(" fragments,", ","),
         copies.briefAmount());
   }
 

@@ -14,6 +14,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.health.LostWrites;
+import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.proto.ChunkSent;
@@ -192,6 +193,16 @@ final class ClientStory {
     if (end.hasOperationOk()) {
       if (writes()) {
         steps.add(entry(end.getOperationOk().getIndex()) + " committed");
+      }
+      String shown = Style.sanitize(end.getOperationOk().getShown());
+      if (operation.getKind().equals("get") && !shown.isEmpty()) {
+        String content =
+            '"'
+                + Canvas.fit(shown, 40)
+                + '"'
+                + (end.getOperationOk().getStale() ? ", a stale read" : "");
+        return new Scene(
+            name, "✔ " + content, Ink.GOOD, -1, steps.add(content).add("OK").toString());
       }
       return new Scene(name, "✔ OK", Ink.GOOD, -1, steps.add("OK").toString());
     }

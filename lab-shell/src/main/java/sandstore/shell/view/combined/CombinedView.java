@@ -55,7 +55,8 @@ public final class CombinedView implements View {
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
         new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
         new LegendEntry("▸", "the next step, by the key N; dim timers change nothing"),
-        new LegendEntry("»", "the card of the lesson speaks of this object"),
+        new LegendEntry("»", "named by the card, or a part of the selected file"),
+        new LegendEntry("✔ rank 1", "chosen by the chunk's hash; other words say why not"),
         new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
@@ -103,7 +104,7 @@ public final class CombinedView implements View {
         health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
     RowSections sections = new RowSections(content, columns);
-    LoadLine load = new LoadLine(moment);
+    LoadLine load = new LoadLine(moment, options.card());
     int top = new NodeBoxes(content, columns).draw(picture, sections.leastRows() + load.rows());
     load.draw(picture.rows(top, load.rows()));
     sections.draw(picture.rows(top + load.rows(), picture.height()));

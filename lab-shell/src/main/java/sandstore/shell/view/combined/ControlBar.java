@@ -16,7 +16,7 @@ import sandstore.shell.view.draw.Ink;
 /** Draws the line with the controls of the clock, and the actions that need no selection. */
 final class ControlBar {
   /** If the line is too short, these buttons are left out, in this order. Their keys still work. */
-  private static final String OPTIONAL = "+U-";
+  private static final String OPTIONAL = "+BU-";
 
   private ControlBar() {}
 

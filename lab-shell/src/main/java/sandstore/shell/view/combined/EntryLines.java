@@ -2,10 +2,13 @@
 package sandstore.shell.view.combined;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.card.CardPicture;
+import sandstore.lab.view.ClockView;
 import sandstore.lab.view.EntryState;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -14,12 +17,29 @@ import sandstore.wire.NodeId;
 
 /** Draws log entries, each in one line through the columns of the nodes. */
 record EntryLines(PictureContent content, NodeColumns columns) {
+  private static final int ENTRIES_OF_A_FILE = 3;
+
   int markedRows() {
     return (int) content.entries().stream().filter(row -> !marksOn(row).isEmpty()).count();
   }
 
-  private List<CardMark.OfEntry> marksOn(EntryRow row) {
-    return content.marks().on(row, content.entries());
+  /** The mark of a file means its newest entries. */
+  private List<CardMark> marksOn(EntryRow row) {
+    Stream<CardMark.OfFile> files =
+        content.marks().filesIn(CardPicture.Part.LOGS).stream()
+            .filter(
+                file ->
+                    file.path().equals(row.file())
+                        && Lists.reverse(content.entries()).stream()
+                            .filter(other -> other.file().equals(file.path()))
+                            .limit(ENTRIES_OF_A_FILE)
+                            .anyMatch(row::equals));
+    return Stream.<CardMark>concat(content.marks().on(row, content.entries()).stream(), files)
+        .toList();
+  }
+
+  private static String nodeOf(CardMark mark) {
+    return mark instanceof CardMark.OfEntry entry ? entry.node() : "";
   }
 
   /** A marked entry comes with the entries that compete with it for its index. */
@@ -76,7 +96,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
   }
 
   private void line(Canvas line, EntryRow row) {
-    List<CardMark.OfEntry> marks = marksOn(row);
+    List<CardMark> marks = marksOn(row);
     line.onClick(row.id());
     Ink ink =
         row.isRemoved() ? Ink.BAD : row.diverges() ? Ink.WARN : row.byUser() ? Ink.STRONG : Ink.DIM;
@@ -89,9 +109,9 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     line.text(
         x,
         0,
-        shortened(label(row), columns.label + (columns.width - 6) / 2 - x),
+        label(row, columns.label + (columns.width - 6) / 2 - x),
         CardMarks.ink(row.has(content.selection()), marks, ink));
-    CardMarks.point(line, 0, 0, marks.stream().filter(mark -> mark.node().isEmpty()).toList());
+    CardMarks.point(line, 0, 0, marks.stream().filter(mark -> nodeOf(mark).isEmpty()).toList());
     String term = (columns.width < 6 ? "" : "t") + row.term();
     for (NodeId node : columns.nodes) {
       int left = columns.middle(node) - (term.length() + 1) / 2;
@@ -106,8 +126,8 @@ record EntryLines(PictureContent content, NodeColumns columns) {
             state,
             row.byUser() || row.diverges() || !marks.isEmpty());
       }
-      List<CardMark.OfEntry> here =
-          marks.stream().filter(mark -> mark.node().equals(node.name())).toList();
+      List<CardMark> here =
+          marks.stream().filter(mark -> nodeOf(mark).equals(node.name())).toList();
       if (!here.isEmpty()) {
         CardMarks.point(line, left - 1, 0, here);
         line.put(left + term.length() + 2, 0, '«', Ink.MARK);
@@ -115,11 +135,15 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     }
   }
 
-  /** Lessons do not explain the entries that only accompany a write. */
-  private String label(EntryRow row) {
-    return !content.card().isEmpty() && row.label().matches("RegisterNode|OpenSession|CloseSession")
-        ? "bookkeeping"
-        : row.label();
+  /** Lessons and steps do not explain the entries that only accompany a write. */
+  private String label(EntryRow row, int room) {
+    ClockView clock = content.view().clock();
+    String label =
+        !clock.showsBookkeeping() && (!content.card().isEmpty() || !clock.isNormal())
+            ? row.briefLabel()
+            : row.label();
+    String full = (label + " " + row.effect()).strip();
+    return full.length() <= room ? full : shortened(label, room);
   }
 
   /** Draws one entry of one log. It is two columns wider than its text. */

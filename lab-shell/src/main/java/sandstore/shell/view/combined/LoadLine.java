@@ -6,14 +6,20 @@ import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import sandstore.lab.card.Card;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ChunkSentences;
+import sandstore.proto.LatencyMeasured;
 import sandstore.proto.LoadMeasured;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
-/** Draws what the simulated users of the command {@code users} achieve, while they run. */
+/**
+ * Draws what the simulated users of the command {@code users} achieve, while they run. Beside a
+ * card, it also draws the last two results of {@code bench}.
+ */
 final class LoadLine {
   private static final int SECONDS = 20;
   private static final long STALE_MILLIS = 3_000;
@@ -29,7 +35,10 @@ final class LoadLine {
 
   private final List<LoadMeasured> seconds;
 
-  LoadLine(Moment moment) {
+  private final List<LatencyMeasured> measured;
+
+  LoadLine(Moment moment, Card card) {
+    measured = card.isEmpty() ? List.of() : moment.view().operations().measured();
     List<LabEvent> events = MEASURED.read(moment, List::copyOf);
     boolean running =
         !events.isEmpty()
@@ -40,10 +49,25 @@ final class LoadLine {
   }
 
   int rows() {
-    return seconds.isEmpty() ? 0 : 1;
+    return measured.size() + (seconds.isEmpty() ? 0 : 1);
   }
 
-  void draw(Canvas line) {
+  void draw(Canvas canvas) {
+    long worst = measured.stream().mapToLong(LatencyMeasured::getP99Micros).reduce(1, Math::max);
+    for (int y = 0; y < measured.size(); y++) {
+      int x =
+          canvas.text(1, y, "%-58s".formatted(ChunkSentences.latency(measured.get(y))), Ink.PLAIN);
+      int room = Math.max(1, canvas.width() - x - 1);
+      canvas.text(
+          x,
+          y,
+          "█".repeat((int) Math.max(1, measured.get(y).getP99Micros() * room / worst)),
+          Ink.WARN);
+    }
+    drawUsers(canvas.rows(measured.size(), 1));
+  }
+
+  private void drawUsers(Canvas line) {
     if (seconds.isEmpty()) {
       return;
     }

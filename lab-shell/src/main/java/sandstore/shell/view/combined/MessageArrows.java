@@ -4,14 +4,18 @@ package sandstore.shell.view.combined;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.card.CardPicture;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewOptions;
@@ -19,6 +23,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.LastMessages;
 import sandstore.shell.view.network.MessageRow;
+import sandstore.shell.view.network.MessageRows;
 import sandstore.wire.NodeId;
 
 /** Draws messages and faulty links as arrows between the columns of the nodes. */
@@ -88,7 +93,7 @@ final class MessageArrows {
                 links.stream().filter(passes),
                 content.messages().stream()
                     .filter(row -> passes.test(row) && !awaitsNewMessage())
-                    .max(Comparator.comparingLong(row -> ((Selection.OfMessage) row.id()).order()))
+                    .max(Comparator.comparingLong(MessageRows::order))
                     .stream())
             .toList();
   }
@@ -97,10 +102,31 @@ final class MessageArrows {
     return row.id() instanceof Selection.OfMessage;
   }
 
-  List<CardMark.OfMessage> marksOn(MessageRow row) {
-    return marks.get(row.id()).stream()
-        .filter(mark -> row.passes(mark.from(), mark.to()) || row.passes(mark.to(), mark.from()))
+  List<CardMark> marksOn(MessageRow row) {
+    return Stream.<CardMark>concat(
+            marks.get(row.id()).stream()
+                .filter(
+                    mark ->
+                        row.passes(mark.from(), mark.to()) || row.passes(mark.to(), mark.from())),
+            content.marks().filesIn(CardPicture.Part.MESSAGES).stream()
+                .filter(file -> carries(row, file.path())))
         .toList();
+  }
+
+  private boolean carries(MessageRow row, String path) {
+    return row.subject().file().equals(path)
+        || (row.subject().entry() > 0
+            && content.entries().stream()
+                .anyMatch(
+                    entry -> entry.first() == row.subject().entry() && entry.file().equals(path)));
+  }
+
+  /** The rows that the marked files need, with all their parts but the minor ones. */
+  int fileRows() {
+    return content.chunkWays().stream()
+        .filter(row -> !marksOn(row).isEmpty())
+        .mapToInt(row -> row.subject().minor() ? 1 : Math.max(1, row.parts().size()))
+        .sum();
   }
 
   int markedRows() {
@@ -148,7 +174,12 @@ final class MessageArrows {
 
   /** Draws the client's progress, the links and the messages, at the normal speed of the clock. */
   void draw(Canvas canvas) {
-    List<MessageRow> all = content.messages();
+    // A card that follows a file needs the rows for its parts, so other messages stay out.
+    boolean followsFile = !content.card().isEmpty() && fileRows() > 0;
+    List<MessageRow> all =
+        content.messages().stream()
+            .filter(row -> !followsFile || !isSent(row) || isWanted(row))
+            .toList();
     List<MessageRow> pinned = pinned();
     int reserved =
         Math.max(
@@ -172,13 +203,35 @@ final class MessageArrows {
       arrow(canvas.rows(y++, 1), row);
     }
     int room = Math.max(0, canvas.height() - y);
-    if (room >= Math.max(HOPS, marks.size())) {
-      all = all.stream().flatMap(row -> row.hops().stream()).toList();
+    drawRows(
+        canvas.rows(y, room),
+        choose(all, room, waiting() == 0 ? Math.max(0, all.size() - room) : 0));
+  }
+
+  /**
+   * Draws each row, and gives the remaining lines to the parts of the newest and the marked ones.
+   * Returns the lines used.
+   */
+  int drawRows(Canvas canvas, List<MessageRow> rows) {
+    Map<MessageRow, List<MessageRow>> lines = new HashMap<>();
+    int spare = canvas.height() - rows.size();
+    for (MessageRow row :
+        Lists.reverse(rows).stream()
+            .sorted(
+                Comparator.comparing((MessageRow one) -> one.subject().minor())
+                    .thenComparing(one -> !isWanted(one)))
+            .toList()) {
+      List<MessageRow> parts = row.within(1 + spare);
+      lines.put(row, parts);
+      spare -= parts.size() - 1;
     }
-    for (MessageRow message :
-        choose(all, room, waiting() == 0 ? Math.max(0, all.size() - room) : 0)) {
-      arrow(canvas.rows(y++, 1), message);
+    int y = 0;
+    for (MessageRow row : rows) {
+      for (MessageRow line : lines.getOrDefault(row, List.of())) {
+        arrow(canvas.rows(y++, 1), line);
+      }
     }
+    return y;
   }
 
   /** The selected and the marked rows, and then those from the position {@code top} on. */
@@ -188,10 +241,8 @@ final class MessageArrows {
     return VisibleRows.choose(all, room, chosen, this::marksOn, IntStream.range(first, all.size()));
   }
 
-  /** Beside a card, the steps of an old operation would distract. */
   private boolean hasProgress() {
-    return !content.client().steps().isEmpty()
-        && (content.card().isEmpty() || content.client().ink() != Ink.DIM);
+    return !content.client().steps().isEmpty() && content.showsClientOutcome();
   }
 
   void progress(Canvas line) {
@@ -218,11 +269,13 @@ final class MessageArrows {
    * where the arrow leaves room.
    */
   void name(Canvas line, Held held) {
-    if (content.card().isEmpty()) {
+    // A step needs no name, so the name is for a message that a rule holds.
+    if (content.card().isEmpty()
+        || (held.message().getForClock() && !content.view().clock().showsBookkeeping())) {
       return;
     }
     long term = held.message().getDetail().getTerm();
-    String text = " " + held.id() + (term == 0 ? "" : ", t" + term) + " ";
+    String text = " id " + held.id() + (term == 0 ? "" : ", term " + term) + " ";
     int left = Math.min(columns.middle(held.from()), columns.middle(held.to()));
     int right = Math.max(columns.middle(held.from()), columns.middle(held.to()));
     if (left < columns.label && right - left < columns.width) {
@@ -239,6 +292,20 @@ final class MessageArrows {
 
   void arrow(Canvas line, MessageRow row) {
     label(line, 0, row);
+    if (!row.isArrow()) {
+      row.heads()
+          .forEach(
+              (node, word) -> {
+                if (columns.nodes.contains(node)) {
+                  NodeBoxes.centred(
+                      line.part(columns.left(node), 0, columns.width - 1, 1),
+                      0,
+                      word,
+                      word.startsWith("✔") ? Ink.GOOD : row.ink());
+                }
+              });
+      return;
+    }
     int from = columns.middle(row.from());
     for (NodeId node : row.heads().keySet()) {
       int to = columns.middle(node);

@@ -19,6 +19,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.MessageFlight;
 import sandstore.shell.view.network.MessageRow;
+import sandstore.shell.view.network.MessageRows;
 import sandstore.wire.NodeId;
 
 /**
@@ -62,7 +63,7 @@ record NextRows(PictureContent content, NodeColumns columns, MessageArrows arrow
   }
 
   private NextSteps steps() {
-    return NextSteps.of(content.view(), content.moment().nowNanos());
+    return MessageRows.steps(content.moment());
   }
 
   void draw(Canvas canvas) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.CardPicture.Part;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteText;
@@ -26,6 +27,7 @@ import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.HeartbeatAges;
 import sandstore.wire.NodeId;
 import sandstore.wire.member.NodeCondition;
+import sandstore.wire.text.English;
 
 /**
  * Draws the client and the nodes as boxes, with the names of their sides or sites, and the lines
@@ -117,11 +119,15 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
               NodeSymbol symbol = NodeSymbol.of(node);
               Canvas head = canvas.part(columns.left(id), 0, columns.width - 1, 1);
               String name = symbol.glyph + " " + id;
+              String fact =
+                  content.card().picture().isAboutChunks()
+                      ? " " + ByteSizes.of(node.chunkBytes())
+                      : " t" + node.term();
               String text =
                   firstThatFits(
                       head.width(),
-                      name + " " + NodeSymbol.word(node) + " t" + node.term(),
-                      name + " t" + node.term(),
+                      name + " " + NodeSymbol.word(node) + fact,
+                      name + fact,
                       name,
                       symbol.glyph + Integer.toString(id.number()));
               int x = centred(head, 0, text, nameInk(head, id, symbol.ink));
@@ -269,7 +275,7 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
         2,
         scene.operation().isEmpty() ? 1 : 2,
         scene.progress() < 0
-            ? scene.stage()
+            ? Canvas.fit(scene.stage(), room)
             : "█".repeat(done) + "░".repeat(Math.max(0, room - done)),
         scene.ink());
   }
@@ -307,6 +313,22 @@ record NodeBoxes(PictureContent content, NodeColumns columns) {
             String.valueOf(symbol.glyph));
     String role = NodeSymbol.word(node);
     centred(inside, 0, !wide ? brief : fitsInside(role) ? role : "", symbol.ink);
+    if (content.card().picture().isAboutChunks()) {
+      centred(
+          inside,
+          1,
+          firstThatFits(
+              inside.width(), English.count(node.chunks(), "chunk"), Long.toString(node.chunks())),
+          Ink.PLAIN);
+      centred(
+          inside, 2, firstThatFits(inside.width(), ByteSizes.of(node.chunkBytes()), ""), Ink.DIM);
+      centred(
+          inside,
+          3,
+          content.view().hasSharedZones() ? firstThatFits(inside.width(), node.zone(), "") : "",
+          Ink.DIM);
+      return;
+    }
     boolean waits =
         HeartbeatAges.waits(node) && symbol != NodeSymbol.CAMPAIGNS && symbol != NodeSymbol.LEARNS;
     int x = 0;

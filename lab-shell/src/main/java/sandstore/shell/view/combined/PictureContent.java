@@ -21,6 +21,7 @@ import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.MessageRow;
 import sandstore.shell.view.network.MessageRows;
 import sandstore.shell.view.storage.ChunkRow;
@@ -40,12 +41,13 @@ record PictureContent(
     List<MessageRow> messages,
     List<EntryRow> entries,
     List<ChunkRow> chunks,
-    ClientStory.Scene client) {
+    ClientStory.Scene client,
+    CardMarks marks) {
   private static final ViewMemory<ClientStory> CLIENT =
       new ViewMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
-    CardMarks marks = new CardMarks(options.card());
+    CardMarks marks = new CardMarks(options.card(), selectedFile(moment, options.selection()));
     List<EntryRow> entries =
         EntryRows.including(
             moment,
@@ -57,20 +59,49 @@ record PictureContent(
         moment,
         options,
         moment.view().clock().isNormal()
-            ? messages(moment, options, entries)
+            ? messages(moment, options, entries, paths(marks))
             : MessageRows.inFlight(moment),
         entries,
         marks.separate(ChunkRows.at(moment)),
-        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())));
+        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())),
+        marks);
+  }
+
+  private static String selectedFile(Moment moment, @Nullable Selection selection) {
+    if (selection instanceof Selection.OfChunk chunk) {
+      return chunk.file();
+    }
+    if (selection instanceof Selection.OfMessage message) {
+      return moment.timeline().event(message.order()).map(at -> at.event().getPath()).orElse("");
+    }
+    return selection instanceof Selection.OfEntry
+        ? EntryRows.at(moment).stream()
+            .filter(row -> row.has(selection))
+            .map(EntryRow::file)
+            .findFirst()
+            .orElse("")
+        : "";
+  }
+
+  private static Set<String> paths(CardMarks marks) {
+    return marks
+        .ofKind(CardMark.OfFile.class)
+        .map(CardMark.OfFile::path)
+        .collect(Collectors.toSet());
+  }
+
+  /** While the clock is stopped or slow: the ways that the chunks have taken so far. */
+  List<MessageRow> chunkWays() {
+    return MessageRows.chunks(moment, paths(marks));
   }
 
   private static List<MessageRow> messages(
-      Moment moment, ViewOptions options, List<EntryRow> entries) {
+      Moment moment, ViewOptions options, List<EntryRow> entries, Set<String> files) {
     List<MessageRow> held =
         options.has(ViewOptions.Flag.IN_MEMORY)
             ? MessageRows.heldWithTerms(moment.view())
             : MessageRows.held(moment.view());
-    List<MessageRow> recent = MessageRows.recent(moment, bookkeeping(entries));
+    List<MessageRow> recent = MessageRows.recent(moment, bookkeeping(entries), files);
     return held.isEmpty()
         ? recent
         : Stream.concat(held.stream(), Lists.reverse(recent).stream()).toList();
@@ -89,12 +120,16 @@ record PictureContent(
                         && !row.operation().isEmpty());
   }
 
-  Card card() {
-    return options.card();
+  /**
+   * Beside a card, an old outcome would seem to be that of the card. For a verdict, it is the
+   * evidence.
+   */
+  boolean showsClientOutcome() {
+    return card().isEmpty() || client.ink() != Ink.DIM || card().kind() == Card.Kind.VERDICT;
   }
 
-  CardMarks marks() {
-    return new CardMarks(card());
+  Card card() {
+    return options.card();
   }
 
   OfferedActions actions() {

@@ -32,6 +32,9 @@ final class RowSections {
   /** The most waiting messages, or rows of a marked file, that take room from other parts. */
   private static final int MAX_CLAIM = 4;
 
+  /** A part with so many rows leaves the others to further parts. */
+  private static final int ROOMY_PART = 8;
+
   private final PictureContent content;
   private final NodeColumns columns;
   private final MessageArrows arrows;
@@ -115,6 +118,7 @@ final class RowSections {
     Comparator<Part> neediest =
         Comparator.comparing((Part part) -> heights.count(part) >= marked.count(part))
             .thenComparing(part -> heights.count(part) >= claim.count(part))
+            .thenComparing(part -> heights.count(part) >= filledRows(part))
             .thenComparingDouble(part -> heights.count(part) / weight(part));
     while (heights.size() < canvas.height()) {
       heights.add(Collections.min(parts, neediest));
@@ -126,7 +130,7 @@ final class RowSections {
     }
   }
 
-  /** The parts that the card asks for, and that of the selection. */
+  /** The parts that the card asks for, that of the selection, and those that fill free rows. */
   private List<Part> parts(int rows) {
     CardPicture picture = content.card().picture();
     boolean onlyFocus =
@@ -137,12 +141,28 @@ final class RowSections {
         .filter(
             part ->
                 part == selectedPart()
+                    || fillsFreeRows(part, rows)
                     || (onlyFocus
                         ? isFocused(part)
                             || marks(part) > 0
                             || (part == Part.MESSAGES && arrows.waiting() > 0)
                         : picture.shows(part)))
         .toList();
+  }
+
+  /**
+   * A large picture also shows the messages and the chunks. Beside a question, they could give the
+   * answer away.
+   */
+  private boolean fillsFreeRows(Part part, int rows) {
+    long named =
+        Stream.of(Part.MESSAGES, Part.LOGS, Part.CHUNKS)
+            .filter(content.card().picture()::shows)
+            .count();
+    return !content.card().asks()
+        && rows >= ROOMY_PART * (named + 1)
+        && (part == Part.MESSAGES
+            || (part == Part.CHUNKS && named == 0 && !content.chunks().isEmpty()));
   }
 
   private Part selectedPart() {
@@ -179,7 +199,21 @@ final class RowSections {
       return Math.max(MAX_CLAIM, marks(part));
     }
     int waiting = part == Part.MESSAGES ? Math.min(MAX_CLAIM, arrows.waiting() + 1) : 0;
-    return Ints.max(least, waiting, markedRows(part));
+    int ways = part == Part.MESSAGES ? Math.min(MAX_NEXT, arrows.fileRows()) : 0;
+    return Ints.max(
+        least,
+        waiting,
+        markedRows(part),
+        ways == 0 ? 0 : ways + (content.view().clock().isNormal() ? 1 : 4));
+  }
+
+  /**
+   * The rows that a part can fill, with its heading. Messages come and go, so they take any number.
+   */
+  private int filledRows(Part part) {
+    return part == Part.MESSAGES
+        ? Integer.MAX_VALUE
+        : 1 + Math.max(2, part == Part.LOGS ? content.entries().size() : chunks.chunks());
   }
 
   private double weight(Part part) {
@@ -215,6 +249,14 @@ final class RowSections {
     }
     if (y < spare) {
       arrows.progress(canvas.rows(y++, 1));
+    }
+    // The list keeps its heading, and room for the messages of one broadcast.
+    int room = canvas.height() - y - 1 - Math.max(2, Math.min(MAX_CLAIM, arrows.waiting()));
+    if (room > 0) {
+      List<MessageRow> ways = content.chunkWays();
+      y +=
+          arrows.drawRows(
+              canvas.rows(y, room), ways.subList(Math.max(0, ways.size() - room), ways.size()));
     }
     NextRows next = new NextRows(content, columns, arrows);
     Canvas list = canvas.rows(y, canvas.height() - y);

@@ -3,6 +3,7 @@ package sandstore.shell.view.combined;
 
 import java.util.Map;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ChunkSentences;
 import sandstore.lab.health.Problems;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
@@ -22,6 +23,7 @@ public final class StorySection implements PageSection {
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
     var health = new HealthHeadlines(Problems.of(view, client.lostWrites.headline(nanos)));
+    ClientStory.Scene scene = client.scene(view, nanos);
     state.replace(
         "story",
         Map.of(
@@ -30,7 +32,13 @@ public final class StorySection implements PageSection {
             "facts",
             StateSentence.neutral(view, health.problems()),
             "client",
-            client.scene(view, nanos).steps()));
+            scene.steps(),
+            "operation",
+            scene.operation(),
+            "stage",
+            scene.stage(),
+            "measured",
+            view.operations().measured().stream().map(ChunkSentences::latency).toList()));
     state.replace(
         "health",
         Map.of(

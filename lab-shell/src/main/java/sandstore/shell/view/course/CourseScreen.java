@@ -90,7 +90,12 @@ public record CourseScreen(CourseMap map) {
     screen.row(0, ' ', Ink.BAR);
     screen.text(1, 0, "Course map", Ink.BAR_STRONG);
     screen.textTo(
-        screen.width() - 1, 0, new Section("", map.items()).progress() + " done", Ink.BAR);
+        screen.width() - 1,
+        0,
+        new Section("", map.listed().stream().flatMap(section -> section.items().stream()).toList())
+                .progress()
+            + " done",
+        Ink.BAR);
     int rows = Math.max(1, Math.min(2 * map.sections().size(), screen.height() - 1 - BOTTOM_ROWS));
     drawSections(screen.part(0, 1, SECTION_COLUMNS, rows));
     drawItems(
@@ -103,7 +108,12 @@ public record CourseScreen(CourseMap map) {
   }
 
   private void drawSections(Canvas pane) {
-    List<Section> all = map.sections();
+    List<Section> all = map.listed();
+    if (all.size() < map.sections().size()) {
+      Canvas more = pane.rows(3, 1);
+      more.text(1, 0, "→ " + (map.sections().size() - all.size()) + " more sections", Ink.DIM);
+      more.onClick(KeyPress.of(KeyPress.Key.RIGHT));
+    }
     int height = pane.height() >= 2 * all.size() ? 2 : 1;
     int first = Math.max(0, all.indexOf(section()) + 1 - pane.height());
     for (int i = first; i < all.size(); i++) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.network;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,9 +11,11 @@ import sandstore.wire.NodeId;
 /**
  * One arrow between the columns of the nodes: a message to one or several receivers, or a link.
  *
+ * @param from {@link NodeId#NONE} for a row that has only words in the columns
  * @param heads a few characters at each receiver, such as its answer
  * @param sentence the details
- * @param chain whether each receiver passes the message on to the next
+ * @param parts the same in several rows, such as the hops of a chain; empty if this row shows all
+ * @param subject the file or the entry that the message carries
  */
 public record MessageRow(
     Selection id,
@@ -24,10 +24,23 @@ public record MessageRow(
     NodeId from,
     Map<NodeId, String> heads,
     String sentence,
-    boolean chain) {
+    List<MessageRow> parts,
+    Subject subject) {
   static final String STORED = "stored";
   static final String FAILED = "failed";
   static final String LOST = "lost";
+  static final String DAMAGED = "damaged";
+
+  /**
+   * What a message is about.
+   *
+   * @param file empty if it is not known
+   * @param entry the last log entry that it carries; 0 for none
+   * @param minor whether other rows get room for their parts first
+   */
+  public record Subject(String file, long entry, boolean minor) {
+    static final Subject NONE = new Subject("", 0, false);
+  }
 
   MessageRow(
       Selection id,
@@ -36,30 +49,38 @@ public record MessageRow(
       NodeId from,
       Map<NodeId, String> heads,
       String sentence) {
-    this(id, label, ink, from, heads, sentence, false);
+    this(id, label, ink, from, heads, sentence, List.of(), Subject.NONE);
   }
 
-  /** For a chain, one arrow from each node to the next; otherwise this row. */
-  public List<MessageRow> hops() {
-    List<MessageRow> hops = new ArrayList<>();
-    NodeId sender = from;
-    for (var head : heads.entrySet()) {
-      hops.add(
-          new MessageRow(
-              id,
-              label,
-              chunkInk(List.of(head.getValue())),
-              sender,
-              Map.of(head.getKey(), head.getValue()),
-              sentence));
-      sender = head.getKey();
-    }
-    return chain ? hops : List.of(this);
+  /** A part of this row. */
+  MessageRow part(String words, Ink colour, NodeId sender, Map<NodeId, String> receivers) {
+    return new MessageRow(id, words, colour, sender, receivers, sentence, List.of(), subject);
+  }
+
+  MessageRow with(List<MessageRow> ownParts) {
+    return new MessageRow(id, label, ink, from, heads, sentence, ownParts, subject);
+  }
+
+  MessageRow about(Subject other) {
+    return new MessageRow(id, label, ink, from, heads, sentence, parts, other);
+  }
+
+  /** Whether the row has a line; otherwise it has only words. */
+  public boolean isArrow() {
+    return !from.equals(NodeId.NONE);
+  }
+
+  /** The fullest form that fits into so many rows: all parts, only their arrows, or this row. */
+  public List<MessageRow> within(int rows) {
+    List<MessageRow> arrows = parts.stream().filter(MessageRow::isArrow).toList();
+    return parts.isEmpty() || arrows.size() > rows
+        ? List.of(this)
+        : parts.size() <= rows ? parts : arrows;
   }
 
   /** Whether the row shows a message from one end to the other, or the link between them. */
   public boolean passes(String sender, String receiver) {
-    return hops().stream().anyMatch(hop -> hop.leads(sender, receiver))
+    return within(Integer.MAX_VALUE).stream().anyMatch(hop -> hop.leads(sender, receiver))
         || (id instanceof Selection.OfLink && leads(receiver, sender));
   }
 
@@ -77,13 +98,8 @@ public record MessageRow(
 
   /** Whether the message to this receiver failed or was lost. */
   public boolean failedAt(NodeId receiver) {
-    return FAILED.equals(heads.get(receiver)) || LOST.equals(heads.get(receiver));
-  }
-
-  /** The arrow of a chunk is green only if all receivers have stored it. */
-  static Ink chunkInk(Collection<String> heads) {
-    return heads.contains(FAILED)
-        ? Ink.BAD
-        : heads.stream().allMatch(STORED::equals) ? Ink.GOOD : Ink.WARN;
+    return FAILED.equals(heads.get(receiver))
+        || LOST.equals(heads.get(receiver))
+        || DAMAGED.equals(heads.get(receiver));
   }
 }

@@ -6,7 +6,6 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,19 +17,18 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.step.Bookkeeping;
 import sandstore.lab.step.NextSteps;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
-import sandstore.proto.ChunkSent;
 import sandstore.proto.LinkRule;
-import sandstore.proto.RepairDone;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 import sandstore.rules.LogPosition;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 
@@ -43,6 +41,31 @@ public final class MessageRows {
   private static final long VISIBLE_MILLIS = 3_000;
 
   private static final int REACH = 2_000;
+
+  private static final ViewMemory<Bookkeeping> BOOKKEEPING =
+      new ViewMemory<>(Bookkeeping::new, Bookkeeping::add);
+
+  /** By kind: the request and its reply. */
+  private static final Map<String, List<String>> PLAIN_NAMES =
+      Map.of(
+          "PlanUpload",
+          List.of("where to store?", "these nodes"),
+          "WriteChunk",
+          List.of("data", "ack"),
+          "CommitFile",
+          List.of("commit the file", "result"),
+          "Propose",
+          List.of("commit a change", "result"),
+          "Manifest",
+          List.of("where is the file?", "on these nodes"),
+          "ReadChunk",
+          List.of("send the chunk", "data"),
+          "Fetch",
+          List.of("make a copy", "copied"),
+          "Drop",
+          List.of("remove a copy", "removed"),
+          "TimeoutNow",
+          List.of("take over", "ack"));
 
   private MessageRows() {}
 
@@ -74,17 +97,49 @@ public final class MessageRows {
    * Those that are no step, such as heartbeats that change nothing, come last.
    */
   public static List<MessageRow> inFlight(Moment moment) {
-    Set<Held> all = new LinkedHashSet<>(NextSteps.of(moment.view(), moment.nowNanos()).messages());
+    Set<Held> all = new LinkedHashSet<>(steps(moment).messages());
     all.addAll(moment.view().heldMessages().held());
-    return all.stream().map(MessageRows::ofFlight).toList();
+    return BOOKKEEPING.read(
+        moment,
+        known ->
+            all.stream()
+                .map(
+                    held ->
+                        ofFlight(
+                            held,
+                            flightLabel(held, known, moment.view()),
+                            known.includes(held, moment.view())))
+                .toList());
   }
 
-  private static MessageRow ofFlight(Held held) {
+  /** What can happen next, in the order in which the key N takes the steps. */
+  public static NextSteps steps(Moment moment) {
+    return BOOKKEEPING.read(
+        moment,
+        known -> known.inOrder(NextSteps.of(moment.view(), moment.nowNanos()), moment.view()));
+  }
+
+  /** Says what a message is for. With bookkeeping, it gives the name of its call. */
+  static String flightLabel(Held held, Bookkeeping bookkeeping, ClusterView view) {
+    RpcHeld message = held.message();
+    if (bookkeeping.includes(held, view) && !message.getRoutine()) {
+      return "bookkeeping";
+    }
+    List<String> plain = PLAIN_NAMES.get(message.getKind());
+    if (plain != null && message.getForClock() && !view.clock().showsBookkeeping()) {
+      return message.getDetail().getFailure().isEmpty()
+          ? plain.get(message.getReply() ? 1 : 0)
+          : "error";
+    }
+    return message.getReply() ? replyLabel(message) : label(message.getKind(), message.getDetail());
+  }
+
+  private static MessageRow ofFlight(Held held, String label, boolean isBookkeeping) {
     RpcHeld message = held.message();
     return new MessageRow(
         new Selection.OfHeld(held.id()),
-        message.getReply() ? replyLabel(message) : label(message.getKind(), message.getDetail()),
-        message.getRoutine() ? Ink.DIM : Ink.WARN,
+        label,
+        message.getRoutine() || isBookkeeping ? Ink.DIM : Ink.WARN,
         held.from(),
         Map.of(held.to(), ""),
         held.id() + " is on its way: " + HeldMessageSentences.message(message) + compared(message));
@@ -118,7 +173,7 @@ public final class MessageRows {
 
   private static List<MessageRow> held(ClusterView view, Function<RpcHeld, String> arrow) {
     List<MessageRow> rows = new ArrayList<>();
-    for (Held held : view.heldMessages().held()) {
+    for (Held held : NextSteps.byReceiver(view.heldMessages().held())) {
       RpcHeld message = held.message();
       String label =
           message.getReply()
@@ -142,8 +197,11 @@ public final class MessageRows {
   /**
    * The messages of the last seconds, oldest first. Equal requests of one sender share a row.
    * Entries of bookkeeping, given by index, get none.
+   *
+   * @param files the last ways of their chunks are included, however old they are
    */
-  public static List<MessageRow> recent(Moment moment, LongPredicate isBookkeeping) {
+  public static List<MessageRow> recent(
+      Moment moment, LongPredicate isBookkeeping, Set<String> files) {
     List<LabEvent> events = moment.recent(VISIBLE_MILLIS, REACH);
     Map<Long, MessageRow> rows = new TreeMap<>();
     Map<String, List<RpcCall>> alike = new HashMap<>();
@@ -161,15 +219,18 @@ public final class MessageRows {
       long order = Objects.requireNonNull(calls.get(0).sent).order();
       rows.put(order, ofCalls(order, calls));
     }
-    ChunkOutcomes outcomes = new ChunkOutcomes(events);
-    for (LabEvent at : events) {
-      if (at.event().hasChunkSent()) {
-        rows.put(at.order(), ofChunk(at, moment.view(), outcomes));
-      } else if (!at.event().getRepairDone().getFrom().isEmpty()) {
-        rows.put(at.order(), ofRepair(at));
-      }
-    }
+    chunks(moment, files).forEach(row -> rows.put(order(row), row));
     return List.copyOf(rows.values());
+  }
+
+  /** The ways of the chunks of the last seconds, and the last ways of these files; oldest first. */
+  public static List<MessageRow> chunks(Moment moment, Set<String> files) {
+    return ChunkTraffic.at(moment, VISIBLE_MILLIS, files);
+  }
+
+  /** The order of the first event of a message that was sent. */
+  public static long order(MessageRow row) {
+    return ((Selection.OfMessage) row.id()).order();
   }
 
   static MessageRow ofCalls(long order, List<RpcCall> calls) {
@@ -180,7 +241,7 @@ public final class MessageRows {
             answers.merge(
                 new NodeId(call.to),
                 switch (call.fate) {
-                  // A client does not report the answers.
+                  // A program that uses the client library does not report the answers.
                   case OPEN -> call.sent == null || call.isCopy ? "" : "…";
 
                   case ANSWERED -> call.isCopy ? "" : call.answer();
@@ -208,12 +269,19 @@ public final class MessageRows {
             .distinct()
             .collect(Collectors.joining(". "));
     return new MessageRow(
-        new Selection.OfMessage(order),
-        label(first.kind, first.asked),
-        first.ink(),
-        new NodeId(first.from),
-        answers,
-        reasons.isEmpty() ? sentence : reasons + ". " + sentence);
+            new Selection.OfMessage(order),
+            label(first.kind, first.asked),
+            first.ink(),
+            new NodeId(first.from),
+            answers,
+            reasons.isEmpty() ? sentence : reasons + ". " + sentence)
+        .about(
+            new MessageRow.Subject(
+                "",
+                first.asked.getEntries() == 0
+                    ? 0
+                    : first.asked.getPreviousIndex() + first.asked.getEntries(),
+                false));
   }
 
   private static boolean arrived(List<RpcCall> calls, String receiver) {
@@ -233,40 +301,6 @@ public final class MessageRows {
       case "PreVote" -> "pre-vote t" + detail.getTerm();
       default -> kind;
     };
-  }
-
-  /** Fragments go to each node directly, and a chain has a branch for each site. */
-  private static MessageRow ofChunk(LabEvent at, ClusterView view, ChunkOutcomes outcomes) {
-    ChunkSent chunk = at.event().getChunkSent();
-    boolean chain = !chunk.getCoded() && view.sites().isEmpty();
-    Map<NodeId, String> hops = new LinkedHashMap<>();
-    chunk.getNodesList().forEach(node -> hops.put(new NodeId(node), outcomes.word(at, node)));
-    String label =
-        (chunk.getCoded() ? "fragments of #" : "chunk ")
-            + chunk.getId().getIndex()
-            + (chain ? ": " + String.join("→", chunk.getNodesList()).replace("node", "") : "");
-    return new MessageRow(
-        new Selection.OfMessage(at.order()),
-        label,
-        MessageRow.chunkInk(hops.values()),
-        NodeId.CLIENT,
-        hops,
-        EventSentence.of(at.event())
-            + ". "
-            + Joiner.on(", ").withKeyValueSeparator(": ").join(hops),
-        chain);
-  }
-
-  /** A fragment is computed from several sources; the arrow begins at the first. */
-  private static MessageRow ofRepair(LabEvent at) {
-    RepairDone repair = at.event().getRepairDone();
-    return new MessageRow(
-        new Selection.OfMessage(at.order()),
-        "repair " + at.event().getPath(),
-        Ink.GOOD,
-        new NodeId(repair.getFrom().split(",", 2)[0]),
-        Map.of(new NodeId(repair.getTo()), repair.getRebuilt() > 0 ? "rebuilt" : "copied"),
-        EventSentence.of(at.event()));
   }
 
   /** A link with its faults. If only one direction has a fault, the arrow shows that direction. */

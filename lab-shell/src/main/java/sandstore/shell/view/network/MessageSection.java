@@ -16,6 +16,7 @@ import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
+import sandstore.wire.NodeId;
 
 /** The latest calls of the web page, and the labels of its space-time diagram. */
 public final class MessageSection implements PageSection {
@@ -166,7 +167,11 @@ public final class MessageSection implements PageSection {
 
   private static String fate(RpcCall call) {
     return switch (call.fate) {
-      case OPEN -> "open";
+      // A program that uses the client library reports neither its calls nor their replies.
+      case OPEN ->
+          call.sent == null && call.received != null && !new NodeId(call.from).isNode()
+              ? "arrived"
+              : "open";
       case ANSWERED -> call.answer();
       case DROPPED -> "lost";
       case REPLY_DROPPED -> "reply lost";

@@ -4,12 +4,13 @@ package sandstore.shell.view.network;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.step.Bookkeeping;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
@@ -35,10 +36,12 @@ public final class WaitingSection implements PageSection {
   private static final int MAX_RELEASED = 12;
 
   private final Queue<LabEvent> released = EvictingQueue.create(MAX_RELEASED);
-  private HeldMessagesView shown = HeldMessagesView.OPEN;
+  private final Bookkeeping bookkeeping = new Bookkeeping();
+  private List<Object> shown = List.of();
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
+    bookkeeping.add(event);
     if (listed && event.event().hasRpcReleased()) {
       released.add(event);
       writeReleased(state, event, event.event().getRpcReleased().getFate() != HeldFate.DELIVERED);
@@ -71,13 +74,20 @@ public final class WaitingSection implements PageSection {
 
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
-    if (view.heldMessages().equals(shown)) {
+    List<Object> now = List.of(view.heldMessages(), view.clock().showsBookkeeping());
+    if (now.equals(shown)) {
       return;
     }
-    shown = view.heldMessages();
+    shown = now;
     Map<String, Object> waiting = new LinkedHashMap<>();
-    for (Held held : Iterables.limit(shown.held(), MAX_WAITING)) {
-      waiting.put(held.id(), fields(state, held, MessageFlight.travels(view, held)));
+    for (Held held : Iterables.limit(view.heldMessages().held(), MAX_WAITING)) {
+      Map<String, Object> fields = fields(state, held, MessageFlight.travels(view, held));
+      if (held.message().getForClock() && !view.clock().showsBookkeeping()) {
+        String label = MessageRows.flightLabel(held, bookkeeping, view);
+        fields.put("name", label);
+        fields.put("text", held.from() + " → " + held.to() + ": " + label);
+      }
+      waiting.put(held.id(), fields);
     }
     state.replace("waiting", waiting);
   }

@@ -18,7 +18,9 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.StoreContents;
 import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.ChunkState;
+import sandstore.proto.CopyReason;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.FileRenamed;
@@ -43,8 +45,8 @@ final class ChunkMap {
 
   private final Queue<LabEvent> waiting = EvictingQueue.create(10 * MAX_REMEMBERED);
 
-  /** By chunk: the state of its last repair. */
-  private final Map<String, String> repairs = new LinkedHashMap<>();
+  /** By chunk: what happened to it last, such as a repair. */
+  private final Map<String, String> remarks = new LinkedHashMap<>();
 
   /** By upload: the path that the client means to commit. */
   private final Map<String, String> uploads = new LinkedHashMap<>();
@@ -102,7 +104,7 @@ final class ChunkMap {
       }
       nodes = now;
       rows =
-          new ChunkRows(view, repairs, uploads, diverged.byUpload(view)).of(files.values(), chunks);
+          new ChunkRows(view, remarks, uploads, diverged.byUpload(view)).of(files.values(), chunks);
     }
     return rows;
   }
@@ -110,25 +112,31 @@ final class ChunkMap {
   private void remember(Event event) {
     RepairDone done = event.getRepairDone();
     switch (event.getKindCase()) {
-      case CHUNK_SENT ->
-          remember(
-              uploads, event.getChunkSent().getId().getUpload(), event.getChunkSent().getPath());
+      case CHUNK_SENT -> {
+        ChunkSent sent = event.getChunkSent();
+        remember(uploads, sent.getId().getUpload(), sent.getPath());
+        if (sent.getCompressed()) {
+          remember(remarks, StoreContents.key(sent.getId()), "compressed");
+        }
+      }
       case FILE_COMMITTED -> event.getFileCommitted().getUploadsList().forEach(uploads::remove);
-      case REPLICA_CORRUPT -> repairs.remove(StoreContents.key(event.getReplicaCorrupt().getId()));
+      case REPLICA_CORRUPT -> remarks.remove(StoreContents.key(event.getReplicaCorrupt().getId()));
       // An earlier repair would look like the answer to this failure.
-      case NODE_EXITED -> repairs.values().removeIf(state -> !state.equals(QUEUED));
+      case NODE_EXITED -> remarks.values().removeIf(state -> !state.equals(QUEUED));
       case REPAIR_QUEUED ->
-          remember(repairs, StoreContents.key(event.getRepairQueued().getId()), QUEUED);
+          remember(remarks, StoreContents.key(event.getRepairQueued().getId()), QUEUED);
       case REPAIR_DONE ->
           remember(
-              repairs,
+              remarks,
               StoreContents.key(done.getId()),
-              done.getRebuilt() == 0
-                  ? "repaired"
-                  : "repair read "
-                      + ByteSizes.of(done.getBytes())
-                      + " for "
-                      + ByteSizes.of(done.getRebuilt()));
+              done.getReason().getTask() != CopyReason.Task.REPAIR
+                  ? "moved"
+                  : done.getRebuilt() == 0
+                      ? "repaired"
+                      : "repair read "
+                          + ByteSizes.of(done.getBytes())
+                          + " for "
+                          + ByteSizes.of(done.getRebuilt()));
       default -> {}
     }
   }

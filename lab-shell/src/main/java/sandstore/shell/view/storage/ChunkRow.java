@@ -4,6 +4,7 @@ package sandstore.shell.view.storage;
 import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.CopyState;
@@ -53,7 +54,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
    * @param code {@code 4 of 3+2}; empty for whole copies
    * @param margin how many more nodes may fail; negative if too few are left
    * @param tooFew whether fewer copies count than the chunk should have
-   * @param amount the copies that count: {@code 3 copies}, or {@code 4 of 5, 3 needed}
+   * @param amount the copies that count: {@code 3 copies}, or {@code 4 of 5 fragments, 3 needed}
    * @param remark about copies that do not count, repair and sharing; may be empty
    */
   public record Copies(
@@ -112,6 +113,11 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
         : Stream.of(range(0, at), range(at, at + 1), range(at + 1, chunks.size()))
             .filter(row -> !row.chunks.isEmpty())
             .toList();
+  }
+
+  /** One row for each chunk. */
+  public List<ChunkRow> singles() {
+    return IntStream.range(0, chunks.size()).mapToObj(i -> range(i, i + 1)).toList();
   }
 
   private ChunkRow range(int from, int to) {

@@ -46,7 +46,7 @@ public final class ChunkRows {
 
   private final ClusterView view;
   private final Map<NodeId, NodeAbilities> abilities;
-  private final Map<String, String> repairs;
+  private final Map<String, String> remarks;
   private final Map<String, String> uploads;
   private final Map<String, DivergedFiles.DivergedFile> diverged;
   private final Map<String, Integer> sharers = new HashMap<>();
@@ -56,12 +56,12 @@ public final class ChunkRows {
 
   ChunkRows(
       ClusterView view,
-      Map<String, String> repairs,
+      Map<String, String> remarks,
       Map<String, String> uploads,
       Map<String, DivergedFiles.DivergedFile> diverged) {
     this.view = view;
     this.abilities = view.abilities();
-    this.repairs = repairs;
+    this.remarks = remarks;
     this.uploads = uploads;
     this.diverged = diverged;
   }
@@ -184,11 +184,9 @@ public final class ChunkRows {
   }
 
   private String remark(String chunk) {
-    String repair = repairs.getOrDefault(chunk, "");
+    String last = remarks.getOrDefault(chunk, "");
     int files = sharers.getOrDefault(chunk, 0);
-    return files < 2
-        ? repair
-        : (repair.isEmpty() ? "" : repair + ", ") + "shared by " + files + " files";
+    return files < 2 ? last : (last.isEmpty() ? "" : last + ", ") + "shared by " + files + " files";
   }
 
   private ChunkRow.Copies copies(SurveyedChunk chunk, ChunkRow.Owner owner, String remark) {
@@ -215,7 +213,7 @@ public final class ChunkRows {
     boolean unknown = cells.containsValue(ChunkRow.Cell.of(CopyState.UNKNOWN));
     String amount =
         code.isCoded()
-            ? "%s of %s, %s needed".formatted(live, code.nodes(0), code.needed())
+            ? "%s of %s fragments, %s needed".formatted(live, code.nodes(0), code.needed())
             : (live < total ? live + " of " : "")
                 + English.count(total, coded ? "fragment" : "copy");
     return new ChunkRow.Copies(

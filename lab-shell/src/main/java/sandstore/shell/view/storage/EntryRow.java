@@ -16,6 +16,7 @@ import sandstore.wire.NodeId;
  *
  * @param operation as the nodes report it, such as {@code CommitFile /a}; empty if it is not known
  * @param diverges whether the index has another entry too, or this one was removed
+ * @param effect a few words on what a write has changed, such as {@code v2}; may be empty
  */
 public record EntryRow(
     long first,
@@ -23,7 +24,8 @@ public record EntryRow(
     long term,
     String operation,
     Map<NodeId, EntryState> cells,
-    boolean diverges) {
+    boolean diverges,
+    String effect) {
 
   public boolean byUser() {
     return EntryText.isByUser(operation);
@@ -46,6 +48,18 @@ public record EntryRow(
             ? "in a snapshot"
             : "(no details)")
         : first < last ? "bookkeeping" : EntryText.label(operation);
+  }
+
+  /** The same, but an entry that only accompanies a write is called bookkeeping. */
+  public String briefLabel() {
+    return label().matches("RegisterNode|OpenSession|CloseSession") ? "bookkeeping" : label();
+  }
+
+  /** The path that the entry writes or removes; empty for other entries. */
+  public String file() {
+    return operation.startsWith("CommitFile ") || operation.startsWith("Remove ")
+        ? operation.substring(operation.indexOf(' ') + 1)
+        : "";
   }
 
   public Selection.OfEntry id() {

@@ -45,6 +45,7 @@ public final class EntryRows {
 
   private final Map<String, String> operations = new LinkedHashMap<>();
   private final Queue<Event> truncations = EvictingQueue.create(MAX_TRUNCATIONS);
+  private final EntryEffects effects = new EntryEffects();
   private List<Object> inputs = List.of();
   private List<EntryRow> rows = List.of();
 
@@ -80,6 +81,7 @@ public final class EntryRows {
   }
 
   void add(LabEvent at) {
+    effects.add(at.event());
     EntriesAppended added = at.event().getEntriesAppended();
     name(added.getFirst(), added.getTermsList(), added.getOperationsList());
     if (at.event().hasEntriesTruncated()) {
@@ -105,7 +107,8 @@ public final class EntryRows {
 
   private List<EntryRow> rows(ClusterView view, int newest, Set<Long> separate) {
     List<Object> now =
-        new ArrayList<>(List.of(view.contents().stamp(), operations.size(), separate));
+        new ArrayList<>(
+            List.of(view.contents().stamp(), operations.size(), effects.changes(), separate));
     view.nodes()
         .values()
         .forEach(
@@ -163,7 +166,8 @@ public final class EntryRows {
         && Stream.of(run, row).noneMatch(one -> one.byUser() || one.diverges())) {
       rows.set(
           rows.size() - 1,
-          new EntryRow(run.first(), row.last(), row.term(), row.operation(), row.cells(), false));
+          new EntryRow(
+              run.first(), row.last(), row.term(), row.operation(), row.cells(), false, ""));
     } else {
       rows.add(row);
     }
@@ -209,7 +213,11 @@ public final class EntryRows {
                   term,
                   operations.getOrDefault(key, surveyed),
                   cells,
-                  byTerm.size() > 1 || cells.containsValue(EntryState.REMOVED)));
+                  byTerm.size() > 1 || cells.containsValue(EntryState.REMOVED),
+                  // Effects are reported by index, so they cannot tell two entries apart.
+                  byTerm.size() == 1 && cells.containsValue(EntryState.COMMITTED)
+                      ? effects.of(index, term)
+                      : ""));
         });
     return entries;
   }
@@ -220,6 +228,8 @@ public final class EntryRows {
         Maps.toMap(
             view.nodeIds(node -> index > 0 && index <= node.snapshotIndex()),
             node -> EntryState.COMPACTED);
-    return cells.isEmpty() ? List.of() : List.of(new EntryRow(index, index, 0, "", cells, false));
+    return cells.isEmpty()
+        ? List.of()
+        : List.of(new EntryRow(index, index, 0, "", cells, false, ""));
   }
 }

@@ -2,13 +2,14 @@ package sandstore.shell.view.storage;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.ClientWrites;
+import sandstore.lab.eventtext.EntryNames;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
 import sandstore.shell.view.Moment;
+import sandstore.wire.events.BookkeepingEntries;
 
 /**
  * What log entries hold, as far as events show it. A node reports an entry when it applies or
@@ -23,45 +24,10 @@ final class EntryText {
           "RegisterNode", ": the leader records the chunks of a node",
           "configuration", ": the leader records which nodes vote");
 
-  /** The command that makes each kind of entry. */
-  private static final Map<String, String> COMMANDS =
-      Map.of(
-          "CommitFile",
-          "put",
-          "MakeFolder",
-          "mkdir",
-          "Remove",
-          "rm",
-          "Rename",
-          "mv",
-          "CopyFile",
-          "cp",
-          "SetPolicy",
-          "policy",
-          "SetQuota",
-          "quota",
-          "Restore",
-          "restore",
-          "SetDraining",
-          "drain");
-
-  private static final Set<String> BOOKKEEPING =
-      Set.of(
-          "",
-          "empty",
-          "no-op",
-          "nothing",
-          "configuration",
-          "RegisterNode",
-          "OpenSession",
-          "CloseSession",
-          "MarkGarbage",
-          "ReplaceReplicas");
-
   private EntryText() {}
 
   static boolean isByUser(String operation) {
-    return !BOOKKEEPING.contains(kind(operation));
+    return !operation.isEmpty() && !BookkeepingEntries.includes(operation);
   }
 
   /** {@code put /a} for {@code CommitFile /a}. */
@@ -70,9 +36,7 @@ final class EntryText {
     if (kind.equals("nothing")) {
       return "empty entry";
     }
-    return isByUser(operation)
-        ? COMMANDS.getOrDefault(kind, kind) + operation.substring(kind.length())
-        : kind;
+    return isByUser(operation) ? EntryNames.of(operation) : kind;
   }
 
   private static String kind(String operation) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.storage;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,26 +55,20 @@ public final class LogSection implements PageSection {
     Map<String, String> cells = new TreeMap<>();
     row.cells()
         .forEach((node, state) -> cells.put(node.name(), state.name().toLowerCase(Locale.ROOT)));
-    return Map.of(
-        "first",
-        row.first(),
-        "last",
-        row.last(),
-        "text",
-        row.first() == row.last() ? EntryText.explained(row.operation()) : row.label(),
-        "indexes",
-        row.indexes(),
-        "term",
-        row.term(),
-        "label",
-        row.label(),
-        "user",
-        row.byUser(),
-        "diverges",
-        row.diverges(),
-        "cells",
-        cells,
-        "details",
-        row.describe());
+    return ImmutableMap.<String, Object>builder()
+        .put("first", row.first())
+        .put("last", row.last())
+        .put("text", row.first() == row.last() ? EntryText.explained(row.operation()) : row.label())
+        .put("indexes", row.indexes())
+        .put("term", row.term())
+        .put("label", row.label())
+        .put("brief", row.briefLabel())
+        .put("effect", row.effect())
+        .put("file", row.file())
+        .put("user", row.byUser())
+        .put("diverges", row.diverges())
+        .put("cells", cells)
+        .put("details", row.describe())
+        .buildOrThrow();
   }
 }

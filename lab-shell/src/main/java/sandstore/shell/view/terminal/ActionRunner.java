@@ -82,7 +82,7 @@ final class ActionRunner implements AutoCloseable {
       return;
     }
     if (lane.equals(controls) && new MarkedLine(line).runs("clock")) {
-      others.waiting.removeIf("clock next"::equals);
+      others.waiting.removeIf("clock step"::equals);
     }
     announce(line);
     lane.waiting.add(line);

@@ -48,8 +48,8 @@ class CourseScreenTest {
 
   @Test
   void aClickSelectsAndASecondClickStarts() {
-    CourseScreen screen =
-        after(click(new CourseScreen(CourseMap.of(home, home)), "Exercises with code"));
+    CourseScreen screen = after(click(new CourseScreen(CourseMap.of(home, home)), "more sections"));
+    screen = after(click(screen, "Exercises with code"));
     screen = after(click(screen, "Write Raft yourself"));
     assertThat(click(screen, "Write Raft yourself"))
         .isInstanceOfSatisfying(

@@ -81,7 +81,7 @@ final class ViewInputTest {
 
   private CommandResult run(String line) throws InterruptedException {
     ran.add(line);
-    if (line.equals("wait") || line.equals("clock next")) {
+    if (line.equals("wait") || line.equals("clock step")) {
       release.await();
     }
     return line.equals("wait") ? new CommandResult(1, "it gave up", "") : CommandResult.OK;
@@ -220,7 +220,7 @@ final class ViewInputTest {
 
   @Test
   void eachStepCountsInItsOrder() {
-    List<String> lines = new ArrayList<>(Collections.nCopies(30, "clock next"));
+    List<String> lines = new ArrayList<>(Collections.nCopies(30, "clock step"));
     lines.add(10, "kill node1");
     lines.forEach(bar.actions()::run);
     release.countDown();
@@ -230,7 +230,7 @@ final class ViewInputTest {
 
   @Test
   void aControlOvertakesAWaitingActionAndDropsTheSteps() {
-    List.of("wait", "clock next", "heal", "clock run").forEach(bar.actions()::run);
+    List.of("wait", "clock step", "heal", "clock run").forEach(bar.actions()::run);
     until(() -> ran.contains("clock run"));
     release.countDown();
     until(() -> !session.isBusy());

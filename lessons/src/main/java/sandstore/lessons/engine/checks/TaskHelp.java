@@ -115,7 +115,7 @@ public final class TaskHelp {
   /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
   public static String name(TaskWatch.CheckStatus status) {
     boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
-    return (avoided ? "avoided so far: " : "") + NamedCondition.words(status.check().name());
+    return (avoided ? "must not happen: " : "") + NamedCondition.words(status.check().name());
   }
 
   /** The same; for the first open check, also what it lacks. */

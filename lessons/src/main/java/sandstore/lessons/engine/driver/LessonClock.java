@@ -42,7 +42,7 @@ final class LessonClock {
   }
 
   private static boolean setsClock(TypedLine line) {
-    return line.runs("clock stop", "clock run", "clock next", "clock until");
+    return line.runs("clock stop", "clock run", "clock next", "clock step", "clock until");
   }
 
   /** Whether the lesson controls the clock now. */
@@ -55,7 +55,7 @@ final class LessonClock {
     releaseIfNormal();
     if (setsClock(line)) {
       controlled = true;
-      meantToRun = !line.runs("clock stop", "clock next");
+      meantToRun = !line.runs("clock stop", "clock next", "clock step");
     } else if (line.statements().stream().allMatch(this::observes)) {
       return lab.runFrom(source, line.text());
     } else {

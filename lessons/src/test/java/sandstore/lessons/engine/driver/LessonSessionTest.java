@@ -463,7 +463,7 @@ class LessonSessionTest {
     Files.writeString(
         home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
 
-    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ avoided so far: lost");
+    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ must not happen: lost");
   }
 
   @Test

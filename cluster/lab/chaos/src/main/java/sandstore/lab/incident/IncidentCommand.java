@@ -40,7 +40,7 @@ import sandstore.wire.text.English;
       "effects. Your answer names the fault and its location, and cites events as evidence. You",
       "find their ids with the command events, or in view 5.",
       "You start with 100 points. Each command costs 1 point, every 6 s cost 1, a hint costs 10,",
-      "and a wrong answer costs 20.",
+      "and a wrong answer costs 20. If no cluster is up, the command starts five nodes.",
       "",
       "  up raft --nodes 5",
       "  incident list",
@@ -152,7 +152,12 @@ public final class IncidentCommand implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     switch (verb) {
       case LIST -> list(context);
-      case START -> start(context);
+      case START -> {
+        if (context.lab().cluster().isEmpty()) {
+          context.propagateFailure(context.run("up raft --nodes 5"));
+        }
+        start(context);
+      }
       case STATUS -> status(context);
       case HINT -> {
         String hint = IncidentSession.on(context.lab(), context.cluster()).hint();

@@ -25,10 +25,15 @@ final class BenchmarkOperations {
   private final String folder;
   private final BenchmarkLoad load;
   private final Call call;
+
+  /** The one file that all gets and stats read; empty for files of the benchmark's own. */
+  private final String source;
+
   private final int files;
   private final AtomicLong created = new AtomicLong();
 
-  BenchmarkOperations(StoreClient client, String folder, BenchmarkLoad load) {
+  BenchmarkOperations(StoreClient client, String folder, BenchmarkLoad load, String source) {
+    this.source = source;
     this.client = client;
     this.folder = folder;
     this.load = load;
@@ -45,7 +50,7 @@ final class BenchmarkOperations {
     }
     boolean reads = load.work().kinds().contains(OperationKind.GET);
     boolean stats = load.work().kinds().contains(OperationKind.STAT);
-    for (int i = 0; i < files && (reads || stats); i++) {
+    for (int i = 0; i < files && (reads || stats) && source.isEmpty(); i++) {
       put(source(i), reads ? load.size() : 0);
     }
   }
@@ -85,6 +90,11 @@ final class BenchmarkOperations {
   }
 
   private String anySource() {
-    return source(ThreadLocalRandom.current().nextInt(files));
+    return !source.isEmpty() ? source : source(ThreadLocalRandom.current().nextInt(files));
+  }
+
+  /** The reads so far that also went to a second replica. */
+  long hedges() {
+    return client.hedged().hedges();
   }
 }

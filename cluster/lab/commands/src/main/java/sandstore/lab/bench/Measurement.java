@@ -8,10 +8,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.clients.UnrecordedClient;
+import sandstore.proto.Event;
+import sandstore.proto.LatencyMeasured;
 import sandstore.wire.StoreException;
 
-/** Runs one benchmark on a cluster, in a temporary folder. */
-public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) {
+/**
+ * Runs one benchmark on a cluster, in a temporary folder, and reports its latencies as events.
+ *
+ * @param source the stored file that all gets read; empty for new files
+ */
+public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Watcher watcher) {
   /** Receives the progress. */
   public interface Watcher {
     /**
@@ -36,7 +42,8 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
     String folder =
         "/bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong() >>> 1 | 1L << 62);
     try (UnrecordedClient connection = cluster.openClient("bench")) {
-      BenchmarkOperations operations = new BenchmarkOperations(connection.client(), folder, load);
+      BenchmarkOperations operations =
+          new BenchmarkOperations(connection.client(), folder, load, source);
       boolean done = false;
       try {
         operations.prepare();
@@ -55,10 +62,24 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
         operations, load.warmUp(), ", warming up", new OperationCounter(load.work().kinds()), null);
     ResourceUsage usage = new ResourceUsage(ResourceUsage.pids(cluster));
     OperationCounter counter = new OperationCounter(load.work().kinds());
+    long hedges = operations.hedges();
     double seconds = round(operations, load.time(), "", counter, usage);
     usage.sampleMemory();
     String guarantee = WriteGuarantee.of(load.work(), cluster.spec());
     var latencies = counter.latencies();
+    latencies.forEach(
+        (kind, latency) ->
+            cluster
+                .labEvents()
+                .report(
+                    Event.newBuilder()
+                        .setLatencyMeasured(
+                            LatencyMeasured.newBuilder()
+                                .setKind(kind.word())
+                                .setCount(latency.count())
+                                .setP50Micros(Math.round(1000 * latency.millis(50)))
+                                .setP99Micros(Math.round(1000 * latency.millis(99)))
+                                .setHedges(operations.hedges() - hedges))));
     return new BenchmarkResult(
         load,
         guarantee,

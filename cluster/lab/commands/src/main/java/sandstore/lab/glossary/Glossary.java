@@ -24,6 +24,8 @@ public final class Glossary {
           "Ongaro's thesis, section",
           "GFS",
           "the Google File System paper, section",
+          "HDFS",
+          "Shvachko and others, The Hadoop Distributed File System (2010), section",
           "DDIA",
           "Kleppmann, Designing Data-Intensive Applications (2017), chapter");
 

@@ -55,6 +55,7 @@ public final class AttachedLab implements LabSession {
 
   private volatile CurrentFolder currentFolder = CurrentFolder.ROOT;
   private volatile boolean showsCards;
+  private volatile boolean hasPrompt;
 
   private AttachedLab(
       String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address) {
@@ -156,6 +157,11 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
+  public void usePrompt() {
+    hasPrompt = true;
+  }
+
+  @Override
   public Card card() {
     return remoteView.card();
   }
@@ -190,7 +196,9 @@ public final class AttachedLab implements LabSession {
         .setFolderCluster(current.cluster())
         .setStoreFolder(current.path())
         .setPreviousFolder(current.previous());
-    command.start(lab::run, typed.setOnlyLooks(readOnly).setShowsCards(showsCards).build());
+    command.start(
+        lab::run,
+        typed.setOnlyLooks(readOnly).setShowsCards(showsCards).setHasPrompt(hasPrompt).build());
     CommandResult result = command.await();
     if (becameJob.get()) {
       withJobs.add(command);

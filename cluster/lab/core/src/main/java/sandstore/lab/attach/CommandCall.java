@@ -82,7 +82,7 @@ final class CommandCall implements StreamObserver<RunRequest> {
             lab.runFrom(
                 new CommandSource(folder, access, this::reply)
                     .in(current)
-                    .showingCards(typed.getShowsCards()),
+                    .on(CommandSource.Surface.of(typed.getHasPrompt(), typed.getShowsCards())),
                 typed.getLine()));
   }
 

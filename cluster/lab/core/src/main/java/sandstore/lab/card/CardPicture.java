@@ -69,6 +69,14 @@ public record CardPicture(
         || marks.stream().anyMatch(mark -> mark.part() == part);
   }
 
+  /**
+   * Whether the subject is chunks, so the boxes of the nodes show their disks instead of their
+   * terms.
+   */
+  public boolean isAboutChunks() {
+    return shows(Part.CHUNKS) && !shows(Part.LOGS);
+  }
+
   /** The same picture after the event of this order; 0 = live. */
   public CardPicture at(long order) {
     return new CardPicture(view, parts, focus, marks, order, sketch);

@@ -409,9 +409,10 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** See {@link ClockStepper#step}. */
-  public ClockStepper.Outcome stepClock(Optional<HeldMessagesView.Held> picked)
+  public ClockStepper.Outcome stepClock(Optional<HeldMessagesView.Held> picked, boolean brief)
       throws InterruptedException {
-    return new ClockStepper(clock, clockControl, feed, heldMessages(), this::settle).step(picked);
+    return new ClockStepper(clock, clockControl, feed, heldMessages(), this::settle)
+        .step(picked, brief);
   }
 
   /** Delivers, drops and duplicates held messages. */

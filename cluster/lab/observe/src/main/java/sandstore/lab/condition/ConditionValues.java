@@ -84,6 +84,9 @@ final class ConditionValues {
     values.put("learners", () -> names(view.leader().map(NodeView::learners).orElse(List.of())));
     values.put("elections", () -> elections(view, -1));
     values.put("operations", () -> operations(view.operations()));
+    values.put("chain", () -> view.operations().chain());
+    values.put("p50Millis", () -> (view.operations().lastMeasured().getP50Micros() + 500) / 1000);
+    values.put("p99Millis", () -> (view.operations().lastMeasured().getP99Micros() + 500) / 1000);
     values.put(
         "held", () -> view.heldMessages().held().stream().map(ConditionValues::held).toList());
     values.put("clock", () -> view.clock().state());

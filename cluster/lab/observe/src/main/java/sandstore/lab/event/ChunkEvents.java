@@ -3,7 +3,9 @@ package sandstore.lab.event;
 
 import java.util.Optional;
 import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkRead;
 import sandstore.proto.Event;
+import sandstore.proto.ReplicaRequest;
 
 /** Recognizes the events about chunks and files. */
 public final class ChunkEvents {
@@ -14,6 +16,8 @@ public final class ChunkEvents {
     return Optional.ofNullable(
         switch (event.getKindCase()) {
           case CHUNK_SENT -> event.getChunkSent().getId();
+          case CHUNK_WRITTEN -> event.getChunkWritten().getId();
+          case CHUNK_READ -> event.getChunkRead().getId();
           case CHUNK_STARTED -> event.getChunkStarted().getId();
           case CHUNK_STORED -> event.getChunkStored().getId();
           case CHUNK_VERIFIED -> event.getChunkVerified().getId();
@@ -35,6 +39,19 @@ public final class ChunkEvents {
     return event.hasFileCommitted()
         || event.hasFileRemoved()
         || event.hasFileRenamed()
-        || (id(event).isPresent() && !event.hasChunkVerified());
+        || (id(event).isPresent()
+            && !event.hasChunkVerified()
+            && !event.hasChunkRead()
+            && !event.hasChunkWritten());
+  }
+
+  /** Whether each request of a read was a first choice, and none has failed. */
+  public static boolean isPlain(ChunkRead read) {
+    return !read.getHedged()
+        && read.getRequestsList().stream()
+            .allMatch(
+                request ->
+                    request.getProblem().isEmpty()
+                        && request.getReason() != ReplicaRequest.Reason.SILENCE);
   }
 }

@@ -5,32 +5,60 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Content;
 import sandstore.client.Listener;
+import sandstore.proto.ChunkRead;
 import sandstore.proto.ChunkSent;
+import sandstore.proto.ChunkWritten;
 import sandstore.proto.Event;
-import sandstore.proto.HeldFate;
 import sandstore.proto.OperationFailed;
 import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
 import sandstore.proto.OperationStep;
 import sandstore.proto.OperationUnknown;
-import sandstore.proto.RpcDropped;
-import sandstore.proto.RpcReleased;
-import sandstore.wire.HeldRpc;
-import sandstore.wire.RpcTap;
+import sandstore.proto.ReplicaOutcome;
+import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.events.EventSampler;
+import sandstore.wire.events.RpcDescriber;
+import sandstore.wire.events.RpcReporter;
 
 /**
- * Reports the operations of the lab's client, and its held and dropped messages. The receiving
- * nodes report its other RPCs.
- *
- * @param unknown counts the unknown outcomes
+ * Reports the operations of the lab's client, and the ways of its chunks. Under load, it reports
+ * only some of the ways.
  */
-public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Listener, RpcTap {
+public final class ClientEvents implements Listener {
+  /** Trouble has a limit of its own, so that plain transfers cannot crowd it out. */
+  private record Sampled(Event.KindCase kind, boolean trouble) {}
+
+  private final LocalEvents client;
+  private final AtomicLong unknown;
+  private final EventSampler<Sampled> sampler = new EventSampler<>(0);
+
+  /**
+   * Creates it.
+   *
+   * @param unknown counts the unknown outcomes
+   */
+  public ClientEvents(LocalEvents client, AtomicLong unknown) {
+    this.client = client;
+    this.unknown = unknown;
+  }
+
+  /** Returns a reporter for the calls of a client. The caller must close it. */
+  public RpcReporter newRpcReporter() {
+    return new RpcReporter(client::report, RpcDescriber.PLAIN);
+  }
+
+  /** The S3 server reports its requests itself. */
+  private void reportOperation(Event.Builder event) {
+    if (client.source().equals(NodeId.CLIENT)) {
+      client.report(event);
+    }
+  }
 
   @Override
   public void invoked(long id, String kind, String path) {
     var invoked = OperationInvoked.newBuilder().setId(id).setKind(kind).setPath(path);
-    client.report(Event.newBuilder().setOperationInvoked(invoked));
+    reportOperation(Event.newBuilder().setOperationInvoked(invoked));
   }
 
   @Override
@@ -53,7 +81,8 @@ public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Li
       ok.addAllSteps(client.roundTrips().counted(steps, seen.stale()));
       ok.setRoundTrips(ok.getStepsList().stream().mapToInt(OperationStep::getRoundTrips).sum());
     }
-    client.report(Event.newBuilder().setOperationOk(ok.setChunkMicros(chunkTime.toNanos() / 1000)));
+    reportOperation(
+        Event.newBuilder().setOperationOk(ok.setChunkMicros(chunkTime.toNanos() / 1000)));
   }
 
   @Override
@@ -61,35 +90,42 @@ public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Li
     if (e.failure().getDefinite()) {
       var failed = OperationFailed.newBuilder().setId(id).setKind(kind).setPath(path);
       failed.setStale(meant.stale()).setFailure(e.failure());
-      client.report(Event.newBuilder().setOperationFailed(failed));
+      reportOperation(Event.newBuilder().setOperationFailed(failed));
     } else {
       unknown.incrementAndGet();
       var outcome = OperationUnknown.newBuilder().setId(id).setKind(kind).setPath(path);
       outcome.setValue(meant.value()).setShown(meant.shown()).setFailure(e.failure());
-      client.report(Event.newBuilder().setOperationUnknown(outcome));
+      reportOperation(Event.newBuilder().setOperationUnknown(outcome));
+    }
+  }
+
+  /** The picture follows each chunk of the lab's client, so only their reasons are sampled. */
+  @Override
+  public void sending(ChunkSent chunk) {
+    if (admits(Event.KindCase.CHUNK_SENT, chunk.getId().getAttempt() > 0)) {
+      client.report(Event.newBuilder().setChunkSent(chunk));
+    } else if (client.source().equals(NodeId.CLIENT)) {
+      client.report(Event.newBuilder().setChunkSent(chunk.toBuilder().clearChoices()));
     }
   }
 
   @Override
-  public void held(HeldRpc held) {
-    client.report(Event.newBuilder().setRpcHeld(held.toProto()));
+  public void written(ChunkWritten chunk) {
+    if (admits(
+        Event.KindCase.CHUNK_WRITTEN,
+        !chunk.getReplicasList().stream().allMatch(ReplicaOutcome::getStored))) {
+      client.report(Event.newBuilder().setChunkWritten(chunk));
+    }
   }
 
   @Override
-  public void released(HeldRpc held, HeldFate fate, String reason) {
-    var released = RpcReleased.newBuilder().setMessage(held.toProto()).setFate(fate);
-    client.report(Event.newBuilder().setRpcReleased(released.setReason(reason)));
+  public void reading(ChunkRead chunk) {
+    if (admits(Event.KindCase.CHUNK_READ, !ChunkEvents.isPlain(chunk))) {
+      client.report(Event.newBuilder().setChunkRead(chunk));
+    }
   }
 
-  @Override
-  public void dropped(Rpc rpc, boolean reply, String rule) {
-    var dropped = RpcDropped.newBuilder().setId(rpc.id()).setKind(rpc.kind()).setReply(reply);
-    dropped.setFrom(rpc.from().name()).setTo(rpc.to().name()).setRule(rule);
-    client.report(Event.newBuilder().setRpcDropped(dropped));
-  }
-
-  @Override
-  public void sending(ChunkSent chunk) {
-    client.report(Event.newBuilder().setChunkSent(chunk));
+  private boolean admits(Event.KindCase kind, boolean trouble) {
+    return sampler.admitChunk(new Sampled(kind, trouble));
   }
 }

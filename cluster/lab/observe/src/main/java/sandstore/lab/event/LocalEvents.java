@@ -15,6 +15,10 @@ public final class LocalEvents {
     this.feed = feed;
   }
 
+  NodeId source() {
+    return source;
+  }
+
   /** Counts with the newest view. */
   RoundTrips roundTrips() {
     return new RoundTrips(feed.view(), source);

@@ -117,12 +117,22 @@ public final class EventSentence {
       case RPC_RELEASED -> HeldMessageSentences.released(event);
 
       // Chunks
-      case CHUNK_SENT -> fillTemplate("{self} sends {id} to {nodes_list}");
+      case CHUNK_SENT ->
+          fillTemplate("{self} sends {id} to {nodes_list}")
+              + ChunkSentences.placement(
+                  event.getChunkSent().getChoicesList(), event.getChunkSent().getNodesList());
+      case CHUNK_WRITTEN ->
+          fillTemplate("{id} was acknowledged by ")
+              + ChunkSentences.acknowledgements(event.getChunkWritten());
+      case CHUNK_READ ->
+          fillTemplate("{self} reads {id}: ") + ChunkSentences.requests(event.getChunkRead());
       case CONTENTS_SURVEYED ->
           fillTemplate(
               "the lab read the list of files from {stamp.node}, and the nodes' lists of chunks");
       case CHUNK_STARTED -> fillTemplate("{self} is receiving {id}");
-      case CHUNK_STORED -> fillTemplate("{self} stored {id}, {length:byte}");
+      case CHUNK_STORED ->
+          fillTemplate("{self} stored {id}, {length:byte}")
+              + ChunkSentences.origin(event.getNode(), event.getChunkStored());
       case CHUNK_VERIFIED -> fillTemplate("{self} verified {id}");
       case REPLICA_CORRUPT ->
           fillTemplate(
@@ -178,22 +188,26 @@ public final class EventSentence {
           fillTemplate("the lab noted the mode of the cluster and its pending maintenance");
       case RECOVERY_CONFIRMED ->
           fillTemplate("the recovery is confirmed: garbage collection is on again");
+      case LATENCY_MEASURED ->
+          "bench measured " + ChunkSentences.latency(event.getLatencyMeasured());
       case LOAD_MEASURED ->
           fillTemplate("users: {attempts:attempt} in one second, {ok} ok, {retrying} retrying");
 
       // Repair
       case REPAIR_QUEUED ->
           fillTemplate(
-              event.getRepairQueued().getId().getFragment() == 0
-                  ? "{id} has {copies} of {wanted:copy} and is being repaired"
-                  : "{id} is being repaired; {copies} of the chunk's fragments can be read");
+                  event.getRepairQueued().getId().getFragment() == 0
+                      ? "{id} has {copies} of {wanted:copy} and is being repaired"
+                      : "{id} is being repaired; {copies} of the chunk's fragments can be read")
+              + ChunkSentences.cause(event.getRepairQueued().getReason());
       case REPAIR_DONE ->
           event.getRepairDone().getFrom().isEmpty()
               ? fillTemplate("{id} is intact on {to}")
               : fillTemplate(
-                  event.getRepairDone().getRebuilt() == 0
-                      ? "{id} was copied from {from} to {to}"
-                      : "{to} rebuilt {id}: it read {bytes:byte} from {from} to get {rebuilt:byte}");
+                      event.getRepairDone().getRebuilt() == 0
+                          ? "{id} was copied from {from} to {to}"
+                          : "{to} rebuilt {id}: it read {bytes:byte} from {from} to get {rebuilt:byte}")
+                  + ChunkSentences.cause(event.getRepairDone().getReason());
       case REPAIR_PROGRESS -> progress(event.getRepairProgress().getWork());
       case SCRUB_PROGRESS ->
           progress(event.getScrubProgress().getWork()) + fillTemplate(", {work.problems} damaged");

@@ -97,12 +97,7 @@ public final class ChunkQuestion extends Question {
     Set<Integer> fragments = new HashSet<>();
     latest.forEach(
         (node, event) -> {
-          Optional<LabEvent> wipe =
-              story.firstAfter(
-                  event,
-                  e ->
-                      e.getNodeWiped().getNode().equals(node.name())
-                          && !e.getNodeWiped().getKeptChunks());
+          Optional<LabEvent> wipe = story.wipeAfter(event);
           wipe.ifPresent(story::cite);
           String lost = wipe.isPresent() ? "'s copy was wiped" : lost(event.event());
           String trouble = lost.isEmpty() ? whyUnreadable(story, node) : "";

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
@@ -36,6 +37,7 @@ final class EventStory {
   private final List<LabEvent> retained;
   private final TreeMap<Long, Explanation.Citation> chain = new TreeMap<>();
   private final Set<Long> relevant = new HashSet<>();
+  private @Nullable List<LabEvent> wipes;
 
   EventStory(EventTimeline timeline) {
     this.timeline = timeline;
@@ -86,6 +88,19 @@ final class EventStory {
 
   Optional<LabEvent> firstAfter(LabEvent begin, Predicate<Event> which) {
     return oldestFirst(which).filter(e -> e.order() > begin.order()).findFirst();
+  }
+
+  /** The first wipe that deleted the chunks of this event's node afterwards. */
+  Optional<LabEvent> wipeAfter(LabEvent copy) {
+    if (wipes == null) {
+      wipes = all(e -> e.hasNodeWiped() && !e.getNodeWiped().getKeptChunks());
+    }
+    return wipes.stream()
+        .filter(
+            wipe ->
+                wipe.order() > copy.order()
+                    && wipe.event().getNodeWiped().getNode().equals(copy.event().getNode()))
+        .findFirst();
   }
 
   /** Oldest first. */

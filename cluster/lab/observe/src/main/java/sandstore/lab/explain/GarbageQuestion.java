@@ -48,7 +48,7 @@ public final class GarbageQuestion extends Question {
           "the lab saw no file release a chunk; a chunk is garbage when no file or older version uses it");
     }
     GarbageMarked marked = last.get().event().getGarbageMarked();
-    Optional<LabEvent> cause = story.newest(e -> index(e) == marked.getIndex());
+    Optional<LabEvent> cause = story.newest(e -> FileHistory.index(e) == marked.getIndex());
     cause.ifPresent(story::cite);
     story.cite(last.get());
     List<String> effects = new ArrayList<>();
@@ -66,16 +66,6 @@ public final class GarbageQuestion extends Question {
     }
     String what = cause.map(e -> " (" + change(e.event()) + ")").orElse("");
     return story.answer("by entry " + marked.getIndex() + what + ", " + String.join("; ", effects));
-  }
-
-  /** The entry that changed a file; -1 for any other event. */
-  private static long index(Event e) {
-    return switch (e.getKindCase()) {
-      case FILE_COMMITTED -> e.getFileCommitted().getIndex();
-      case FILE_REMOVED -> e.getFileRemoved().getIndex();
-      case FILE_RENAMED -> e.getFileRenamed().getIndex();
-      default -> -1;
-    };
   }
 
   private static String change(Event e) {

@@ -36,6 +36,9 @@ public final class Questions {
     if (words.isEmpty()) {
       return answer(new ProblemsQuestion(), words, timeline);
     }
+    if (words.get(0).startsWith("/")) {
+      return answer(new FileQuestion(), words, timeline);
+    }
     Question question =
         all().stream()
             .filter(q -> q.name().equals(words.get(0)))

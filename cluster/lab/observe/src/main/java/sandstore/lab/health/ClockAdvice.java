@@ -18,7 +18,7 @@ import sandstore.wire.Link;
 public final class ClockAdvice {
   /** The two ways out of a stop. */
   public static final String HOW_TO_CONTINUE =
-      "\"clock next\" makes one step, and \"clock run\" continues";
+      "\"clock step\" makes one step, and \"clock run\" continues";
 
   /** Unless a fault prevents it, the cluster ends these by itself. */
   private static final Set<ProblemKind> NEED_TIME =

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import sandstore.lab.eventtext.EntryNames;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkRead;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
@@ -89,7 +91,7 @@ final class EffectClauses {
     };
   }
 
-  private static boolean endsLookup(Event event) {
+  static boolean endsLookup(Event event) {
     return event.getOperationOk().getKind().equals("stat")
         || event.getOperationFailed().getKind().equals("stat");
   }
@@ -114,8 +116,13 @@ final class EffectClauses {
       case SNAPSHOT_SAVED -> "saves a snapshot up to entry " + e.getSnapshotSaved().getIndex();
       case SNAPSHOT_INSTALLED ->
           "installs the snapshot up to entry " + e.getSnapshotInstalled().getIndex();
+      case CHUNK_SENT ->
+          e.getChunkSent().getId().getAttempt() == 0
+              ? ""
+              : "takes the new route " + String.join(", ", e.getChunkSent().getNodesList());
       case CHUNK_STARTED -> "begins to write " + chunk(e, e.getChunkStarted().getId());
       case CHUNK_STORED -> "stores " + chunk(e, e.getChunkStored().getId());
+      case CHUNK_READ -> asking(e.getChunkRead());
       case REPLICA_REPAIRED -> "replaces its damaged " + chunk(e, e.getReplicaRepaired().getId());
       case REPLICA_CORRUPT ->
           "finds that its " + chunk(e, e.getReplicaCorrupt().getId()) + " is damaged";
@@ -146,10 +153,25 @@ final class EffectClauses {
     };
   }
 
+  /** The message itself says that a replica is asked. This adds why it is not the first one. */
+  private static String asking(ChunkRead read) {
+    if (read.getFinished() || read.getRequestsCount() < 2) {
+      return "";
+    }
+    return switch (read.getRequests(read.getRequestsCount() - 1).getReason()) {
+      case HEDGE -> "hedges its read";
+      case SILENCE, FAILOVER -> "turns to the next replica";
+      case RECHECK -> "finds a wrong checksum";
+      default -> "";
+    };
+  }
+
   private static String appended(EntriesAppended added) {
     return "appends "
         + entries(added.getFirst(), added.getLast())
-        + (added.getOperationsCount() == 1 ? " (" + added.getOperations(0) + ")" : "");
+        + (added.getOperationsCount() == 1
+            ? " (" + EntryNames.of(added.getOperations(0)) + ")"
+            : "");
   }
 
   /** A backup applies each entry at once, before the primary commits it. */

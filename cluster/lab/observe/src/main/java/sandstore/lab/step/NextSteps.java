@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.step;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -65,6 +66,22 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
             .toList());
   }
 
+  /** Sorts each run of messages of one kind and one sender by their receivers. */
+  public static List<Held> byReceiver(List<Held> oldestFirst) {
+    List<Held> sorted = new ArrayList<>(oldestFirst);
+    int start = 0;
+    for (int i = 1; i <= sorted.size(); i++) {
+      Held first = sorted.get(start);
+      if (i == sorted.size()
+          || !sorted.get(i).from().equals(first.from())
+          || !sorted.get(i).message().getKind().equals(first.message().getKind())) {
+        sorted.subList(start, i).sort(Comparator.comparing(Held::to));
+        start = i;
+      }
+    }
+    return sorted;
+  }
+
   /** Whether only heartbeats that change nothing are left. */
   public boolean isIdle() {
     return messages.isEmpty() && timers.stream().allMatch(Timer::routine);
@@ -100,7 +117,7 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
       case "STEP_DOWN" -> node + " checks its majority";
       case "REQUEST_TIMEOUT" -> "timeout of " + node + "'s " + rpc + to;
       case "RETRY" -> node + " tries again";
-      case "SUSPICION" -> node + " suspects " + peer;
+      case "SUSPICION" -> node + " suspects that " + peer + " is down";
       case "DEATH" -> node + " considers " + peer + " dead";
       case "REPAIR_GRACE" -> node + " starts to repair";
       case "LINK_DELAY" -> "a delayed message of " + node + " arrives";

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.eventtext.EventSentence;
@@ -16,6 +17,7 @@ import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 import sandstore.wire.NodeId;
+import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.text.English;
 
 /**
@@ -23,6 +25,9 @@ import sandstore.wire.text.English;
  * event. For a message of Raft, the sentence is the reason that the receiver has reported.
  */
 public final class StepSummary {
+  private static final Pattern CITATION =
+      Pattern.compile(" \\([^()]*(Raft|thesis) [0-9][^()]*\\)$");
+
   private StepSummary() {}
 
   /** The sentence for a delivered message. */
@@ -35,6 +40,31 @@ public final class StepSummary {
             .map(why -> receiver + " does not get " + message + ", because " + why)
             .or(() -> decision(held, effects))
             .orElseGet(() -> receiver + " gets " + message + reaction(held, effects)));
+  }
+
+  /**
+   * The same for a learner. It says what an accepted entry changes instead of why it is accepted,
+   * and cites no paper.
+   *
+   * @param shown the effects without bookkeeping
+   * @param all with it
+   */
+  public static String briefly(Held held, StepEffects shown, StepEffects all) {
+    String gets = EffectClauses.name(held.to()) + " gets " + described(held);
+    if (all.obstacle(held).isEmpty()
+        && !shown.has(held.to(), StepEffects::isChange)
+        && all.has(held.to(), StepEffects::isChange)
+        && decision(held, all).isEmpty()) {
+      return Style.sanitize(gets + ", and does some bookkeeping");
+    }
+    boolean accepted =
+        !held.message().getReply()
+            && RpcKinds.carriesEntries(held.message().getKind())
+            && shown.has(held.to(), StepEffects::isChange)
+            && !shown.has(held.to(), Decisions::isTurningPoint);
+    return accepted
+        ? Style.sanitize(gets + reaction(held, shown))
+        : CITATION.matcher(ofDelivery(held, shown)).replaceFirst("");
   }
 
   /** The sentence for a request whose {@link StepEffects#routineAnswer} was delivered too. */
@@ -155,8 +185,18 @@ public final class StepSummary {
     if (effects.has(process, event -> event.hasPeerSuspected() || event.hasPeerDead())) {
       return ", because no heartbeat has arrived in time";
     }
-    if (effects.has(process, Event::hasRepairQueued)) {
-      return ", because a copy is missing or damaged";
+    Optional<String> repair =
+        effects
+            .by(process)
+            .filter(Event::hasRepairQueued)
+            .map(event -> event.getRepairQueued().getReason().getCause())
+            .findFirst();
+    if (repair.isPresent()) {
+      return ", because "
+          + (repair.get().isEmpty() ? "a copy is missing or damaged" : repair.get());
+    }
+    if (effects.has(process, event -> event.getChunkRead().getHedged())) {
+      return ", because the first replica has not answered within the usual time";
     }
     if (effects.has(process, EffectClauses::isBookkeeping)) {
       return ", to record how much of the log each node has";

@@ -56,6 +56,11 @@ public record ClockView(
     return isStopped() ? "stopped" : isSlow() ? "slow" : "running";
   }
 
+  /** Whether steps and pictures include the store's own entries and messages. */
+  public boolean showsBookkeeping() {
+    return latest().getShowsBookkeeping();
+  }
+
   /** The armed breakpoint or condition; empty if there is none. */
   public String until() {
     return Style.sanitize(latest().getUntil());

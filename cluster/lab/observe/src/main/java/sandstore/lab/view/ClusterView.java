@@ -13,8 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sandstore.proto.AdminState;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.Health;
 import sandstore.proto.InvariantJudged;
+import sandstore.proto.LatencyMeasured;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
@@ -79,7 +81,7 @@ public record ClusterView(
           List.of(),
           0,
           List.of(),
-          new Operations(0, 0, 0, 0),
+          new Operations(0, 0, 0, 0, List.of(), List.of()),
           OptionalLong.empty(),
           OptionalLong.empty(),
           OptionalLong.empty(),
@@ -130,8 +132,40 @@ public record ClusterView(
     }
   }
 
-  /** Counts of the lab's own operations. */
-  public record Operations(long invoked, long ok, long failed, long unknown) {
+  /**
+   * Counts of the lab's own operations.
+   *
+   * @param chain the nodes to which the client sent its last chunk, in order
+   * @param measured the last two results of {@code bench}, oldest first
+   */
+  public record Operations(
+      long invoked,
+      long ok,
+      long failed,
+      long unknown,
+      List<String> chain,
+      List<LatencyMeasured> measured) {
+    Operations after(ChunkSent sent) {
+      return new Operations(invoked, ok, failed, unknown, sent.getNodesList(), measured);
+    }
+
+    Operations after(LatencyMeasured result) {
+      return new Operations(
+          invoked,
+          ok,
+          failed,
+          unknown,
+          chain,
+          measured.isEmpty() ? List.of(result) : List.of(lastMeasured(), result));
+    }
+
+    /** Without a result, all its numbers are 0. */
+    public LatencyMeasured lastMeasured() {
+      return measured.isEmpty()
+          ? LatencyMeasured.getDefaultInstance()
+          : measured.get(measured.size() - 1);
+    }
+
     /** The operations that have no outcome yet. */
     public long open() {
       return invoked - ok - failed - unknown;

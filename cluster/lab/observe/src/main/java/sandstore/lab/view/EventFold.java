@@ -106,7 +106,7 @@ public final class EventFold {
           RULE_APPLIED,
           PRE_VOTE_STARTED -> {}
       // A chunk counts from ChunkStored until ChunkTrashed.
-      case CHUNK_STARTED, CHUNK_VERIFIED, GARBAGE_MARKED, CHUNK_DELETED -> {}
+      case CHUNK_SENT, CHUNK_STARTED, CHUNK_VERIFIED, GARBAGE_MARKED, CHUNK_DELETED -> {}
       // The counts of under-replicated chunks and of damaged copies already include these.
       case REPAIR_QUEUED, REPAIR_BLOCKED, CHUNK_LOST -> {}
       // The view has no sessions and no member table.
@@ -121,7 +121,8 @@ public final class EventFold {
           NODE_RESUMED,
           NODE_LEFT,
           NODE_REACHABILITY -> {}
-      case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED, CHUNK_SENT, CONTENTS_SURVEYED -> {}
+      case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED, CONTENTS_SURVEYED -> {}
+      case CHUNK_WRITTEN, CHUNK_READ, LATENCY_MEASURED -> {}
       case CLOCK_CHANGED, CLOCK_STEPPED, TIMERS_LISTED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
       case REQUEST_SERVED,

@@ -36,6 +36,8 @@ final class LabEventCases {
       case ORDERS_OBEYED -> view.raiseFaultVersion(event.getOrdersObeyed().getVersion());
       case INVARIANT_JUDGED -> judged(view, event);
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), event);
+      case CHUNK_SENT -> view.operations = view.operations.after(event.getChunkSent());
+      case LATENCY_MEASURED -> view.operations = view.operations.after(event.getLatencyMeasured());
       case OPERATION_INVOKED -> count(view, 1, 0, 0, 0);
       case OPERATION_OK -> count(view, 0, 1, 0, 0);
       case OPERATION_FAILED -> count(view, 0, 0, 1, 0);
@@ -160,6 +162,11 @@ final class LabEventCases {
     ClusterView.Operations o = view.operations;
     view.operations =
         new ClusterView.Operations(
-            o.invoked() + invoked, o.ok() + ok, o.failed() + failed, o.unknown() + unknown);
+            o.invoked() + invoked,
+            o.ok() + ok,
+            o.failed() + failed,
+            o.unknown() + unknown,
+            view.operations.chain(),
+            view.operations.measured());
   }
 }

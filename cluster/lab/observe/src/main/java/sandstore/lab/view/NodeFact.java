@@ -14,13 +14,14 @@ import java.util.stream.Stream;
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 public enum NodeFact {
   FIRST_INDEX("firstIndex", NodeView::firstIndex, ""),
-  LAST_INDEX("lastIndex", NodeView::lastIndex, "", "last", "log up to", "log up to", "log"),
+  LAST_INDEX(
+      "lastIndex", NodeView::lastIndex, "", "last", "its log ends at entry", "log up to", "log"),
   COMMIT_INDEX(
       "commitIndex",
       NodeView::commitIndex,
       "committed",
       "commit",
-      "committed up to",
+      "committed up to entry",
       "committed",
       "commit"),
   APPLIED_INDEX("appliedIndex", NodeView::appliedIndex, "applied", "applied", "", "applied", ""),

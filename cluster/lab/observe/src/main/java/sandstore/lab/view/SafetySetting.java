@@ -59,7 +59,12 @@ public enum SafetySetting {
       NodeRule::getUnsafeFailstop,
       NodeRule.Builder::setUnsafeFailstop,
       "it repeats a failed fsync",
-      "a node repeats a failed fsync of a chunk, and trusts the result");
+      "a node repeats a failed fsync of a chunk, and trusts the result"),
+  HEDGING(
+      NodeRule::getUnsafeHedging,
+      NodeRule.Builder::setUnsafeHedging,
+      "its clients wait for a slow replica",
+      "the lab's clients send no hedged read, and do not avoid slow replicas");
 
   private final Predicate<NodeRule> off;
   private final BiConsumer<NodeRule.Builder, Boolean> change;

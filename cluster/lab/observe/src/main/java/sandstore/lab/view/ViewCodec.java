@@ -42,7 +42,9 @@ public final class ViewCodec {
                     .setInvoked(view.operations().invoked())
                     .setOk(view.operations().ok())
                     .setFailed(view.operations().failed())
-                    .setUnknown(view.operations().unknown()))
+                    .setUnknown(view.operations().unknown())
+                    .addAllChain(view.operations().chain())
+                    .addAllMeasured(view.operations().measured()))
             .setNamespaceIndex(view.namespaceIndex())
             .setUpkeep(RepairStateCodec.of(view.repairState()))
             .setGate(HeldMessagesCodec.of(view.heldMessages()));
@@ -76,7 +78,12 @@ public final class ViewCodec {
         picture.getOrdersVersion(),
         picture.getElectionsList().stream().map(ViewCodec::election).toList(),
         new ClusterView.Operations(
-            counts.getInvoked(), counts.getOk(), counts.getFailed(), counts.getUnknown()),
+            counts.getInvoked(),
+            counts.getOk(),
+            counts.getFailed(),
+            counts.getUnknown(),
+            counts.getChainList(),
+            counts.getMeasuredList()),
         optionalLong(picture.hasFiles(), picture.getFiles()),
         optionalLong(picture.hasChunks(), picture.getChunks()),
         optionalLong(picture.hasUnderReplicated(), picture.getUnderReplicated()),

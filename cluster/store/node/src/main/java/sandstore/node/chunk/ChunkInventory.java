@@ -56,7 +56,7 @@ final class ChunkInventory {
     corrupt -= deleted;
   }
 
-  synchronized void stored(StoredChunk chunk) {
+  synchronized void stored(StoredChunk chunk, ChunkOrigin origin) {
     put(chunk);
     Event.Builder event = Event.newBuilder();
     event
@@ -64,7 +64,11 @@ final class ChunkInventory {
         .setId(chunk.key().toProto())
         .setLength(chunk.length())
         .setCrc32C(chunk.crc32c())
+        .setFrom(origin.from())
         .setCounts(counts());
+    if (origin.reason() != null) {
+      event.getChunkStoredBuilder().setReason(origin.reason());
+    }
     reporter.report(event);
   }
 

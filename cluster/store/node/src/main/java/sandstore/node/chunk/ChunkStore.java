@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,7 +55,10 @@ public final class ChunkStore {
   private final ChunkInventory inventory;
   private final TrashFolder trashFolder;
   private final Quarantine quarantine;
-  private final Set<ChunkKey> writing = ConcurrentHashMap.newKeySet();
+
+  /** The chunks that are being written, and where each comes from. */
+  private final Map<ChunkKey, ChunkOrigin> writing = new ConcurrentHashMap<>();
+
   private final ChunkVerifier verifier;
   private final ChunkStates states;
 
@@ -71,7 +75,7 @@ public final class ChunkStore {
     this.trashFolder = new TrashFolder(files, inventory, reporter, nanos);
     this.quarantine = new Quarantine(files, inventory);
     this.verifier = new ChunkVerifier(this, inventory);
-    this.states = new ChunkStates(this, inventory, quarantine, trashFolder, writing);
+    this.states = new ChunkStates(this, inventory, quarantine, trashFolder, writing.keySet());
   }
 
   /**
@@ -126,12 +130,12 @@ public final class ChunkStore {
    *     chunk, or it is stored with another length; {@code DISK_FAILED}; {@code BAD_REQUEST};
    *     {@code QUARANTINED}
    */
-  public ChunkWriter begin(ChunkKey key, long length) {
+  public ChunkWriter begin(ChunkKey key, long length, ChunkOrigin origin) {
     failures.requireAcceptsChunks();
     if (length < 0 || length > ChunkHeader.MAX_LENGTH) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "a chunk has 0 to 64 MiB");
     }
-    if (!writing.add(key)) {
+    if (writing.putIfAbsent(key, origin) != null) {
       throw new DefiniteFailure(Failure.Code.ALREADY_EXISTS, key + " is being written");
     }
     boolean begun = false;
@@ -206,7 +210,8 @@ public final class ChunkStore {
     } finally {
       if (!renamed.isEmpty()) {
         forceNames(renamed);
-        renamed.forEach(inventory::stored);
+        renamed.forEach(
+            chunk -> inventory.stored(chunk, Objects.requireNonNull(writing.get(chunk.key()))));
       }
     }
   }

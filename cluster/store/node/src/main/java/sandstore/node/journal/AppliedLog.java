@@ -69,7 +69,7 @@ final class AppliedLog implements Closeable {
   /** Durable on return. */
   void append(List<RecordLog.Entry> entries) throws IOException {
     log.append(entries);
-    events.appended(log, entries.get(0).index(), log.lastIndex());
+    events.appended(log, entries);
   }
 
   void applyUpTo(long upTo, Consumer<Journal.Outcome> listener) throws IOException {

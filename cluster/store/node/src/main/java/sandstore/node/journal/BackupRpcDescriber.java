@@ -1,10 +1,10 @@
 package sandstore.node.journal;
 
 import org.jspecify.annotations.Nullable;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.events.RpcDescriber;
 
 /** Describes primary-backup RPCs with the fields of Raft. A view counts as a term. */
 public final class BackupRpcDescriber implements RpcDescriber {

@@ -24,7 +24,7 @@ public record JournalContext(
     Consumer<Namespace.Effect> effects,
     Runnable fatal,
     long incarnation,
-    ClusterClock clock) {
+    Breakpoints breakpoints) {
   /** Creates a context on real time. */
   public JournalContext(
       NodeSettings settings,
@@ -33,11 +33,18 @@ public record JournalContext(
       Consumer<Namespace.Effect> effects,
       Runnable fatal,
       long incarnation) {
-    this(settings, disk, reporter, effects, fatal, incarnation, ClusterClock.REAL);
+    this(
+        settings,
+        disk,
+        reporter,
+        effects,
+        fatal,
+        incarnation,
+        new Breakpoints(ClusterClock.REAL, settings.node()));
   }
 
-  public Breakpoints breakpoints() {
-    return new Breakpoints(clock, settings.node());
+  public ClusterClock clock() {
+    return breakpoints.clock();
   }
 
   public JournalEvents events() {

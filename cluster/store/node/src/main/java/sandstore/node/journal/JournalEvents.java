@@ -26,6 +26,17 @@ import sandstore.wire.error.ErrorText;
 
 /** Builds and reports the events of a journal. In {@code replicated}, a term is a view number. */
 public record JournalEvents(EventReporter reporter) {
+  private static final int MAX_NAMED_ENTRIES = 3;
+  private static final int MAX_NAMED_BYTES = 4 << 10;
+
+  /**
+   * Whether the event of an append names its operations. A large batch does not, to save time under
+   * load.
+   */
+  public static boolean names(int entries, long bytes) {
+    return entries <= MAX_NAMED_ENTRIES && bytes <= MAX_NAMED_BYTES;
+  }
+
   public void report(Event.Builder event) {
     reporter.report(event);
   }
@@ -79,9 +90,14 @@ public record JournalEvents(EventReporter reporter) {
     report(event);
   }
 
-  /** Reports appended entries without their operations. */
-  public void appended(RecordLog log, long first, long last) {
-    appended(log, first, last, EntriesAppended.newBuilder());
+  /** Reports appended entries whose payloads are operations. */
+  void appended(RecordLog log, List<RecordLog.Entry> entries) {
+    EntriesAppended.Builder appended = EntriesAppended.newBuilder();
+    if (names(entries.size(), entries.stream().mapToLong(entry -> entry.payload().length).sum())) {
+      entries.forEach(
+          entry -> appended.addOperations(LogItemFormat.summary(LogItemFormat.item(entry))));
+    }
+    appended(log, entries.get(0).index(), log.lastIndex(), appended);
   }
 
   /**

@@ -161,7 +161,7 @@ public final class LocalJournal implements Journal {
       entries.add(new RecordLog.Entry(first + entries.size(), TERM, p.operation().toByteArray()));
     }
     log().append(entries);
-    events.appended(log(), first, log().lastIndex());
+    events.appended(log(), entries);
   }
 
   /** All of the batch is visible before any of it is answered. */

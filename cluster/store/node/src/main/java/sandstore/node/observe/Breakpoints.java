@@ -8,16 +8,35 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.clock.Breakpoint;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.events.BookkeepingEntries;
 
 /**
  * Stops the cluster's clock when this node makes a decision whose {@link Breakpoint} is armed. A
  * node reports each such event before it sends the messages that follow from it, so they wait.
  * Commits are reported later and in batches, so the journals call {@link #committed} themselves.
  */
-public record Breakpoints(ClusterClock clock, NodeId node) {
+public final class Breakpoints {
+  private final ClusterClock clock;
+  private final NodeId node;
+
+  // guarded by this
+  private final BookkeepingEntries bookkeeping = new BookkeepingEntries();
+  private boolean follows;
+  private long committed;
+
+  public Breakpoints(ClusterClock clock, NodeId node) {
+    this.clock = clock;
+    this.node = node;
+  }
+
+  public ClusterClock clock() {
+    return clock;
+  }
+
   /** Returns a reporter that checks each event, and passes it on. */
   public EventReporter observing(EventReporter next) {
     return event -> {
+      remember(event);
       if (!clock.state().armed().isEmpty()) {
         check(event);
       }
@@ -29,6 +48,34 @@ public record Breakpoints(ClusterClock clock, NodeId node) {
   public void committed(long index) {
     if (clock.isArmed(Breakpoint.COMMIT)) {
       hit(Breakpoint.COMMIT, "committed entry " + index);
+    }
+    if (commitsWrite(index) && clock.isArmed(Breakpoint.WRITE)) {
+      hit(Breakpoint.WRITE, "committed entry " + index);
+    }
+  }
+
+  private synchronized boolean commitsWrite(long index) {
+    long before = committed == 0 ? index - 1 : committed;
+    committed = Math.max(committed, index);
+    return !bookkeeping.covers(before, index);
+  }
+
+  /**
+   * A leader may report its commit before it calls {@link #committed}, so only a follower's report
+   * counts.
+   */
+  private void remember(Event.Builder event) {
+    if (event.hasEntriesAppended() || event.hasRoleChanged() || event.hasCommitAdvanced()) {
+      synchronized (this) {
+        switch (event.getKindCase()) {
+          case ENTRIES_APPENDED -> bookkeeping.add(event.getEntriesAppended());
+          case ROLE_CHANGED ->
+              follows =
+                  event.getRoleChanged().getRole() == Role.FOLLOWER
+                      || event.getRoleChanged().getRole() == Role.BACKUP;
+          default -> committed = follows ? event.getCommitAdvanced().getTo() : committed;
+        }
+      }
     }
   }
 

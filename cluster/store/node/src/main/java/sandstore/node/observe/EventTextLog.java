@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import sandstore.proto.Event;
 import sandstore.wire.clock.RealTime;
+import sandstore.wire.events.EventSampler;
 
 /**
  * Writes each event as a line into the node's log. The name of the logger is the subject of the

@@ -8,7 +8,8 @@
  *
  * <p>The node never waits for a subscriber. A subscriber that is too slow gets {@code EventsLost}
  * and a new {@code NodeState}. Under load, only some events about RPCs are reported, with a count
- * of the others. All other events are complete.
+ * of the others, and only some placements have their reasons. Each change of the disk or the log
+ * has its event.
  */
 @NullMarked
 package sandstore.node.observe;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import sandstore.proto.NodeChoice;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PlacementName;
@@ -49,7 +50,7 @@ public final class CopysetPlacement implements PlacementPolicy {
   public List<NodeId> choose(PlacementRequest request) {
     List<NodeId> preferred =
         request.choice().stream()
-            .filter(c -> request.rank(c) == 0)
+            .filter(c -> request.penalty(c) == 0)
             .map(PlacementCandidate::node)
             .toList();
     Map<NodeId, Long> scores = request.scores();
@@ -63,6 +64,13 @@ public final class CopysetPlacement implements PlacementPolicy {
     all.addAll(new SpreadPlacement().choose(request.after(chosen)));
     List<NodeId> spread = new SpreadPlacement().choose(request);
     return survivesLess(request.after(all), request.after(spread)) ? spread : List.copyOf(all);
+  }
+
+  @Override
+  public NodeChoice.Reason overRank(PlacementRequest request, List<NodeId> chosen) {
+    return chosen.equals(new SpreadPlacement().choose(request))
+        ? NodeChoice.Reason.ZONE
+        : NodeChoice.Reason.COPYSET;
   }
 
   /** A request does not say how many nodes a read needs, so this compares every number. */

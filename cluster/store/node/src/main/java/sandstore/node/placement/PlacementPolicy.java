@@ -3,6 +3,8 @@ package sandstore.node.placement;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
+import java.util.function.Function;
+import sandstore.proto.NodeChoice;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
@@ -19,6 +21,23 @@ public interface PlacementPolicy extends PlacementName {
    *     requested if there are not enough
    */
   List<NodeId> choose(PlacementRequest request);
+
+  /**
+   * The rule by which this result of {@link #choose} may have a node with a worse rank than another
+   * one.
+   */
+  default NodeChoice.Reason overRank(PlacementRequest request, List<NodeId> chosen) {
+    return NodeChoice.Reason.ZONE;
+  }
+
+  /**
+   * Says why each member is in a result of {@link #choose}, or is not. See {@link
+   * PlacementReasons}.
+   */
+  default List<NodeChoice> explain(
+      PlacementRequest request, List<NodeId> chosen, Function<NodeId, String> whyUnfit) {
+    return new PlacementReasons(request, chosen, overRank(request, chosen), whyUnfit).choices();
+  }
 
   /**
    * Finds a policy by name.

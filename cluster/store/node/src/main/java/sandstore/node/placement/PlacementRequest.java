@@ -49,13 +49,13 @@ public record PlacementRequest(
     return Math.max(0, replicas - kept.size());
   }
 
-  /** The nodes that can take a copy, sorted by rank and then by their score for this chunk. */
+  /** The nodes that can take a copy, sorted by penalty and then by their score for this chunk. */
   List<PlacementCandidate> choice() {
     Map<NodeId, Long> scores = scores();
     return members.stream()
         .filter(c -> c.alive() && !kept.contains(c.node()))
         .sorted(
-            Comparator.comparingInt(this::rank)
+            Comparator.comparingInt(this::penalty)
                 .thenComparing(c -> scores.get(c.node()))
                 .thenComparing(PlacementCandidate::node))
         .toList();
@@ -70,7 +70,7 @@ public record PlacementRequest(
   }
 
   /** 0 for a preferred node; higher for one that is low on space or should be avoided. */
-  int rank(PlacementCandidate c) {
+  int penalty(PlacementCandidate c) {
     return (avoid.contains(c.node()) ? 2 : 0) + (c.low() ? 1 : 0);
   }
 

@@ -37,13 +37,13 @@ public final class SpreadPlacement implements PlacementPolicy {
     return List.copyOf(chosen);
   }
 
-  /** Among the nodes of the best rank, the first in the zone with the fewest copies. */
+  /** Among the nodes with the lowest penalty, the first in the zone with the fewest copies. */
   private static PlacementCandidate next(
       List<PlacementCandidate> left, Map<String, Integer> inZone, PlacementRequest request) {
     PlacementCandidate best = left.get(0);
-    int rank = request.rank(best);
+    int penalty = request.penalty(best);
     for (PlacementCandidate c : left) {
-      if (request.rank(c) == rank
+      if (request.penalty(c) == penalty
           && inZone.getOrDefault(c.zone(), 0) < inZone.getOrDefault(best.zone(), 0)) {
         best = c;
       }

@@ -38,10 +38,8 @@ final class RaftLogStorage implements LogStorage {
   static final LogEntryDecoder DECODER = LogEntryV2CodecFactory.getInstance().decoder();
   private static final LogEntryEncoder ENCODER = LogEntryV2CodecFactory.getInstance().encoder();
 
-  // Limits on the operations that one event names.
+  // The limit on the operations that one event names.
   private static final int MAX_NAMED_TRUNCATED = 100;
-  private static final int MAX_NAMED_APPENDED = 3;
-  private static final int MAX_NAMED_BYTES = 4 << 10;
 
   private final RecordLog log;
   private final Path folder;
@@ -167,9 +165,8 @@ final class RaftLogStorage implements LogStorage {
     history.onAppend(entries);
     bytesAppended.addAndGet(bytes);
     long first = records.get(0).index();
-    // A large batch is not described, to save time under load.
-    boolean large = entries.size() > MAX_NAMED_APPENDED || bytes > MAX_NAMED_BYTES;
-    events.appended(log, first, first + records.size() - 1, describe(large ? List.of() : entries));
+    boolean named = JournalEvents.names(entries.size(), bytes);
+    events.appended(log, first, first + records.size() - 1, describe(named ? entries : List.of()));
     entries.forEach(this::reportConfiguration);
     return entries.size();
   }

@@ -10,9 +10,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import org.jspecify.annotations.Nullable;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.TermRun;
+import sandstore.wire.events.RpcDescriber;
 
 /**
  * Names Raft's RPCs as the papers do. On the wire, a pre-vote is a RequestVote and a heartbeat is

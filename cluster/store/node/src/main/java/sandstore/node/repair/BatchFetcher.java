@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.proto.ChunkId;
@@ -51,7 +52,7 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
     for (NodeId source : bySource.keySet()) {
       for (List<FetchRequest> group : Lists.partition(bySource.get(source), GROUP_CHUNKS)) {
         if (channels.clock().nanos() - end < 0) {
-          stored.addAll(write(read(source, Lists.transform(group, FetchRequest::getChunk))));
+          stored.addAll(write(read(source, group)));
         }
       }
     }
@@ -59,12 +60,13 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
   }
 
   /** Returns the bytes of those chunks that match their metadata. */
-  private Map<ChunkRef, ByteString> read(NodeId source, List<ChunkRef> chunks) {
+  private Map<FetchRequest, ByteString> read(NodeId source, List<FetchRequest> orders) {
+    List<ChunkRef> chunks = Lists.transform(orders, FetchRequest::getChunk);
     var request =
         ReadChunkRequest.newBuilder()
             .setId(chunks.get(0).getId())
             .addAllBatch(Lists.transform(chunks, ChunkRef::getId));
-    Map<ChunkRef, ByteString> sound = new LinkedHashMap<>();
+    Map<FetchRequest, ByteString> sound = new LinkedHashMap<>();
     try {
       Iterator<DataFrame> frames =
           ChunkServiceGrpc.newBlockingStub(channels.to(source))
@@ -74,7 +76,7 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
         ChunkRef chunk = chunks.get(i);
         ByteString bytes = frames.next().getData();
         if (bytes.size() == chunk.getLength() && Crc32c.of(bytes) == chunk.getCrc32C()) {
-          sound.put(chunk, bytes);
+          sound.put(orders.get(i), bytes);
         }
       }
     } catch (StatusRuntimeException sourceFailed) {
@@ -83,14 +85,17 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
     return sound;
   }
 
-  private List<ChunkId> write(Map<ChunkRef, ByteString> chunks) {
+  private List<ChunkId> write(Map<FetchRequest, ByteString> chunks) {
     Map<ChunkKey, ChunkWriter> writers = new LinkedHashMap<>();
     try {
       chunks.forEach(
-          (chunk, bytes) -> {
+          (order, bytes) -> {
+            ChunkRef chunk = order.getChunk();
             ChunkKey key = ChunkKey.of(chunk.getId());
             if (!store.has(key)) {
-              ChunkWriter writer = store.begin(key, chunk.getLength());
+              ChunkWriter writer =
+                  store.begin(
+                      key, chunk.getLength(), new ChunkOrigin(order.getFrom(0), order.getReason()));
               writers.put(key, writer);
               writer.write(0, bytes.asReadOnlyByteBuffer(), chunk.getCrc32C());
             }

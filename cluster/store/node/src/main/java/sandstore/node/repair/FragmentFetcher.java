@@ -3,9 +3,11 @@ package sandstore.node.repair;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.CopyReason;
 import sandstore.proto.Failure;
 import sandstore.proto.FetchResponse;
 import sandstore.wire.Channels;
@@ -21,7 +23,7 @@ import sandstore.wire.chunk.Redundancy;
  * Brings one fragment to this node. It copies the fragment if its old node still has it, as in a
  * drain. Otherwise it reads k other fragments, so a repaired byte costs k bytes on the network.
  */
-record FragmentFetcher(NodeId self, ChunkStore store, Channels channels) {
+record FragmentFetcher(NodeId self, ChunkStore store, Channels channels, CopyReason reason) {
   private static final int STEP_BYTES = 256 << 10;
 
   /** As {@link ReplicaFetcher#fetch}. The sources are nodes with any fragment of the chunk. */
@@ -36,12 +38,12 @@ record FragmentFetcher(NodeId self, ChunkStore store, Channels channels) {
     NodeId listed = new NodeId(chunk.getReplicas(fragment - 1));
     FetchResponse.Builder response = FetchResponse.newBuilder();
     if (!hasSound(key, chunk)) {
-      if (from.contains(listed) && copy(key, chunk, beforeFinish)) {
+      if (from.contains(listed) && copy(key, chunk, listed, beforeFinish)) {
         response.setFrom(listed.name()).setBytes(ChunkRefs.bytesOnNode(chunk));
       } else {
         var rebuilt =
             new FragmentRebuild(channels, chunk, fragment)
-                .run(from, () -> new Writer(begin(key, chunk), beforeFinish));
+                .run(from, () -> new Writer(begin(key, chunk, ""), beforeFinish));
         response
             .setFrom(String.join(", ", rebuilt.from()))
             .setBytes(rebuilt.bytesRead())
@@ -56,8 +58,8 @@ record FragmentFetcher(NodeId self, ChunkStore store, Channels channels) {
     return response.build();
   }
 
-  private ChunkWriter begin(ChunkKey key, ChunkRef chunk) {
-    return store.begin(key, ChunkRefs.bytesOnNode(chunk));
+  private ChunkWriter begin(ChunkKey key, ChunkRef chunk, String from) {
+    return store.begin(key, ChunkRefs.bytesOnNode(chunk), new ChunkOrigin(from, reason));
   }
 
   private boolean hasSound(ChunkKey key, ChunkRef chunk) {
@@ -73,10 +75,10 @@ record FragmentFetcher(NodeId self, ChunkStore store, Channels channels) {
   }
 
   /** Returns false if the old node cannot send it. */
-  private boolean copy(ChunkKey key, ChunkRef chunk, Runnable beforeFinish) {
+  private boolean copy(ChunkKey key, ChunkRef chunk, NodeId from, Runnable beforeFinish) {
     int length = ChunkRefs.bytesOnNode(chunk);
     ByteBuffer bytes = ByteBuffer.allocate(STEP_BYTES);
-    try (Writer writer = new Writer(begin(key, chunk), beforeFinish)) {
+    try (Writer writer = new Writer(begin(key, chunk, from.name()), beforeFinish)) {
       try (FragmentStream source = new FragmentStream(channels, chunk, key.fragment())) {
         for (int at = 0; at < length; at += STEP_BYTES) {
           source.read(bytes.clear().limit(Math.min(STEP_BYTES, length - at)));

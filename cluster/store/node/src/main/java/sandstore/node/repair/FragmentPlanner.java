@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.placement.PlacementGroup;
+import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ReplicaList;
@@ -57,13 +58,18 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     RepairAction otherwise = new RepairAction.Enough();
     for (int position : positions) {
       NodeId old = nodes.get(position);
-      Optional<NodeId> to = now.canStore(old) ? Optional.of(old) : target(position, now);
+      Optional<CopyTarget> to =
+          now.canStore(old) ? Optional.of(new CopyTarget(old)) : target(position, now);
       if (sources.size() < needed && !sources.contains(old)) {
         otherwise = new RepairAction.Wait("too few nodes with a fragment are here");
       } else if (to.isEmpty()) {
         otherwise = new RepairAction.Wait("no node without a fragment can take it");
       } else {
-        return move(position, to.get(), sources);
+        return move(
+            position,
+            to.get().node(),
+            sources,
+            reasons().shortage(old.equals(NodeId.NONE) ? List.of() : List.of(old), to.get()));
       }
     }
     return otherwise;
@@ -87,13 +93,24 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     return useful.stream()
         .filter(held -> helps)
         .min(Comparator.comparing(held -> now.avoid().contains(held.getValue())))
-        .map(held -> move(held.getKey() - 1, held.getValue(), List.of(held.getValue())));
+        .map(
+            held ->
+                move(
+                    held.getKey() - 1,
+                    held.getValue(),
+                    List.of(held.getValue()),
+                    reasons().returned(held.getValue())));
   }
 
-  private RepairAction move(int position, NodeId to, List<NodeId> sources) {
+  private RepairAction move(int position, NodeId to, List<NodeId> sources, CopyReason reason) {
     NodeId old = chunk.replicas().get(position);
     boolean moves = !old.equals(to) && !old.equals(NodeId.NONE);
-    return new RepairAction.Copy(sources, to, moves ? List.of(old) : List.of(), position + 1);
+    return new RepairAction.Copy(
+        sources, to, moves ? List.of(old) : List.of(), position + 1, reason);
+  }
+
+  private CopyReasons reasons() {
+    return new CopyReasons(chunk, known, now);
   }
 
   /** Moves a fragment from the fullest zone to one that has at least two fewer. */
@@ -109,7 +126,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
                 .thenComparing(n -> known.unlistedFragments().containsKey(nodes.indexOf(n) + 1)));
     return target(
             nodes.indexOf(old), now.avoiding(now.inZonesWith(now.inZoneOf(old, nodes) - 1, nodes)))
-        .map(to -> move(nodes.indexOf(old), to, sources))
+        .map(to -> move(nodes.indexOf(old), to.node(), sources, reasons().spread(to)))
         .orElse(new RepairAction.Wait("no node in another zone can take a fragment"));
   }
 
@@ -136,7 +153,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
   }
 
   /** First choice is a node that has this fragment already. Then the placement policy decides. */
-  private Optional<NodeId> target(int position, NodeAvailability among) {
+  private Optional<CopyTarget> target(int position, NodeAvailability among) {
     List<NodeId> excluded =
         among.nodes().keySet().stream()
             .filter(node -> chunk.replicas().contains(node) || !mayMove(position, node))
@@ -146,7 +163,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
             .filter(node -> among.canStore(node) && !excluded.contains(node))
             .findFirst();
     if (holder.isPresent()) {
-      return holder;
+      return holder.map(CopyTarget::new);
     }
     ChunkKey key = chunk.name().toKey();
     NodeId replaced = chunk.replicas().get(position);
@@ -155,6 +172,12 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     var request =
         PlacementGroup.of(key.upload(), key.index())
             .request(chunk.replicas().size(), counting, among.candidates(excluded), among.avoid());
-    return now.placement().choose(request).stream().findFirst();
+    return CopyTarget.choose(
+        request,
+        now,
+        node ->
+            reasons().whyUnfit(node).isEmpty() && excluded.contains(node)
+                ? "a less safe place"
+                : reasons().whyUnfit(node));
   }
 }

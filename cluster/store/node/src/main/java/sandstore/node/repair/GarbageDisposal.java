@@ -8,11 +8,12 @@ import org.slf4j.LoggerFactory;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.TrashReason;
 
 /** Takes chunks that no file version needs from this node's disk. */
 public record GarbageDisposal(ChunkStore chunks, ReplicaDifferences differences) {
   private static final Logger LOG = LoggerFactory.getLogger(GarbageDisposal.class);
-  private static final String REASON = "no version refers to it";
+  private static final String REASON = TrashReason.GARBAGE.text();
 
   /**
    * Moves the replicas and fragments of these chunks to the trash, and deletes their damaged

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ReplicaList;
 
@@ -40,8 +41,20 @@ final class RebalancePlan {
     mean = bytes.values().stream().mapToLong(Long::longValue).average().orElse(0);
   }
 
-  /** Moves one replica of a chunk. */
-  record Move(PlacedChunk chunk, NodeId from, NodeId to) {}
+  /**
+   * Moves one replica of a chunk.
+   *
+   * @param fromPercent the bytes on the source before this move, in percent of the mean; likewise
+   *     for the target
+   */
+  record Move(PlacedChunk chunk, NodeId from, NodeId to, int fromPercent, int toPercent) {
+    CopyReason reason() {
+      String cause =
+          "%s had %s %% of the mean bytes of a node, and %s had %s %%"
+              .formatted(from, fromPercent, to, toPercent);
+      return CopyReason.newBuilder().setTask(CopyReason.Task.REBALANCE).setCause(cause).build();
+    }
+  }
 
   static List<Move> moves(Namespace namespace, NodeAvailability now) {
     RebalancePlan plan = new RebalancePlan(namespace, now);
@@ -63,19 +76,28 @@ final class RebalancePlan {
       long on = bytes.getOrDefault(from, 0L);
       NodeId to = on > mean * (1 + TOLERANCE) ? emptiest(chunk, from, on) : null;
       if (to != null) {
+        Move move = move(chunk, from, to);
         bytes.merge(from, (long) -chunk.bytesOnNode(), Long::sum);
         bytes.merge(to, (long) chunk.bytesOnNode(), Long::sum);
-        return new Move(chunk, from, to);
+        return move;
       }
     }
     return null;
+  }
+
+  private Move move(PlacedChunk chunk, NodeId from, NodeId to) {
+    return new Move(chunk, from, to, percent(from), percent(to));
+  }
+
+  private int percent(NodeId node) {
+    return (int) Math.round(100 * bytes.getOrDefault(node, 0L) / mean);
   }
 
   private @Nullable NodeId emptiest(PlacedChunk chunk, NodeId from, long onFrom) {
     return bytes.entrySet().stream()
         .filter(to -> to.getValue() < mean && to.getValue() + 2L * chunk.bytesOnNode() <= onFrom)
         .filter(to -> !chunk.replicas().contains(to.getKey()))
-        .filter(to -> isSafe(new Move(chunk, from, to.getKey()), Set.of(), now))
+        .filter(to -> isSafe(move(chunk, from, to.getKey()), Set.of(), now))
         .min(Map.Entry.<NodeId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
         .map(Map.Entry::getKey)
         .orElse(null);

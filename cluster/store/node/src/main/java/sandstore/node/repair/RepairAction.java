@@ -1,6 +1,7 @@
 package sandstore.node.repair;
 
 import java.util.List;
+import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
 
 /** What the planner decides about one chunk. */
@@ -16,12 +17,8 @@ sealed interface RepairAction {
    * @param drop nodes to remove from the chunk's list after the copy
    * @param fragment of a coded chunk, the one that {@code to} gets; otherwise 0
    */
-  record Copy(List<NodeId> from, NodeId to, List<NodeId> drop, int fragment)
-      implements RepairAction {
-    Copy(List<NodeId> from, NodeId to, List<NodeId> drop) {
-      this(from, to, drop, 0);
-    }
-  }
+  record Copy(List<NodeId> from, NodeId to, List<NodeId> drop, int fragment, CopyReason reason)
+      implements RepairAction {}
 
   /** The chunk has too many replicas. Remove this one if enough others are sound. */
   record RemoveReplica(NodeId drop) implements RepairAction {}

@@ -16,6 +16,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.TrashReason;
 
 /** Runs the repair commands of the leader on this node. Thread-safe. */
 public record RepairExecutor(
@@ -34,10 +35,10 @@ public record RepairExecutor(
     }
     List<NodeId> from = request.getFromList().stream().map(NodeId::new).toList();
     if (request.getFragment() != 0) {
-      return new FragmentFetcher(self, store, channels)
+      return new FragmentFetcher(self, store, channels, request.getReason())
           .fetch(request.getChunk(), request.getFragment(), from, () -> fencing.checkTerm(fence));
     }
-    return new ReplicaFetcher(self, store, channels)
+    return new ReplicaFetcher(self, store, channels, request.getReason())
         .fetch(request.getChunk(), from, () -> fencing.checkTerm(fence));
   }
 
@@ -71,7 +72,7 @@ public record RepairExecutor(
         excess.add(ChunkKey.of(id));
       }
     }
-    int dropped = store.trash(excess, "there are enough copies elsewhere");
+    int dropped = store.trash(excess, TrashReason.EXCESS.text());
     return DropResponse.newBuilder().setDropped(dropped).build();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.placement.PlacementRequest;
+import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -37,7 +38,12 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     if (sources().isEmpty() && returned.isPresent()) {
       // The node verifies its replica, and the leader lists it again. No reader can wait for a
       // grace period. A replica can be damaged, so a node that has failed comes last.
-      return new RepairAction.Copy(List.of(returned.get()), returned.get(), List.of());
+      return new RepairAction.Copy(
+          List.of(returned.get()),
+          returned.get(),
+          List.of(),
+          0,
+          reasons().returned(returned.get()));
     }
     List<NodeId> counting =
         chunk.replicas().stream()
@@ -90,7 +96,12 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     Optional<NodeId> faulty = faultyNode();
     return faulty.isEmpty() || sources().isEmpty()
         ? new RepairAction.Enough()
-        : new RepairAction.Copy(sources(), faulty.get(), List.of());
+        : new RepairAction.Copy(
+            sources(),
+            faulty.get(),
+            List.of(),
+            0,
+            reasons().shortage(List.of(faulty.get()), new CopyTarget(faulty.get())));
   }
 
   private RepairAction copy(List<NodeId> counting) {
@@ -100,25 +111,39 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
           ? new RepairAction.Lost()
           : new RepairAction.Wait("no node that has it is here");
     }
-    Optional<NodeId> to = target(counting);
+    Optional<CopyTarget> to = target(counting);
     if (to.isEmpty()) {
       return new RepairAction.Wait("no node that lacks it can take it");
     }
     boolean isLastCopy = counting.size() + 1 >= now.wanted(chunk.redundancy());
     List<NodeId> drop =
         chunk.replicas().stream()
-            .filter(n -> isLastCopy && !n.equals(to.get()))
+            .filter(n -> isLastCopy && !n.equals(to.get().node()))
             .filter(n -> !counting.contains(n) && !now.isLeaving(n))
             .toList();
-    return new RepairAction.Copy(sources(), to.get(), drop);
+    CopyReason reason =
+        counting.size() >= now.wanted(chunk.redundancy())
+            ? reasons().spread(to.get())
+            : reasons()
+                .shortage(
+                    chunk.replicas().stream().filter(n -> !counting.contains(n)).toList(),
+                    to.get());
+    return new RepairAction.Copy(sources(), to.get().node(), drop, 0, reason);
+  }
+
+  private CopyReasons reasons() {
+    return new CopyReasons(chunk, known, now);
   }
 
   /**
    * First choice is a node whose own replica is faulty, because the list of nodes stays the same.
    * Second is a node with an unlisted replica. Then the placement policy decides.
    */
-  private Optional<NodeId> target(List<NodeId> counting) {
-    return faultyNode().or(this::unlistedNode).or(() -> chooseByPolicy(counting));
+  private Optional<CopyTarget> target(List<NodeId> counting) {
+    return faultyNode()
+        .or(this::unlistedNode)
+        .map(CopyTarget::new)
+        .or(() -> chooseByPolicy(counting));
   }
 
   private Optional<NodeId> unlistedNode() {
@@ -127,7 +152,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
         .findFirst();
   }
 
-  private Optional<NodeId> chooseByPolicy(List<NodeId> counting) {
+  private Optional<CopyTarget> chooseByPolicy(List<NodeId> counting) {
     ChunkKey key = chunk.name().toKey();
     var candidates = now.candidates(chunk.replicas());
     var request =
@@ -138,7 +163,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
             counting,
             candidates,
             now.avoid());
-    return now.placement().choose(request).stream().findFirst();
+    return CopyTarget.choose(request, now, reasons()::whyUnfit);
   }
 
   /** In the zone with the most replicas, the node with the least free space. */

@@ -4,10 +4,12 @@ import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkServiceGrpc;
+import sandstore.proto.CopyReason;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
 import sandstore.proto.FetchResponse;
@@ -23,7 +25,7 @@ import sandstore.wire.error.Failures;
  * Copies a chunk from another node to this one. The metadata decides whether a replica is sound: a
  * complete replica with other bytes is refused before it gets its final name.
  */
-record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
+record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels, CopyReason reason) {
   private static final long LIMIT_MILLIS = 5000;
 
   /** The lowest accepted rate: 2 MB/s. */
@@ -95,7 +97,8 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
   }
 
   private void copy(ChunkKey key, ChunkRef chunk, NodeId source, Runnable beforeFinish) {
-    try (ChunkWriter writer = store.begin(key, chunk.getLength())) {
+    try (ChunkWriter writer =
+        store.begin(key, chunk.getLength(), new ChunkOrigin(source.name(), reason))) {
       Iterator<DataFrame> frames = read(chunk, source);
       while (hasNext(frames, source)) {
         DataFrame frame = frames.next();

@@ -329,6 +329,7 @@ final class ReplicationRepair {
       event
           .getRepairQueuedBuilder()
           .setId(chunk.name().toKey().withFragment(copy.fragment()).toProto())
+          .setReason(copy.reason().toBuilder().clearChoices())
           .setCopies(planner(chunk, now).readable())
           .setWanted(now.cluster().wanted(chunk.redundancy()));
       reporter.report(event);
@@ -408,7 +409,8 @@ final class ReplicationRepair {
               List.of(move.from()),
               move.to(),
               List.of(move.from()),
-              chunk.keyOn(move.from()).fragment());
+              chunk.keyOn(move.from()).fragment(),
+              move.reason());
       if (!hasRoom(copy) || !hasBandwidth(chunk, copy, now) || !takeTokens(chunk, now)) {
         return;
       }

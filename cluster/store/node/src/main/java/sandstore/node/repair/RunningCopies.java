@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.ChunkId;
+import sandstore.proto.CopyReason;
 import sandstore.proto.Event;
 import sandstore.proto.FetchRequest;
 import sandstore.proto.FetchResponse;
@@ -16,6 +17,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.ReplaceReplicas;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.events.EventSampler;
 
 /**
  * The copies that are running. First the target node fetches and verifies the chunk, then the
@@ -33,6 +35,7 @@ final class RunningCopies {
   private final EventReporter reporter;
   private final Map<ChunkKey, PlacedChunk> running = new HashMap<>();
   private final Map<NodeId, Integer> load = new HashMap<>();
+  private final EventSampler<CopyReason.Task> sampler = new EventSampler<>(0);
 
   RunningCopies(
       RepairPeers peers, LeaderProposals proposals, Executor thread, EventReporter reporter) {
@@ -98,6 +101,10 @@ final class RunningCopies {
             .setFence(fence.toProto())
             .setChunk(chunk.toProto())
             .setFragment(copy.fragment())
+            .setReason(
+                sampler.admitChunk(copy.reason().getTask())
+                    ? copy.reason()
+                    : copy.reason().toBuilder().clearChoices().build())
             .addAllFrom(from.stream().map(NodeId::name).toList())
             .build();
     long limit = LIMIT_MILLIS + from.size() * ReplicaFetcher.limitMillis(chunk.length());
@@ -161,6 +168,7 @@ final class RunningCopies {
         .setRebuilt(fetched.getRebuilt() ? chunk.bytesOnNode() : 0)
         .setFrom(fetched.getFrom())
         .setTo(copy.to().name())
+        .setReason(copy.reason().toBuilder().clearChoices())
         .setBytes(fetched.getBytes());
     reporter.report(event);
   }

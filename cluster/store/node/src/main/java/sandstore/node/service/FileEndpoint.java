@@ -15,11 +15,13 @@ import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
+import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.FaultToleranceCounts;
 import sandstore.node.repair.RepairCalls;
 import sandstore.node.repair.RepairPeers;
 import sandstore.node.repair.RepairScheduler;
 import sandstore.proto.CommitFile;
+import sandstore.proto.Event;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
 import sandstore.proto.Failure;
@@ -50,6 +52,7 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.events.EventSampler;
 import sandstore.wire.server.CallerId;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -73,7 +76,8 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       SlowNodeTracker slowWriters,
       RepairScheduler repair,
       Channels channels,
-      ChunkStore chunks) {
+      ChunkStore chunks,
+      EventReporter reporter) {
     this.access = planner.access();
     this.membership = membership;
     this.slowWriters = slowWriters;
@@ -81,7 +85,18 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     this.planner = planner;
     RepairPeers peers = new RepairCalls(channels);
     this.verification = new ChunkVerification(peers, planner.copies()::minimum, planner::abilities);
-    this.smallPuts = new SmallPuts(access, planner, chunks, channels);
+    EventSampler<Event.KindCase> sampler = new EventSampler<>(0);
+    this.smallPuts =
+        new SmallPuts(
+            access,
+            planner,
+            chunks,
+            channels,
+            event -> {
+              if (sampler.admitChunk(event.getKindCase())) {
+                reporter.report(event);
+              }
+            });
     this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(

@@ -3,6 +3,7 @@ package sandstore.node.service;
 
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.proto.Failure;
@@ -39,7 +40,7 @@ final class LocalReplica {
     this.dryRun = header.getDryRun();
     ChunkKey key = ChunkEndpoint.key(header.getId());
     try {
-      writer = dryRun ? null : store.begin(key, header.getLength());
+      writer = dryRun ? null : store.begin(key, header.getLength(), ChunkOrigin.written(sender));
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.BAD_REQUEST) {
         throw e;

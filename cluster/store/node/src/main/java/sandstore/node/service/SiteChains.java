@@ -3,10 +3,13 @@ package sandstore.node.service;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementGroup;
+import sandstore.node.placement.PlacementReasons;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.node.placement.SitePlacement;
+import sandstore.proto.NodeChoice;
 import sandstore.proto.PlanUploadResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteGroups;
@@ -19,7 +22,11 @@ import sandstore.wire.chunk.Redundancy;
  * @param avoid slow and failed nodes; a chain has them only if it is too weak without them
  */
 record SiteChains(
-    SitePlacement placement, boolean async, List<PlacementCandidate> members, Set<NodeId> avoid) {
+    SitePlacement placement,
+    boolean async,
+    List<PlacementCandidate> members,
+    Set<NodeId> avoid,
+    Function<NodeId, String> whyUnfit) {
   /**
    * Adds the chain of a chunk to a plan that has its numbers of replicas. {@code WriteRule} must
    * allow the write.
@@ -43,7 +50,9 @@ record SiteChains(
         plan.clearSites()
             .addAllSites(required.sites())
             .addChainsBuilder()
-            .addAllNodes(chain.stream().map(NodeId::name).toList());
+            .addAllNodes(NodeId.names(chain))
+            .addAllChoices(
+                new PlacementReasons(request, chain, NodeChoice.Reason.SITE, whyUnfit).choices());
         return;
       }
     }

@@ -4,14 +4,18 @@ package sandstore.node.service;
 import com.google.protobuf.ByteString;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
+import sandstore.node.observe.EventReporter;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.CommitFile;
+import sandstore.proto.Event;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
 import sandstore.proto.Policy;
@@ -32,9 +36,15 @@ import sandstore.wire.chunk.ChunkRefs;
  *
  * <p>It does only the plain case. For any other, and after any failure, the client uploads the
  * chunk.
+ *
+ * @param reporter gets the placement of each chunk; it must sample them under load
  */
 record SmallPuts(
-    NamespaceAccess access, UploadPlanner planner, ChunkStore store, Channels channels) {
+    NamespaceAccess access,
+    UploadPlanner planner,
+    ChunkStore store,
+    Channels channels,
+    EventReporter reporter) {
   /** The commit with its chunk and without its bytes. */
   record Stored(CommitFile commit, WriteResult written) {}
 
@@ -62,6 +72,17 @@ record SmallPuts(
       }
       List<String> chain = plan.getChains(0).getNodesList();
       int crc32c = Crc32c.of(data.asReadOnlyByteBuffer());
+      var sent =
+          ChunkSent.newBuilder()
+              .setId(key.toProto())
+              .setPath(commit.getPath())
+              .setChunks(1)
+              .addAllNodes(
+                  chain.stream()
+                      .sorted(Comparator.comparing(node -> !node.equals(access.self().name())))
+                      .toList())
+              .addAllChoices(plan.getChains(0).getChoicesList());
+      reporter.report(Event.newBuilder().setChunkSent(sent));
       WriteResult written = write(key, chain, data, crc32c, caller);
       List<String> stored = new ArrayList<>(chain);
       stored.retainAll(

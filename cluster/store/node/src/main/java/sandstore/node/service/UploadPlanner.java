@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.placement.ClusterCopies;
@@ -29,6 +30,8 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.member.NodeAbilities;
+import sandstore.wire.member.NodeAbility;
+import sandstore.wire.member.NodeCondition;
 import sandstore.wire.member.WriteRule;
 
 /**
@@ -67,7 +70,21 @@ public record UploadPlanner(
     }
     List<PlacementCandidate> candidates = candidates(known, abilities);
     int minReplicas = rule.needed(redundancy, abilities);
-    Set<NodeId> avoid = new HashSet<>(slowWriters.get());
+    Set<NodeId> slow = Set.copyOf(slowWriters.get());
+    Set<NodeId> avoid = new HashSet<>(slow);
+    Function<NodeId, String> whyUnfit =
+        node ->
+            Objects.requireNonNull(abilities.get(node))
+                .withIf(slow.contains(node), NodeCondition.SLOW)
+                .conditions()
+                .stream()
+                .filter(
+                    condition ->
+                        condition == NodeCondition.SLOW
+                            || !condition.allows(NodeAbility.ACCEPT_CHUNKS))
+                .findFirst()
+                .map(NodeCondition::label)
+                .orElse("");
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
     if (sites.isEmpty() && alive(fast) >= minReplicas) {
@@ -83,24 +100,21 @@ public record UploadPlanner(
     for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
       int index = request.getFirstChunk() + i;
       if (!sites.isEmpty()) {
-        new SiteChains(near(caller, sites), async, candidates, avoid)
+        new SiteChains(near(caller, sites), async, candidates, avoid, whyUnfit)
             .addTo(plan, redundancy, request.getUpload(), index);
         continue;
       }
-      List<NodeId> chain;
-      if (redundancy.isCoded()) {
-        PlacementGroup group = PlacementGroup.of(request.getUpload(), index);
-        chain =
-            group.byFragment(
-                placement.choose(group.request(wanted, List.of(), candidates, avoid)),
-                this::zoneOf,
-                avoid);
-      } else {
-        chain =
-            placement.choose(
-                PlacementRequest.ofNew(request.getUpload(), index, wanted, candidates, avoid));
-      }
-      plan.addChainsBuilder().addAllNodes(chain.stream().map(NodeId::name).toList());
+      PlacementGroup group = PlacementGroup.of(request.getUpload(), index);
+      PlacementRequest wish =
+          redundancy.isCoded()
+              ? group.request(wanted, List.of(), candidates, avoid)
+              : PlacementRequest.ofNew(request.getUpload(), index, wanted, candidates, avoid);
+      List<NodeId> chosen = placement.choose(wish);
+      plan.addChainsBuilder()
+          .addAllNodes(
+              NodeId.names(
+                  redundancy.isCoded() ? group.byFragment(chosen, this::zoneOf, avoid) : chosen))
+          .addAllChoices(placement.explain(wish, chosen, whyUnfit));
     }
     return (policy.isDefault() ? plan : plan.setPolicy(policy.toProto())).build();
   }

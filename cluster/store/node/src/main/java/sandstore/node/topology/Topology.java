@@ -5,8 +5,8 @@ import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.wire.Channels;
+import sandstore.wire.events.RpcDescriber;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.TopologyKind;
 

@@ -12,6 +12,7 @@ import sandstore.node.disk.FailingDisk;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -51,7 +52,7 @@ final class Bench {
   }
 
   ChunkWriter.Stored put(ChunkKey key, byte[] bytes) {
-    try (ChunkWriter writer = store.begin(key, bytes.length)) {
+    try (ChunkWriter writer = store.begin(key, bytes.length, ChunkOrigin.written(NodeId.CLIENT))) {
       fill(writer, bytes);
       return writer.finish();
     }

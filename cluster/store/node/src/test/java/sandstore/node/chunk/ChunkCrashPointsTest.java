@@ -19,6 +19,7 @@ import sandstore.node.disk.FailedForces;
 import sandstore.proto.ChunkState;
 import sandstore.proto.DataFrame;
 import sandstore.proto.NodeState;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -71,7 +72,7 @@ final class ChunkCrashPointsTest {
     List<ChunkWriter> writers = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       byte[] bytes = Bench.bytes(length(i), i);
-      ChunkWriter writer = store.begin(key(i), bytes.length);
+      ChunkWriter writer = store.begin(key(i), bytes.length, ChunkOrigin.written(NodeId.CLIENT));
       writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(bytes));
       writers.add(writer);
       stored.put(key(i), bytes.length);
@@ -130,7 +131,7 @@ final class ChunkCrashPointsTest {
 
   private static void put(ChunkStore store, ChunkKey key, int length) {
     byte[] bytes = Bench.bytes(length, key.index());
-    try (ChunkWriter writer = store.begin(key, length)) {
+    try (ChunkWriter writer = store.begin(key, length, ChunkOrigin.written(NodeId.CLIENT))) {
       for (int at = 0; at < length; at += FRAME) {
         ByteBuffer frame =
             ByteString.copyFrom(bytes, at, Math.min(FRAME, length - at)).asReadOnlyByteBuffer();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
 class ChunkDiskFailureTest {
@@ -44,7 +45,8 @@ class ChunkDiskFailureTest {
   @ParameterizedTest
   @ValueSource(strings = {"force ", "forceFolder chunks"})
   void afterAFailedForceTheChunkIsDiscardedAndNoneIsTaken(String failing) throws IOException {
-    ChunkWriter meanwhile = bench.store.begin(Bench.key(8), bytes.length);
+    ChunkWriter meanwhile =
+        bench.store.begin(Bench.key(8), bytes.length, ChunkOrigin.written(NodeId.CLIENT));
     Bench.fill(meanwhile, bytes);
     bench.disk.failing = failing;
     fails(Failure.Code.DISK_FAILED);
@@ -146,8 +148,10 @@ class ChunkDiskFailureTest {
   void whatIsBeingWrittenCountsAsWritten() {
     long room = 3 * (bytes.length + 4096L) - 1;
     bench.disk.usableBytes = DiskSpace.WATERMARK_BYTES + room;
-    ChunkWriter one = bench.store.begin(Bench.key(1), bytes.length);
-    ChunkWriter two = bench.store.begin(Bench.key(2), bytes.length);
+    ChunkWriter one =
+        bench.store.begin(Bench.key(1), bytes.length, ChunkOrigin.written(NodeId.CLIENT));
+    ChunkWriter two =
+        bench.store.begin(Bench.key(2), bytes.length, ChunkOrigin.written(NodeId.CLIENT));
     fails(Failure.Code.NO_SPACE);
     Bench.fill(one, bytes);
     one.close();

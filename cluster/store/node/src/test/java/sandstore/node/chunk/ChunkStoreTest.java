@@ -22,6 +22,7 @@ import sandstore.proto.ChunkState;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -89,7 +90,8 @@ class ChunkStoreTest {
   void aStartClearsTemporariesAndKeepsTheRest() throws IOException {
     byte[] bytes = Bench.bytes(200_000, 1);
     bench.put(Bench.KEY, bytes);
-    ChunkWriter abandoned = bench.store.begin(Bench.key(4), 100);
+    ChunkWriter abandoned =
+        bench.store.begin(Bench.key(4), 100, ChunkOrigin.written(NodeId.CLIENT));
     Bench.fill(abandoned, Bench.bytes(50, 2));
     assertThat(bench.store.states().stat(Bench.key(4)).getCondition())
         .isEqualTo(ChunkState.Condition.WRITING);
@@ -109,7 +111,8 @@ class ChunkStoreTest {
 
   @Test
   void anAbortedChunkLeavesNothing() throws IOException {
-    try (ChunkWriter writer = bench.store.begin(Bench.KEY, 1000)) {
+    try (ChunkWriter writer =
+        bench.store.begin(Bench.KEY, 1000, ChunkOrigin.written(NodeId.CLIENT))) {
       Bench.fill(writer, Bench.bytes(500, 1));
     }
     assertThat(bench.disk.list(bench.folder.resolve("tmp"))).isEmpty();
@@ -120,7 +123,8 @@ class ChunkStoreTest {
   @Test
   void aFrameThatWasDamagedOnItsWayIsNotWritten() {
     byte[] bytes = Bench.bytes(1000, 1);
-    try (ChunkWriter writer = bench.store.begin(Bench.KEY, 1000)) {
+    try (ChunkWriter writer =
+        bench.store.begin(Bench.KEY, 1000, ChunkOrigin.written(NodeId.CLIENT))) {
       assertThatThrownBy(() -> writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(bytes) + 1))
           .isInstanceOfSatisfying(
               DefiniteFailure.class,
@@ -133,17 +137,22 @@ class ChunkStoreTest {
   @Test
   void framesComeInOrderAndAreAsManyAsAnnounced() {
     byte[] bytes = Bench.bytes(1000, 1);
-    refused(() -> bench.store.begin(Bench.KEY, -1), Failure.Code.BAD_REQUEST);
-    refused(() -> bench.store.begin(Bench.KEY, (64 << 20) + 1), Failure.Code.BAD_REQUEST);
-    try (ChunkWriter gap = bench.store.begin(Bench.KEY, 2000)) {
+    refused(
+        () -> bench.store.begin(Bench.KEY, -1, ChunkOrigin.written(NodeId.CLIENT)),
+        Failure.Code.BAD_REQUEST);
+    refused(
+        () -> bench.store.begin(Bench.KEY, (64 << 20) + 1, ChunkOrigin.written(NodeId.CLIENT)),
+        Failure.Code.BAD_REQUEST);
+    try (ChunkWriter gap = bench.store.begin(Bench.KEY, 2000, ChunkOrigin.written(NodeId.CLIENT))) {
       refused(
           () -> gap.write(1, ByteBuffer.wrap(bytes), Crc32c.of(bytes)), Failure.Code.BAD_REQUEST);
     }
-    try (ChunkWriter more = bench.store.begin(Bench.KEY, 999)) {
+    try (ChunkWriter more = bench.store.begin(Bench.KEY, 999, ChunkOrigin.written(NodeId.CLIENT))) {
       refused(
           () -> more.write(0, ByteBuffer.wrap(bytes), Crc32c.of(bytes)), Failure.Code.BAD_REQUEST);
     }
-    try (ChunkWriter fewer = bench.store.begin(Bench.KEY, 1001)) {
+    try (ChunkWriter fewer =
+        bench.store.begin(Bench.KEY, 1001, ChunkOrigin.written(NodeId.CLIENT))) {
       Bench.fill(fewer, bytes);
       refused(fewer::finish, Failure.Code.BAD_REQUEST);
     }
@@ -163,10 +172,12 @@ class ChunkStoreTest {
 
   @Test
   void oneChunkHasOneWriterAtATime() {
-    ChunkWriter first = bench.store.begin(Bench.KEY, 10);
-    refused(() -> bench.store.begin(Bench.KEY, 10), Failure.Code.ALREADY_EXISTS);
+    ChunkWriter first = bench.store.begin(Bench.KEY, 10, ChunkOrigin.written(NodeId.CLIENT));
+    refused(
+        () -> bench.store.begin(Bench.KEY, 10, ChunkOrigin.written(NodeId.CLIENT)),
+        Failure.Code.ALREADY_EXISTS);
     first.close();
-    bench.store.begin(Bench.KEY, 10).close();
+    bench.store.begin(Bench.KEY, 10, ChunkOrigin.written(NodeId.CLIENT)).close();
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ChunkState;
 import sandstore.proto.Event.KindCase;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
 final class FailedDeletionsTest {
@@ -96,7 +97,7 @@ final class FailedDeletionsTest {
 
   @Test
   void theFileOfACancelledWriteGoesLater() throws IOException {
-    ChunkWriter writer = bench.store.begin(Bench.key(8), 100);
+    ChunkWriter writer = bench.store.begin(Bench.key(8), 100, ChunkOrigin.written(NodeId.CLIENT));
     bench.disk.failing = "delete";
     writer.close();
     assertThatThrownBy(bench.store::retryDeletions).isInstanceOf(IOException.class);

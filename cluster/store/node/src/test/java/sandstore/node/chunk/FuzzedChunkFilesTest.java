@@ -15,6 +15,7 @@ import sandstore.node.disk.CrashDisk;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 
 /** Whatever lies in a store's folder, no byte is read from it but those that were written. */
@@ -27,7 +28,8 @@ final class FuzzedChunkFilesTest {
     byte[] bytes = Bench.bytes(3000, 1);
     CrashDisk disk = new CrashDisk();
     ChunkStore first = ChunkStore.open(disk, FOLDER, event -> {});
-    try (ChunkWriter writer = first.begin(Bench.KEY, bytes.length)) {
+    try (ChunkWriter writer =
+        first.begin(Bench.KEY, bytes.length, ChunkOrigin.written(NodeId.CLIENT))) {
       writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(ByteBuffer.wrap(bytes)));
       writer.finish();
     }

@@ -8,6 +8,7 @@ import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 
 /** Invariant I3: no bad byte is handed out. */
@@ -20,7 +21,8 @@ public final class RottenChunk {
     CrashDisk disk = new CrashDisk();
     ChunkStore store = ChunkStore.open(disk, FOLDER, event -> {});
     byte[] bytes = Bench.bytes(1000, 1);
-    try (ChunkWriter writer = store.begin(Bench.KEY, bytes.length)) {
+    try (ChunkWriter writer =
+        store.begin(Bench.KEY, bytes.length, ChunkOrigin.written(NodeId.CLIENT))) {
       writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(ByteBuffer.wrap(bytes)));
       writer.finish();
     }

@@ -3,12 +3,12 @@ package sandstore.node.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.BackupEntry;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.events.RpcDescriber;
 
 /** The event details of a primary's RPCs. */
 class BackupRpcDescriberTest {

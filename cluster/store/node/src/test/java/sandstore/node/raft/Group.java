@@ -106,17 +106,17 @@ final class Group implements AutoCloseable {
             }
           };
       this.channels = new Channels(id, token, gate, tap);
+      Breakpoints breakpoints = new Breakpoints(clock, id);
       this.journal =
           new RaftJournal(
               new JournalContext(
                   settings,
                   new SystemDisk(),
-                  new Breakpoints(clock, id)
-                      .observing(e -> events.add(e.setNode(id.name()).build())),
+                  breakpoints.observing(e -> events.add(e.setNode(id.name()).build())),
                   effect -> {},
                   () -> fatal.set(true),
                   incarnation,
-                  clock),
+                  breakpoints),
               channels,
               policy);
       var builder = GrpcServers.open(id, 0, token, gate, RpcTap.SILENT, handlers);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.node.service.ChunkNodes;
@@ -20,6 +21,7 @@ import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.proto.FetchRequest;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -80,7 +82,8 @@ final class BatchFetcherTest {
     List<FetchRequest> requests = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       byte[] bytes = ("chunk " + i).getBytes(UTF_8);
-      try (ChunkWriter writer = store.begin(key(i), bytes.length)) {
+      try (ChunkWriter writer =
+          store.begin(key(i), bytes.length, ChunkOrigin.written(NodeId.CLIENT))) {
         writer.write(0, ByteBuffer.wrap(bytes), Crc32c.of(bytes));
         writer.finish();
       }

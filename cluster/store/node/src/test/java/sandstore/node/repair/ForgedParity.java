@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.node.metadata.ChunkName;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.service.ChunkNodes;
+import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.Redundancy;
@@ -43,13 +45,17 @@ public final class ForgedParity {
     Path home = Files.createTempDirectory("forged-parity");
     try (ChunkNodes nodes = new ChunkNodes(home, 4, List.of())) {
       for (int node = 2; node <= 4; node++) {
-        try (ChunkWriter writer = nodes.store(node).begin(chunk.keyOn(NodeId.of(node)), LENGTH)) {
+        try (ChunkWriter writer =
+            nodes
+                .store(node)
+                .begin(chunk.keyOn(NodeId.of(node)), LENGTH, ChunkOrigin.written(NodeId.CLIENT))) {
           writer.write(0, fragments.get(node - 1), Crc32c.of(fragments.get(node - 1)));
           writer.finish();
         }
       }
       var unused =
-          new FragmentFetcher(all.get(0), nodes.store(1), nodes.client())
+          new FragmentFetcher(
+                  all.get(0), nodes.store(1), nodes.client(), CopyReason.getDefaultInstance())
               .fetch(chunk.toProto(), 1, all.subList(1, 4), () -> {});
       if (nodes.store(1).verifier().checkFragment(chunk.keyOn(all.get(0)), LENGTH)
           != Crc32c.of(fragments.get(0))) {

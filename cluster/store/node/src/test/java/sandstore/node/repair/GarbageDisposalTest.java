@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.node.chunk.ChunkOrigin;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.chunk.ChunkWriter;
 import sandstore.node.disk.FailingDisk;
@@ -39,7 +40,7 @@ final class GarbageDisposalTest {
 
   /** Stores a replica, and forgets it, as a sweep does when a file has it. */
   private void storeCommitted(ChunkKey key) {
-    try (ChunkWriter writer = chunks.begin(key, LENGTH)) {
+    try (ChunkWriter writer = chunks.begin(key, LENGTH, ChunkOrigin.written(NodeId.CLIENT))) {
       writer.write(0, ByteBuffer.allocate(LENGTH), Crc32c.of(ByteBuffer.allocate(LENGTH)));
       var unused = writer.finish();
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
@@ -51,6 +52,10 @@ public final class ChunkSender {
   private static final Duration STATUS_WAIT = Duration.ofMillis(500);
 
   private final WriteCall call;
+
+  /** Whether the receiver passes the chunk on to another node. */
+  private volatile boolean passedOn;
+
   private final ClusterClock clock;
   private final @Nullable DataConnection connection;
 
@@ -70,9 +75,13 @@ public final class ChunkSender {
   private boolean released;
 
   private ChunkSender(
-      Channel channel, ClusterClock clock, Duration limit, @Nullable DataConnection connection) {
+      Channel channel,
+      ClusterClock clock,
+      BooleanSupplier holdsChains,
+      Duration limit,
+      @Nullable DataConnection connection) {
     this.clock = clock;
-    this.call = new WriteCall(channel, clock, limit);
+    this.call = new WriteCall(channel, clock, limit, () -> passedOn && holdsChains.getAsBoolean());
     this.connection = connection;
   }
 
@@ -91,17 +100,18 @@ public final class ChunkSender {
     Channel channel = channels.to(node);
     DataConnection connection = channels.conduit(node);
     return connection == null
-        ? open(channel, channels.clock(), limit)
-        : new ChunkSender(channel, channels.clock(), limit, connection);
+        ? open(channel, channels.clock(), channels::holdsChains, limit)
+        : new ChunkSender(channel, channels.clock(), channels::holdsChains, limit, connection);
   }
 
   /** Starts a write that carries the data in gRPC frames, and waits in real time. */
   public static ChunkSender open(Channel channel, Duration limit) {
-    return open(channel, ClusterClock.REAL, limit);
+    return open(channel, ClusterClock.REAL, () -> false, limit);
   }
 
-  private static ChunkSender open(Channel channel, ClusterClock clock, Duration limit) {
-    ChunkSender sender = new ChunkSender(channel, clock, limit, null);
+  private static ChunkSender open(
+      Channel channel, ClusterClock clock, BooleanSupplier holdsChains, Duration limit) {
+    ChunkSender sender = new ChunkSender(channel, clock, holdsChains, limit, null);
     sender.call.start(false);
     return sender;
   }
@@ -111,7 +121,7 @@ public final class ChunkSender {
    * message on the multiplexed stream.
    */
   public static ChunkSender openSmall(Channels channels, NodeId node, Duration limit) {
-    return new ChunkSender(channels.to(node), channels.clock(), limit, null);
+    return new ChunkSender(channels.to(node), channels.clock(), channels::holdsChains, limit, null);
   }
 
   /** Starts the call if it has waited for the first data. */
@@ -151,6 +161,7 @@ public final class ChunkSender {
   /** Sends the first frame. */
   public void send(WriteHeader first) {
     chunkLength = first.getLength();
+    passedOn = first.getNextCount() > 0;
     WriteHeader.Builder builder = first.toBuilder().clearConduit();
     if (connection != null) {
       builder.setConduit(connection.id());
@@ -240,7 +251,7 @@ public final class ChunkSender {
   }
 
   private boolean keepWaiting(long idleNanos, Duration timeout) {
-    if (idleNanos > timeout.toNanos() && !call.isHeld()) {
+    if (idleNanos > timeout.toNanos() && !call.isPaused()) {
       throw WriteCall.stalled(timeout);
     }
     return !isOver();

@@ -38,6 +38,7 @@ final class WriteCall {
 
   private final Channel channel;
   private final ClusterClock clock;
+  private final BooleanSupplier heldFurtherOn;
   private final long dueNanos;
   private final CallOptions options;
   private final Object monitor = new Object();
@@ -54,9 +55,11 @@ final class WriteCall {
 
   /**
    * @param limit the timeout of the whole call, from now
+   * @param heldFurtherOn whether the lab may hold the chunk at a later node of its chain
    */
-  WriteCall(Channel channel, ClusterClock clock, Duration limit) {
+  WriteCall(Channel channel, ClusterClock clock, Duration limit, BooleanSupplier heldFurtherOn) {
     this.clock = clock;
+    this.heldFurtherOn = heldFurtherOn;
     this.channel = channel;
     this.options =
         CallOptions.DEFAULT
@@ -88,7 +91,7 @@ final class WriteCall {
 
   private List<NamedTimer> timers() {
     long due = dueNanos > clock.nanos() ? Math.min(dueNanos, stallNanos) : stallNanos;
-    return isHeld() || due == Long.MAX_VALUE
+    return isPaused() || due == Long.MAX_VALUE
         ? List.of()
         : List.of(
             new NamedTimer(
@@ -138,7 +141,12 @@ final class WriteCall {
     }
   }
 
-  /** While the request is held, the timeouts are paused. */
+  /** While the lab holds the chunk, here or further on, the timeouts are paused. */
+  boolean isPaused() {
+    return isHeld() || heldFurtherOn.getAsBoolean();
+  }
+
+  /** Whether the lab holds this request. */
   boolean isHeld() {
     return call instanceof HoldableCall<?, ?> holdable && holdable.isHeld();
   }
@@ -189,7 +197,7 @@ final class WriteCall {
       synchronized (monitor) {
         while (!condition.getAsBoolean()) {
           long wait = clock.realWaitNanos(stallNanos);
-          if (isHeld()) {
+          if (isPaused()) {
             stallNanos = clock.after(timeout.toNanos());
             wait = POLL_NANOS;
           } else if (wait <= 0) {

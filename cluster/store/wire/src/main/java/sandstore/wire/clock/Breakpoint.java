@@ -7,6 +7,8 @@ public enum Breakpoint {
   ELECTION,
   /** A leader commits an entry. */
   COMMIT,
+  /** A leader commits an entry that is not bookkeeping. */
+  WRITE,
   /** A node removes entries that conflict with the leader's log. */
   TRUNCATION,
   /** A node saves or installs a snapshot. */

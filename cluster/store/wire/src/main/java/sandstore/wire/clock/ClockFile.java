@@ -260,6 +260,7 @@ final class ClockFile {
       case TRUNCATION -> 4;
       case SNAPSHOT -> 8;
       case REPAIR -> 16;
+      case WRITE -> 32;
     };
   }
 

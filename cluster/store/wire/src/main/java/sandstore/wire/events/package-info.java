@@ -1,5 +1,6 @@
 /**
- * The file in which a node keeps its latest events. The lab reads it when the node is dead or
+ * What nodes and the lab share about events: the reports of calls, sampling under load, and the
+ * file in which a node keeps its latest events. The lab reads that file when the node is dead or
  * paused.
  */
 @NullMarked

@@ -119,6 +119,11 @@ public final class NodeAbilities {
     return conditions.stream().filter(condition -> !condition.allows(ability)).toList();
   }
 
+  /** The label of the worst condition that takes this ability away; empty if the node has it. */
+  public String worstLabel(NodeAbility ability) {
+    return whyNot(ability).stream().findFirst().map(NodeCondition::label).orElse("");
+  }
+
   /**
    * Gives the worst reason for each node that lacks an ability: {@code node1 is dead; node2 and
    * node3 are draining}. Empty if all nodes have it.

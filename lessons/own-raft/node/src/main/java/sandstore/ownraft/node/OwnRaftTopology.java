@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.membership.Membership;
-import sandstore.node.observe.RpcDescriber;
 import sandstore.node.topology.Topology;
 import sandstore.proto.OwnRaftMessage;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.Channels;
+import sandstore.wire.events.RpcDescriber;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 

@@ -58,6 +58,8 @@ import sandstore.wire.settings.TopologyKind;
       "backoff   the lab's clients retry without a pause; the command users shows the effect.",
       "failstop  a node repeats a failed fsync of a chunk and trusts the second result,",
       "          instead of refusing all further chunks. Try it with disk NODE fsync.",
+      "hedging   the lab's clients do not ask a second replica when the first one is late, and do",
+      "          not avoid slow replicas. No data is at risk; bench gets shows the effect.",
       "",
       "  unsafe",
       "  unsafe fsync off; put --text x /f; powerloss all; start all; ls /",

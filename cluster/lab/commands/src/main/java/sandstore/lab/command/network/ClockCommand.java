@@ -41,13 +41,17 @@ import sandstore.wire.settings.TopologyKind;
       "While the clock is stopped, no timer fires and all messages wait. You can still cause",
       "faults, and a write becomes a job. \"next\" delivers the oldest message, or the one that you",
       "name. If no message waits, it lets time pass until a timer changes something.",
+      "\"step\", the key N, does the same, but passes over the store's own bookkeeping: lookups,",
+      "sessions and reports. \"bookkeeping on\", the key B, shows them again.",
       "\"run\" continues at normal speed, or at a rate from 1/100 to 1.",
       "\"until\" sets a breakpoint, and lets the clock run. At an election, commit, truncation,",
-      "snapshot or repair, the deciding node stops the clock. A condition may stop it late.",
+      "snapshot or repair, the deciding node stops the clock. The breakpoint \"write\" is a commit",
+      "that is not bookkeeping. A condition may stop the clock late.",
       "With \"within\", the command waits for the stop. To shift the time of one node, use skew.",
       "",
       "  clock",
       "  clock stop",
+      "  clock step",
       "  clock next",
       "  clock next node1.3",
       "  clock run 1/10",
@@ -66,7 +70,7 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
       paramLabel = "ACTION",
       arity = "0..*",
       description =
-          "stop, next [MESSAGE], run [RATE] or until BREAKPOINT; without an action, the command shows what can happen next")
+          "stop, step [MESSAGE], next [MESSAGE], run [RATE], until BREAKPOINT or bookkeeping on|off; without an action, the command shows what can happen next")
   private List<String> arguments = List.of();
 
   @Override
@@ -91,14 +95,25 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
         cluster.clockControl().run(words.isEmpty() ? 1 : rate(String.join(" ", words)));
         reply.state();
       }
-      case "next" -> reply.step(cluster.stepClock(picked(context, words)));
+      case "next", "step" ->
+          reply.step(cluster.stepClock(picked(context, words), action.equals("step")));
+      case "bookkeeping" -> {
+        if (!words.equals(List.of("on")) && !words.equals(List.of("off"))) {
+          throw new UsageException(
+              "say whether the steps show bookkeeping",
+              "clock bookkeeping on, or clock bookkeeping off");
+        }
+        cluster.clockControl().showBookkeeping(words.contains("on"));
+        reply.state();
+      }
       case "until" -> {
         until(context, words);
         reply.state();
       }
       default ->
           throw new UsageException(
-              "the action must be stop, run, next or until, not " + Style.sanitize(action),
+              "the action must be stop, run, step, next, until or bookkeeping, not "
+                  + Style.sanitize(action),
               action.matches("node[0-9]+|leader")
                   ? "to shift the time of one node: skew " + action + " 5s"
                   : "clock stop, clock next, clock run 1/10, clock until election");
@@ -176,7 +191,7 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
         switch (breakpoint) {
           case ELECTION, TRUNCATION -> !view.runs(TopologyKind.BASIC);
           case SNAPSHOT -> !view.runs(TopologyKind.REPLICATED) && !view.admin().getOwnRaft();
-          case COMMIT, REPAIR -> true;
+          case COMMIT, WRITE, REPAIR -> true;
         };
     if (!possible) {
       throw new UsageException(
@@ -211,6 +226,6 @@ public final class ClockCommand implements LinkCommand, ImmediateCommand {
   private static UsageException noBreakpoint(String problem) {
     return new UsageException(
         problem,
-        "name election, commit, truncation, snapshot or repair, or a condition: clock until term > 3");
+        "name election, write, commit, truncation, snapshot or repair, or a condition: clock until term > 3");
   }
 }

@@ -78,6 +78,13 @@ final class ClockReply {
             + (clock.cause().isEmpty() || !clock.cause().equals(clock.sentence())
                 ? ""
                 : ": " + clock.cause()));
+    if (clock.showsBookkeeping() != before.showsBookkeeping()) {
+      text.add(
+          0,
+          clock.showsBookkeeping()
+              ? "the steps now show the store's own bookkeeping"
+              : "the steps now pass over bookkeeping");
+    }
     if (!clock.until().matches("[a-z]*")) {
       text.add(
           Style.DIM.of("the lab evaluates the condition on events, so the clock may stop late"));
@@ -92,7 +99,7 @@ final class ClockReply {
           MAX_TIMERS);
     }
     if (clock.isStopped()) {
-      text.add(Style.DIM.of("\"clock next\" takes one step, and \"clock run\" continues"));
+      text.add(Style.DIM.of("\"clock step\" takes one step, and \"clock run\" continues"));
     }
     send(clock, next, null, text);
   }

@@ -24,6 +24,7 @@ import sandstore.lab.command.shared.Quantities;
       "The fault is injected in the sending process, which discards the messages. The network and",
       "its TCP connections are not changed, and the timeouts that follow are real.",
       "",
+      "  cut node1 node3",
       "  cut node1 -> node2",
       "  cut client <-> leader",
       "",

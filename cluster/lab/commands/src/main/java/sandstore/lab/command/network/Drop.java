@@ -21,6 +21,7 @@ import sandstore.lab.view.HeldMessagesView.Held;
       "",
       "  drop node1.3",
       "  drop first",
+      "  drop reply",
       "  drop node1 -> node2",
       "  hold reply CommitFile leader -> client; put --text x /x &; drop CommitFile"
     })
@@ -28,7 +29,7 @@ public final class Drop implements LinkCommand {
   @Parameters(
       paramLabel = HeldMessageNames.LABEL,
       arity = "1..*",
-      description = "message ids, a message kind, [KIND] A -> B, first or all")
+      description = "message ids, a message kind, [KIND] A -> B, reply, request, first or all")
   private List<String> words = List.of();
 
   @Override

@@ -19,7 +19,10 @@ import sandstore.wire.Link;
 import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.text.English;
 
-/** Selects held messages by id, {@code first}, {@code all}, kind or link, and describes them. */
+/**
+ * Selects held messages by id, {@code first}, {@code all}, {@code reply}, {@code request}, kind or
+ * link, and describes them.
+ */
 public final class HeldMessageNames {
   static final String LABEL = "HELD";
   private static final String USAGE = "like this: deliver AppendEntries node1 -> node2";
@@ -40,7 +43,10 @@ public final class HeldMessageNames {
    * @throws UsageException if no message is held, or none of these
    */
   static List<Held> select(CommandContext context, List<String> typed) {
-    List<String> words = TypographicCharacters.arrows(typed);
+    List<String> words =
+        TypographicCharacters.arrows(typed).stream()
+            .filter(word -> typed.size() == 1 || !word.matches("the|held|to"))
+            .toList();
     HeldMessagesView view = context.view().heldMessages();
     if (view.held().isEmpty()) {
       throw new UsageException(
@@ -48,13 +54,21 @@ public final class HeldMessageNames {
           view.rules().isEmpty() && context.view().clock().isStopped()
               ? "clock next lets time pass until a message is sent"
               : view.rules().isEmpty()
-                  ? "hold a message first; help hold shows how"
+                  ? "to see each step, type clock stop, and then clock step; help hold shows how to hold one kind of message"
                   : "no such message was sent yet; held shows which messages the lab will hold");
     }
     if (Links.hasArrow(words)) {
       return onLinks(context, view.held(), words);
     }
     Set<Held> selected = new LinkedHashSet<>();
+    if (words.size() == 2 && words.get(0).matches("reply|request")) {
+      selected.addAll(byWord(view, words.get(0)));
+      selected.retainAll(byWord(view, words.get(1)));
+      if (selected.isEmpty()) {
+        throw new UsageException("no such " + words.get(0) + " is held", "held shows all messages");
+      }
+      return List.copyOf(selected);
+    }
     for (String word : String.join(",", words).split(",+")) {
       selected.addAll(byWord(view, word));
     }
@@ -86,6 +100,8 @@ public final class HeldMessageNames {
         switch (word) {
           case "first" -> all.subList(0, 1);
           case "all" -> all;
+          case "reply", "replies" -> all.stream().filter(h -> h.message().getReply()).toList();
+          case "request", "requests" -> all.stream().filter(h -> !h.message().getReply()).toList();
           default ->
               kind.isEmpty()
                   ? view.held(word).stream().toList()

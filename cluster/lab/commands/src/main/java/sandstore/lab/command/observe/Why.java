@@ -35,6 +35,8 @@ import sandstore.lab.syntax.UsageException;
       "",
       "  why",
       "  why no leader",
+      "  why /big",
+      "  why /big 9",
       "  why failed",
       "  why slow",
       "  why term node2",
@@ -69,7 +71,7 @@ public final class Why implements LabCommand {
       arity = "0..*",
       completionCandidates = Names.class,
       description =
-          "no leader, failed, slow, term [NODE], leader [NODE], not committed [INDEX], chunk [FILE] NUMBER missing, garbage, request [ID]")
+          "/FILE [CHUNK], no leader, failed, slow, term [NODE], leader [NODE], not committed [INDEX], chunk [FILE] NUMBER missing, garbage, request [ID]")
   private List<String> words = List.of();
 
   @Option(

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.client.Call;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -25,8 +26,11 @@ import sandstore.lab.bench.Measurement;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -45,6 +49,7 @@ import sandstore.lab.syntax.UsageException;
       "",
       "  bench puts --size 64MiB --threads 4",
       "  bench creates --threads 16 --seconds 20s",
+      "  bench gets --file /photo --threads 1",
       "  bench mixed --csv figures.csv",
       "  up raft --lasting; bench creates --threads 16 --warm-up 150s",
       "",
@@ -95,6 +100,12 @@ public final class Bench implements LabCommand {
       description = "append a line for each kind of operation to this local file")
   private @Nullable String csv;
 
+  @Option(
+      names = "--file",
+      paramLabel = "PATH",
+      description = "for gets: read this stored file, instead of new ones")
+  private @Nullable String stored;
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return ClockUse.FULL_SPEED;
@@ -113,9 +124,22 @@ public final class Bench implements LabCommand {
     if (file != null) {
       LocalFiles.requireWritable(file);
     }
+    String source = stored == null ? "" : RemoteFiles.path(context.remote(stored));
+    if (stored != null) {
+      if (work != BenchmarkLoad.Work.GETS) {
+        throw new UsageException("--file is only for gets", "bench gets --file /photo");
+      }
+      FileInfo info = context.client().stat(source, Call.DEFAULT).getInfo();
+      if (info.getFolder()) {
+        throw new UsageException(
+            Style.sanitize(source) + " is a folder", "bench gets --file /photo");
+      }
+      size = info.getLength();
+    }
     BenchmarkLoad load = new BenchmarkLoad(work, threads, size, time, warmUp);
     long lag = cluster.clock().lagNanos();
-    BenchmarkResult result = new Measurement(cluster, load, new ProgressReport(context)).run();
+    BenchmarkResult result =
+        new Measurement(cluster, load, source, new ProgressReport(context)).run();
     if (cluster.clock().lagNanos() > lag) {
       throw new ExpectationFailedException(
           "the benchmark has run, but has no result: the clock was stopped or slow meanwhile");

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import sandstore.client.Listener;
 import sandstore.client.StoreClient;
 import sandstore.lab.event.ClientEvents;
 import sandstore.proto.NodeRule;
@@ -22,6 +21,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.events.RpcReporter;
 
 /**
  * The store clients of this process: the lab's own, whose operations become events, and the
@@ -34,7 +34,7 @@ public final class LabClients implements AutoCloseable {
 
   private final Token token;
   private final Tls tls;
-  final ClientEvents events;
+  final RpcReporter calls;
   private final Supplier<List<NodeId>> nodes;
   final LinkGate gate;
   private final Channels channels;
@@ -53,15 +53,15 @@ public final class LabClients implements AutoCloseable {
       boolean manual) {
     this.token = token;
     this.tls = tls;
-    this.events = events;
+    calls = events.newRpcReporter();
     this.nodes = nodes;
     gate = new LinkGate(clock);
-    channels = new Channels(self, token, gate, events, tls);
-    Listener listener = self.equals(NodeId.CLIENT) ? events : Listener.NONE;
+    channels = new Channels(self, token, gate, calls, tls);
+
     own =
         manual
-            ? new StoreClient(self.name(), channels, nodes, listener, MANUAL_TIMEOUT)
-            : new StoreClient(self.name(), channels, nodes, listener);
+            ? new StoreClient(self.name(), channels, nodes, events, MANUAL_TIMEOUT)
+            : new StoreClient(self.name(), channels, nodes, events);
   }
 
   public void apply(Orders config) {
@@ -78,6 +78,7 @@ public final class LabClients implements AutoCloseable {
   private static void setSwitches(StoreClient client, Orders config) {
     client.verify(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum));
     client.backOff(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeBackoff));
+    client.hedge(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeHedging));
   }
 
   public StoreClient own() {
@@ -109,7 +110,7 @@ public final class LabClients implements AutoCloseable {
    * @param config the current fault configuration; {@link #apply} brings later ones
    */
   public UnrecordedClient open(String name, Orders config) {
-    Channels connections = new Channels(NodeId.CLIENT, token, gate, events, tls);
+    Channels connections = new Channels(NodeId.CLIENT, token, gate, calls, tls);
     var other = new UnrecordedClient(name, connections, nodes.get(), unrecorded::remove);
     unrecorded.add(other);
     other.follow(channels.book()); // after it is added, so that it misses no update
@@ -128,5 +129,6 @@ public final class LabClients implements AutoCloseable {
       }
     }
     channels.close();
+    calls.close();
   }
 }

@@ -100,7 +100,7 @@ public final class S3Access {
 
   /** Reports the messages that the server holds. */
   public RpcTap tap() {
-    return clients.events;
+    return clients.calls;
   }
 
   /** The injected faults of the server itself. */

@@ -48,7 +48,9 @@ public final class ClockControl implements AutoCloseable {
   private volatile @Nullable StopCondition condition;
   private long reportedVersion;
   private String reportedUntil = "";
+  private boolean reportedBookkeeping;
   private boolean surveying;
+  private boolean showsBookkeeping;
 
   public ClockControl(ClusterClock clock, EventFeed feed, LocalEvents events, NodeCalls calls) {
     this.clock = clock;
@@ -107,6 +109,11 @@ public final class ClockControl implements AutoCloseable {
           condition = null;
           clock.arm(Set.of());
         });
+  }
+
+  /** Sets whether steps and pictures include the store's own entries and messages. */
+  public void showBookkeeping(boolean shown) {
+    change(() -> showsBookkeeping = shown);
   }
 
   /** Brings the clock and its timers in the view up to date. */
@@ -172,18 +179,23 @@ public final class ClockControl implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     boolean moved = state.version() != reportedVersion;
     if (watchers.isShutdown()
-        || (!moved && until.equals(reportedUntil) && metCondition.isEmpty())) {
+        || (!moved
+            && until.equals(reportedUntil)
+            && showsBookkeeping == reportedBookkeeping
+            && metCondition.isEmpty())) {
       return;
     }
     reportedVersion = state.version();
     reportedUntil = until;
+    reportedBookkeeping = showsBookkeeping;
 
     var change =
         ClockChanged.newBuilder()
             .setRate(state.rate())
             .setNanos(state.realNanos())
             .setClusterNanos(state.clusterNanos())
-            .setUntil(until);
+            .setUntil(until)
+            .setShowsBookkeeping(showsBookkeeping);
     if (state.limitNanos() != ClockState.NO_LIMIT) {
       change.setLimitNanos(state.limitNanos());
     }

@@ -3,12 +3,15 @@ package sandstore.lab.cluster.clock;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.cluster.faults.HeldMessages;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.step.Bookkeeping;
 import sandstore.lab.step.NextSteps;
 import sandstore.lab.step.StepEffects;
 import sandstore.lab.step.StepSummary;
@@ -17,6 +20,7 @@ import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ClockStepped;
 import sandstore.proto.Event;
+import sandstore.proto.RpcHeld;
 import sandstore.wire.NodeId;
 import sandstore.wire.clock.ClockState;
 import sandstore.wire.clock.ClusterClock;
@@ -52,12 +56,29 @@ public final class ClockStepper {
    */
   public record Outcome(String sentence, Optional<Held> delivered, long nanos, boolean idle) {}
 
+  /** Bookkeeping that causes more bookkeeping must not make a step endless. */
+  private static final int MAX_SKIPPED = 60;
+
+  /** The kinds of the log entries come from so many of the latest events. */
+  private static final int REACH = 20_000;
+
+  /** Cluster time that has passed, and the timers that became due in it. */
+  private record Wait(long nanos, List<NextSteps.Timer> fired) {}
+
   private final ClusterClock clock;
   private final ClockControl control;
   private final EventFeed feed;
   private final HeldMessages messages;
   private final Runnable catchUp;
+  private final Bookkeeping bookkeeping = new Bookkeeping();
+  private final Set<RpcHeld> skipped = new HashSet<>();
+
+  /** The events since the step began. */
   private final List<Event> events = new ArrayList<>();
+
+  /** The first of them that the present delivery or wait has caused. */
+  private int firstEvent;
+
   private long readOrder;
 
   /**
@@ -80,9 +101,10 @@ public final class ClockStepper {
    * Stops the clock if it runs, makes the step, and reports its sentence as an event.
    *
    * @param picked the message to deliver; empty for the first of {@link NextSteps}
+   * @param brief whether the step passes over {@link Bookkeeping}
    * @throws DefiniteFailure if the process that holds the message does not answer
    */
-  public Outcome step(Optional<Held> picked) throws InterruptedException {
+  public Outcome step(Optional<Held> picked, boolean brief) throws InterruptedException {
     control.stepPermit().acquire();
     try {
       readOrder = feed.view().order();
@@ -91,9 +113,8 @@ public final class ClockStepper {
       if (next().messages().isEmpty()) {
         settle(effects -> true); // the stop, or the user's last command, may still cause a message
       }
-      Optional<Held> message = picked.or(() -> next().messages().stream().findFirst());
       Outcome outcome =
-          message.isPresent() ? deliver(message.get(), picked.isPresent()) : passTime();
+          brief && !feed.view().clock().showsBookkeeping() ? briefStep(picked) : fullStep(picked);
       control.reportStep(
           ClockStepped.newBuilder()
               .setSentence(outcome.sentence())
@@ -105,26 +126,101 @@ public final class ClockStepper {
     }
   }
 
-  private Outcome deliver(Held held, boolean picked) throws InterruptedException {
+  private Outcome fullStep(Optional<Held> picked) throws InterruptedException {
+    Optional<Held> message = picked.or(() -> next().messages().stream().findFirst());
+    return message.isPresent()
+        ? deliver(message.get(), picked.isPresent(), false)
+        : outcome(passTime(), effects());
+  }
+
+  /** Delivers the bookkeeping before and after the step, so the learner sees none of it waiting. */
+  private Outcome briefStep(Optional<Held> picked) throws InterruptedException {
+    feed.log()
+        .after(Math.max(0, readOrder - REACH), (int) Math.min(readOrder, REACH))
+        .forEach(bookkeeping::add);
+    if (picked.isEmpty()) {
+      skipBookkeeping();
+    }
+    Optional<Held> message =
+        picked.or(() -> bookkeeping.inOrder(next(), feed.view()).messages().stream().findFirst());
+    if (message.isPresent()) {
+      return deliver(message.get(), picked.isPresent(), true);
+    }
+    long nanos = 0;
+    while (true) {
+      Wait wait = passTime();
+      nanos += wait.nanos();
+      boolean changed = effects().hasChange();
+      skipBookkeeping();
+      if (!changed
+          || shownEffects().hasChange()
+          || nanos >= LONGEST_STEP.toNanos()
+          || skipped.size() >= MAX_SKIPPED
+          || !clock.state().messagesWait()) {
+        return outcome(new Wait(nanos, wait.fired()), shownEffects());
+      }
+      firstEvent = events.size();
+    }
+  }
+
+  private void skipBookkeeping() throws InterruptedException {
+    for (Optional<Held> next = nextBookkeeping(); next.isPresent(); next = nextBookkeeping()) {
+      skipped.add(next.get().message());
+      var unused = deliverAndSettle(next.get());
+    }
+  }
+
+  /** No message overtakes an earlier one on its link. */
+  private Optional<Held> nextBookkeeping() {
+    Set<List<NodeId>> links = new HashSet<>();
+    ClusterView view = effects().view();
+    return next().messages().stream()
+        .filter(
+            held ->
+                links.add(List.of(held.from(), held.to()))
+                    && bookkeeping.includes(held, view)
+                    && !skipped.contains(held.message()))
+        .findFirst()
+        .filter(held -> skipped.size() < MAX_SKIPPED && clock.state().messagesWait());
+  }
+
+  private Outcome deliver(Held held, boolean picked, boolean brief) throws InterruptedException {
+    var unused = effects();
     events.clear();
-    readOrder = feed.view().order();
-    if (messages.deliver(List.of(held)).isEmpty()) {
+    if (!deliverAndSettle(held)) {
       return new Outcome(
           held.id() + " no longer waits, so this step delivered nothing",
           Optional.empty(),
           0,
           false);
     }
-    settle(effects -> effects.completes(held));
     Optional<Held> answer = picked ? Optional.empty() : effects().routineAnswer(held);
-    if (answer.isPresent() && !messages.deliver(List.of(answer.get())).isEmpty()) {
-      settle(effects -> effects.completes(answer.get()));
-      return new Outcome(StepSummary.ofRoundTrip(held, effects()), Optional.of(held), 0, false);
+    boolean roundTrip = answer.isPresent() && deliverAndSettle(answer.get());
+    if (brief) {
+      skipBookkeeping();
     }
-    return new Outcome(StepSummary.ofDelivery(held, effects()), Optional.of(held), 0, false);
+    firstEvent = 0;
+    StepEffects shown = brief ? shownEffects() : effects();
+    String sentence =
+        roundTrip
+            ? StepSummary.ofRoundTrip(held, shown)
+            : brief
+                ? StepSummary.briefly(held, shown, effects())
+                : StepSummary.ofDelivery(held, shown);
+    return new Outcome(sentence, Optional.of(held), 0, false);
   }
 
-  private Outcome passTime() throws InterruptedException {
+  /** Returns false if the message no longer waits. */
+  private boolean deliverAndSettle(Held held) throws InterruptedException {
+    firstEvent = events.size();
+    if (messages.deliver(List.of(held)).isEmpty()) {
+      return false;
+    }
+    settle(effects -> effects.completes(held));
+    return true;
+  }
+
+  private Wait passTime() throws InterruptedException {
     long start = clock.nanos();
     List<NextSteps.Timer> fired = new ArrayList<>();
     while (clock.state().messagesWait() && !effects().hasChange()) {
@@ -147,11 +243,14 @@ public final class ClockStepper {
       settle(effects -> true);
     }
 
-    long passed = clock.nanos() - start;
-    StepEffects effects = effects();
+    return new Wait(clock.nanos() - start, fired);
+  }
+
+  private Outcome outcome(Wait wait, StepEffects effects) {
+    long passed = wait.nanos();
     if (effects.hasChange()) {
       return new Outcome(
-          StepSummary.ofTime(passed, fired, effects), Optional.empty(), passed, false);
+          StepSummary.ofTime(passed, wait.fired(), effects), Optional.empty(), passed, false);
     }
     if (!clock.state().messagesWait()) {
       return new Outcome(
@@ -192,15 +291,30 @@ public final class ClockStepper {
     }
   }
 
-  /** Reads the new events of the nodes and the clients. */
+  /**
+   * Reads the new events of the nodes and the clients. Returns those of the present delivery or
+   * wait.
+   */
   private StepEffects effects() {
     ClusterView view = feed.view();
-    feed.log().after(readOrder, (int) (view.order() - readOrder)).stream()
-        .map(LabEvent::event)
-        .filter(event -> !event.getNode().equals(NodeId.LAB.name()))
-        .forEach(events::add);
+    for (LabEvent at : feed.log().after(readOrder, (int) (view.order() - readOrder))) {
+      bookkeeping.add(at);
+      if (!at.event().getNode().equals(NodeId.LAB.name())) {
+        events.add(at.event());
+      }
+    }
     readOrder = view.order();
-    return new StepEffects(List.copyOf(events), view);
+    return new StepEffects(List.copyOf(events.subList(firstEvent, events.size())), view);
+  }
+
+  /** All events of the step, without its bookkeeping. */
+  private StepEffects shownEffects() {
+    ClusterView view = effects().view();
+    return new StepEffects(
+        events.stream()
+            .filter(event -> !bookkeeping.includes(event) && !skipped.contains(event.getRpcHeld()))
+            .toList(),
+        view);
   }
 
   private NextSteps next() {

@@ -34,7 +34,7 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
     Set<NodeId> found = new LinkedHashSet<>();
     for (String target : targets) {
       for (String word : target.split("[,\\s]+", -1)) {
-        if (!word.isEmpty() && !word.equals("and")) {
+        if (!word.isEmpty() && !word.equals("and") && !word.equals("the")) {
           NodeId end = new NodeId(word);
           boolean client = end.equals(NodeId.CLIENT) || end.equals(NodeId.S3);
           found.addAll(clientToo && client ? List.of(end) : one(word));

@@ -1,4 +1,4 @@
-package sandstore.node.observe;
+package sandstore.wire.events;
 
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.RpcDetail;

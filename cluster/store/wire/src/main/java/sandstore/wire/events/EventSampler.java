@@ -1,16 +1,15 @@
-package sandstore.node.observe;
+package sandstore.wire.events;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.TokenBucket;
 
-/**
- * Limits events per second, separately for each key, and counts the skipped ones. The caller passes
- * the time. Thread-safe.
- */
-final class EventSampler<K> {
+/** Limits events per second, separately for each key, and counts the skipped ones. Thread-safe. */
+@RealTime("it limits the real work for events")
+public final class EventSampler<K> {
   private final long flushNanos;
   private final Map<K, Sample> samples = new HashMap<>();
 
@@ -39,10 +38,16 @@ final class EventSampler<K> {
   /** The number of skipped events of one key. */
   record Skipped<K>(K key, int count) {}
 
+  /** A process explains so many chunks at once, so that the reasons of a lesson's files all fit. */
+  private static final int CHUNK_BURST = 400;
+
+  /** The burst is available again after this time, which makes 10 chunks a second. */
+  private static final int CHUNK_REFILL_SECONDS = 40;
+
   /**
    * @param flushNanos how long {@link #due} lets a count wait
    */
-  EventSampler(long flushNanos) {
+  public EventSampler(long flushNanos) {
     this.flushNanos = flushNanos;
   }
 
@@ -52,9 +57,14 @@ final class EventSampler<K> {
    * @param perSecond at least 1
    * @return -1 to skip it; otherwise how many were skipped since the last reported one
    */
-  synchronized int admit(K key, int perSecond, long nanos) {
-    Sample sample = samples.computeIfAbsent(key, k -> new Sample(perSecond));
-    if (!sample.bucket.take(1, perSecond, nanos)) {
+  public int admit(K key, int perSecond, long nanos) {
+    return admit(key, perSecond, 1, nanos);
+  }
+
+  /** The same, with a burst of events that is available again after some seconds. */
+  synchronized int admit(K key, int burst, int refillSeconds, long nanos) {
+    Sample sample = samples.computeIfAbsent(key, k -> new Sample(burst));
+    if (!sample.bucket.take(1, burst, nanos / refillSeconds)) {
       sample.skip(nanos);
       return -1;
     }
@@ -82,5 +92,10 @@ final class EventSampler<K> {
           }
         });
     return due;
+  }
+
+  /** Decides whether to report why a chunk takes its way. Each key has a limit of its own. */
+  public boolean admitChunk(K key) {
+    return admit(key, CHUNK_BURST, CHUNK_REFILL_SECONDS, System.nanoTime()) >= 0;
   }
 }

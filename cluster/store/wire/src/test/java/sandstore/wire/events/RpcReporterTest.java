@@ -1,4 +1,4 @@
-package sandstore.node.observe;
+package sandstore.wire.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

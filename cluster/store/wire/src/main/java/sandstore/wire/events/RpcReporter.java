@@ -1,4 +1,4 @@
-package sandstore.node.observe;
+package sandstore.wire.events;
 
 import java.io.Closeable;
 import java.util.Set;
@@ -6,26 +6,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkCrossed;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.HeldFate;
+import sandstore.proto.ProposeRequest;
+import sandstore.proto.ProposeResponse;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcSent;
 import sandstore.proto.WriteResult;
 import sandstore.wire.HeldRpc;
+import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
+import sandstore.wire.RpcTap.Rpc;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Reports every RPC that this node sends, receives, answers, drops or fails. Under load it reports
- * only some, with the number of skipped ones. Thread-safe.
+ * Reports every RPC that this process sends, receives, answers, drops or fails. Under load it
+ * reports only some, with the number of skipped ones. Thread-safe.
  *
  * <p>If it has reported that an RPC was sent, it also reports the end, so that no finished RPC
  * seems to be in flight. Of a stream of replies it reports the first, and counts the others.
@@ -35,11 +40,32 @@ public final class RpcReporter implements RpcTap, Closeable {
   private static final long FLUSH_MILLIS = 200;
   private static final int MAX_IN_FLIGHT = 10_000;
 
+  // A client's events cost the time of its operations, so a long load reports few of its calls.
+  private static final int CLIENT_BURST = 10;
+  private static final int CLIENT_REFILL_SECONDS = 5;
+
   /** Events with the same key are sampled together. */
   private record Key(
-      KindCase event, String kind, String from, String to, boolean reply, String why) {}
+      KindCase event, String kind, String from, String to, boolean reply, String why) {
+    // Each RPC looks up two keys, and the generated methods are slow with the first-tier compiler.
+    @Override
+    public int hashCode() {
+      return (kind.hashCode() * 31 + to.hashCode()) * 31 + from.hashCode() + event.getNumber();
+    }
 
-  private final EventReporter reporter;
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key
+          && event == key.event
+          && reply == key.reply
+          && kind.equals(key.kind)
+          && from.equals(key.from)
+          && to.equals(key.to)
+          && why.equals(key.why);
+    }
+  }
+
+  private final Consumer<Event.Builder> reporter;
   private final RpcDescriber describer;
   private final LongSupplier nanos;
   private final EventSampler<Key> sampler =
@@ -49,13 +75,13 @@ public final class RpcReporter implements RpcTap, Closeable {
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rpc-counts"));
   private volatile Runnable onSkip = () -> {};
 
-  public RpcReporter(EventReporter reporter, RpcDescriber describer) {
+  public RpcReporter(Consumer<Event.Builder> reporter, RpcDescriber describer) {
     this(reporter, describer, System::nanoTime);
     onSkip = new ActivityPoll(flusher, FLUSH_MILLIS, 2, this::flush)::wake;
   }
 
   /** Without the timer: the caller calls {@link #flush}. */
-  RpcReporter(EventReporter reporter, RpcDescriber describer, LongSupplier nanos) {
+  RpcReporter(Consumer<Event.Builder> reporter, RpcDescriber describer, LongSupplier nanos) {
     this.reporter = reporter;
     this.describer = describer;
     this.nanos = nanos;
@@ -73,34 +99,40 @@ public final class RpcReporter implements RpcTap, Closeable {
     return detail == null ? RpcDetail.getDefaultInstance() : detail;
   }
 
-  /** Chunks are written in the same way in each topology. The callee's own outcome comes first. */
+  /** Chunks and sessions are the same in each topology. The callee's own outcome comes first. */
   private @Nullable RpcDetail describe(Object message) {
-    return message instanceof WriteResult result && result.getReplicasCount() > 0
-        ? RpcDetail.newBuilder().setStored(result.getReplicas(0).getStored()).build()
+    if (message instanceof WriteResult result && result.getReplicasCount() > 0) {
+      return RpcDetail.newBuilder().setStored(result.getReplicas(0).getStored()).build();
+    }
+    boolean opensSession =
+        (message instanceof ProposeRequest request && request.getOperation().hasOpenSession())
+            || (message instanceof ProposeResponse reply && reply.getResult().getSession() != 0);
+    return opensSession
+        ? RpcDetail.newBuilder().setOpensSession(true).build()
         : describer.detail(message);
   }
 
   /** Reports every held message, also under load. */
   @Override
   public void held(HeldRpc held) {
-    reporter.report(Event.newBuilder().setRpcHeld(held.toProto()));
+    reporter.accept(Event.newBuilder().setRpcHeld(held.toProto()));
   }
 
   @Override
   public void released(HeldRpc held, HeldFate fate, String reason) {
     Event.Builder event = Event.newBuilder();
     event.getRpcReleasedBuilder().setMessage(held.toProto()).setFate(fate).setReason(reason);
-    reporter.report(event);
+    reporter.accept(event);
   }
 
   @Override
   public void crossed(ChunkCrossed transfer) {
-    reporter.report(Event.newBuilder().setChunkCrossed(transfer));
+    reporter.accept(Event.newBuilder().setChunkCrossed(transfer));
   }
 
   /** The limit for each kind of event, on each link. */
-  private static int perSecond(String kind) {
-    return switch (kind) {
+  private static int perSecond(Key key) {
+    return switch (key.kind()) {
       case "MemberHeartbeat", "WriteChunk", "ReadChunk", "ListChunks" -> 10;
       default -> 50;
     };
@@ -122,7 +154,7 @@ public final class RpcReporter implements RpcTap, Closeable {
     if (detail != null) {
       sent.setDetail(detail);
     }
-    reporter.report(event);
+    reporter.accept(event);
   }
 
   @Override
@@ -144,7 +176,7 @@ public final class RpcReporter implements RpcTap, Closeable {
     if (detail != null) {
       answered.setDetail(detail);
     }
-    reporter.report(event);
+    reporter.accept(event);
   }
 
   @Override
@@ -156,7 +188,7 @@ public final class RpcReporter implements RpcTap, Closeable {
   public void failed(Rpc rpc, String reason) {
     Key key = key(KindCase.RPC_FAILED, rpc, false, reason);
     if (reportedInFlight.remove(rpc.id())) {
-      reporter.report(event(key, rpc.id(), sampler.takeSkipped(key)));
+      reporter.accept(event(key, rpc.id(), sampler.takeSkipped(key)));
     } else {
       reportOrSkip(key, rpc.id());
     }
@@ -165,19 +197,22 @@ public final class RpcReporter implements RpcTap, Closeable {
   private void reportOrSkip(Key key, long id) {
     int skipped = admit(key);
     if (skipped >= 0) {
-      reporter.report(event(key, id, skipped));
+      reporter.accept(event(key, id, skipped));
     }
   }
 
   /** Reports the skipped events that no later event has counted. */
   void flush() {
     for (EventSampler.Skipped<Key> skipped : sampler.due(nanos.getAsLong())) {
-      reporter.report(event(skipped.key(), 0, skipped.count() - 1));
+      reporter.accept(event(skipped.key(), 0, skipped.count() - 1));
     }
   }
 
   private int admit(Key key) {
-    int skipped = sampler.admit(key, perSecond(key.kind()), nanos.getAsLong());
+    int skipped =
+        key.event() == KindCase.RPC_SENT && !new NodeId(key.from()).isNode()
+            ? sampler.admit(key, CLIENT_BURST, CLIENT_REFILL_SECONDS, nanos.getAsLong())
+            : sampler.admit(key, perSecond(key), nanos.getAsLong());
     if (skipped < 0) {
       onSkip.run();
     }

@@ -1,0 +1,37 @@
+package sandstore.lab.eventtext;
+
+import java.util.Map;
+
+/** Names log entries by the commands that make them. */
+public final class EntryNames {
+  private static final Map<String, String> COMMANDS =
+      Map.of(
+          "CommitFile",
+          "put",
+          "MakeFolder",
+          "mkdir",
+          "Remove",
+          "rm",
+          "Rename",
+          "mv",
+          "CopyFile",
+          "cp",
+          "SetPolicy",
+          "policy",
+          "SetQuota",
+          "quota",
+          "Restore",
+          "restore",
+          "SetDraining",
+          "drain");
+
+  private EntryNames() {}
+
+  /**
+   * {@code put /a} for {@code CommitFile /a}. An operation that no command makes keeps its name.
+   */
+  public static String of(String operation) {
+    String kind = operation.split(" ", 2)[0];
+    return COMMANDS.getOrDefault(kind, kind) + operation.substring(kind.length());
+  }
+}
