@@ -263,6 +263,7 @@ final class DataConnectionCallTest {
 
   private WriteResult writeAnnounced(ChunkKey key, byte[] bytes, List<Integer> checksums)
       throws InterruptedException {
+    dataConnection().release(true); // without one, the sender announces nothing
     ChunkSender to = ChunkSender.open(nodes.client(), ONE, LIMIT);
     try {
       to.send(header(key, bytes.length, "node2", "node3"));
