@@ -90,7 +90,7 @@ public final class FileQuestion extends Question {
     if (history.commits().isEmpty()) {
       return "was not committed, as far as the lab saw; its chunks belong to no file";
     }
-    Event last = Iterables.getLast(history.changes()).event();
+    Event last = history.changes().get(history.changes().size() - 1).event();
     String entry = " by entry " + FileHistory.index(last);
     FileRenamed rename = last.getFileRenamed();
     if (last.hasFileRemoved()) {
