@@ -19,7 +19,9 @@ import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
+import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramException;
+import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.search.FailedRun;
@@ -55,11 +57,11 @@ final class ProcessReplay implements RaftProgram {
       throws IOException, InterruptedException {
     try (TrialFolder folder = TrialFolder.create(context.lab().settings(), "raft");
         Lab lab = folder.startLab()) {
-      context.progress("replay", 0, 0, "steps", "starting " + script.nodes() + " nodes");
+      context.progress("replay", 0, 0, "steps", "starting " + script.start().size() + " nodes");
       Cluster cluster =
           lab.lifecycle()
               .up(
-                  ClusterSpec.withDefaults(TopologyKind.RAFT, script.nodes()),
+                  ClusterSpec.withDefaults(TopologyKind.RAFT, script.start().size()),
                   NodeEndpoints.LOOPBACK,
                   CompilerFlags.DEFAULT,
                   StartMode.SCRIPTED,
@@ -69,8 +71,21 @@ final class ProcessReplay implements RaftProgram {
           cluster.view().running().stream()
               .map(node -> node.id() + " is process " + node.pid())
               .collect(Collectors.joining(", ")));
-      return script.play(new ProcessReplay(context, cluster, lab.home()));
+      ProcessReplay replay = new ProcessReplay(context, cluster, lab.home());
+      for (HostedNode node :
+          script.start().isEmpty() ? List.<HostedNode>of() : script.start().nodes()) {
+        replay.begin(node);
+      }
+      return script.play(replay);
     }
+  }
+
+  /** Lets a node write its saved state to its disk. */
+  private void begin(HostedNode node) throws InterruptedException {
+    var unused =
+        call(
+            node.request(ProgramInput.RESTART),
+            ContractWriter.answer(new Answer(node.state(), List.of())));
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -22,6 +23,7 @@ import sandstore.lessons.page.MarkdownText;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.SavedRun;
 import sandstore.ownraft.report.StepDetails;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftStage;
@@ -177,9 +179,10 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     if (notes.isEmpty()) {
       throw RaftFolder.noFailure();
     }
-    List<Simulation.Played> steps = folder().savedRun().steps();
+    SavedRun saved = folder().savedRun();
+    List<Simulation.Played> steps = saved.steps();
     List<String> numbered = RaftVerdict.numbered(notes);
-    List<String> text = new ArrayList<>();
+    List<String> text = new ArrayList<>(RaftVerdict.startLines(saved.start()));
     for (int i = 0; i < numbered.size(); i++) {
       numbered.get(i).lines().map(Style::sanitize).forEach(text::add);
       if (i < steps.size()) {
@@ -214,7 +217,10 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     context.result(
         new Replayed(failure.isPresent(), steps),
         failure.isPresent()
-            ? RaftVerdict.numbered(steps)
+            ? Stream.concat(
+                    RaftVerdict.startLines(script.start()).stream(),
+                    RaftVerdict.numbered(steps).stream())
+                .toList()
             : List.of(
                 "on real processes, the saved run "
                     + Style.GOOD.of("breaks no property")

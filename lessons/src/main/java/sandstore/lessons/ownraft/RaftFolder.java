@@ -24,6 +24,7 @@ import sandstore.ownraft.report.SavedRun;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.RunStart;
 import sandstore.proto.Event;
 
 /** The learner's working folder: the program, and the last failure. */
@@ -134,7 +135,7 @@ public record RaftFolder(Path path) {
     try {
       return SavedRun.parse(TextFile.read(path.resolve(SCRIPT), MAX_SCRIPT_BYTES).lines());
     } catch (NoSuchFileException | IllegalArgumentException e) {
-      return new SavedRun(RaftStage.ELECTION, 3, List.of());
+      return new SavedRun(RaftStage.ELECTION, RunStart.empty(3), List.of());
     }
   }
 

@@ -59,7 +59,7 @@ public final class RaftOptions {
       names = "--steps",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "raft: search N steps in each stage (default: 4,000 to 30,000)")
+      description = "raft: search N steps in each stage (default: 5,000 to 30,000)")
   @Nullable Integer steps;
 
   @Option(

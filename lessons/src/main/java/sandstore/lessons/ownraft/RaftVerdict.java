@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -19,11 +21,13 @@ import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.report.RepeatedSteps;
 import sandstore.ownraft.report.StepSentences;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation;
 
 /**
@@ -62,7 +66,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       }
       report(failure.get());
       folder.save(failure.get());
-      if (isNew && failure.get().chosenSteps() == 0) {
+      if (isNew && failure.get().hasNoFaults()) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
       }
       return Optional.of(
@@ -87,6 +91,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
    * @param differences where the steps differ from the paper
    * @param moves the saved moves
    * @param property for a crash it is {@code The contract}, and a {@code raft-error} follows
+   * @param start sentences for the saved states and the last commit; empty if the nodes are new
    * @param steps a sentence for each step
    */
   @ResultKind("raft-failure")
@@ -97,6 +102,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       int nodes,
       String property,
       String stage,
+      List<String> start,
       List<String> steps) {}
 
   /**
@@ -175,31 +181,52 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       lines.add(Style.WARN.of("warning, unlike the paper: ") + warning.difference());
       lines.add(Style.DIM.of("     " + StepSentences.of(warning.step().transition())));
     }
-    lines.add("The search found no run in which such a step does harm.");
+    lines.add(
+        warnings.stream()
+                .anyMatch(
+                    warning -> warning.difference().rule().severity() == PaperRule.Severity.UNSAFE)
+            ? "The proof of Raft forbids such a step, although a search for its harm found none."
+            : "The search found no run in which such a step does harm.");
     context.result(
         new Warnings(warnings.stream().map(warning -> warning.difference().toString()).toList()),
         lines);
   }
 
-  /** After the end of the faults, only the steps that a lead cites or that print something. */
+  /** Every step has a line, or is named in the line of a repetition. */
   private static List<String> stepLines(FailedRun failure, FailureText text) {
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(startLines(failure.run().start()));
     List<String> numbered = numbered(text.steps());
-    for (Simulation.Played step : failure.steps().subList(0, numbered.size())) {
-      if (step.number() <= failure.chosenSteps()
-          || text.cites(step.number())
-          || !step.printed().isEmpty()) {
-        lines.add(numbered.get(step.number() - 1));
+    Map<Integer, RepeatedSteps> repeated =
+        Maps.uniqueIndex(RepeatedSteps.in(text.steps(), text::cites), RepeatedSteps::first);
+    for (int number = 1; number <= numbered.size(); number++) {
+      RepeatedSteps skipped = repeated.get(number);
+      if (skipped != null) {
+        lines.add("     " + Style.DIM.of(skipped.toString()));
+        number = skipped.last();
+        continue;
       }
+      Simulation.Played step = failure.steps().get(number - 1);
+      lines.add(numbered.get(number - 1));
       if (!step.crashed()) {
         step.printed()
             .forEach(line -> lines.add(Style.DIM.of("     stderr: " + Style.sanitize(line))));
       }
-      if (step.number() == failure.chosenSteps() && failure.lacksProgress()) {
-        lines.add("     The faults end here. exercise walk also shows the steps after them.");
-      }
+    }
+    if (numbered.size() < failure.steps().size()) {
+      lines.add(
+          "     The run continues without progress until step " + failure.steps().size() + ".");
     }
     return lines;
+  }
+
+  /** The lines before the first step. */
+  static List<String> startLines(RunStart start) {
+    return start.isEmpty()
+        ? List.of()
+        : Stream.concat(
+                Stream.of(FailureText.START),
+                StepSentences.ofStart(start).stream().map(state -> "     " + state))
+            .toList();
   }
 
   private void report(FailedRun failure) {
@@ -211,11 +238,11 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     lines.add(
         RaftTexts.title(failure.stage())
             + ": "
-            + (script.moves().isEmpty()
+            + (failure.hasNoFaults()
                 ? Style.WARN.of("not finished") + "; it does not work yet even without faults"
                 : Style.BAD.of("failed")
                     + " on "
-                    + script.nodes()
+                    + script.start().size()
                     + " nodes; undelivered messages are lost"));
     lines.addAll(stepLines(failure, text));
     lines.add(Style.BAD.of(failure.violation().toString()));
@@ -232,9 +259,10 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
             text.leads(),
             failure.violation().facts(),
             script.moves().stream().map(String::valueOf).toList(),
-            script.nodes(),
+            script.start().size(),
             failure.violation().property().title(),
             failure.stage().toString(),
+            StepSentences.ofStart(script.start()),
             steps),
         lines);
     if (failure.crashed()) {

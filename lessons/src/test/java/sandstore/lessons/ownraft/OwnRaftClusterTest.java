@@ -3,6 +3,7 @@ package sandstore.lessons.ownraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,27 @@ class OwnRaftClusterTest {
   @Test
   void aSavedFailureRepeatsTwentyTimes() throws Exception {
     repeat(20);
+  }
+
+  @Test
+  void aReplayBeginsWithSavedStates() throws Exception {
+    Files.writeString(
+        folder.resolve(RaftFolder.SCRIPT),
+        """
+        stage commit on 3 nodes
+        start node1 term 1 vote node1 log 1:1-20
+        start node2 term 1 vote node1 log 1:1-20
+        start node3 term 1 vote none log
+        start node1 committed 20 in term 1
+        restart node2
+        timeout node3
+        deliver RequestVote node3 node2 1
+        deliver RequestVoteReply node2 node3 1
+        """);
+    try (ExerciseLab lab = new ExerciseLab(folder, TestNodes.settings(folder))) {
+      assertThat(lab.run(1, "exercise replay --rules 'python3 mistakes.py does-not-compare-logs'"))
+          .contains("log ends at entry 20 of term 1", "on real processes, Leader Completeness");
+    }
   }
 
   private void repeat(int times) throws Exception {

@@ -75,6 +75,26 @@ class RaftExerciseTest {
   }
 
   @Test
+  void aRunFromSavedStatesIsShownAndWalked() throws Exception {
+    Files.writeString(
+        folder.resolve(RaftFolder.SCRIPT),
+        """
+        stage commit on 3 nodes
+        start node1 term 1 vote node1 log 1:1-20
+        start node2 term 1 vote node1 log 1:1-20
+        start node1 committed 20 in term 1
+        timeout node3
+        timeout node3
+        deliver RequestVote node3 node2 2
+        deliver RequestVoteReply node2 node3 1
+        """);
+    String state = "node2: term 1, voted for node1, log: entries 1 to 20 of term 1";
+    assertThat(lab.run(1, "exercise run raft --rules 'python3 mistakes.py does-not-compare-logs'"))
+        .contains("still fails", state, "node1 committed entries 1 to 20 when it led term 1");
+    assertThat(lab.run(0, "exercise walk")).contains(state, "votedFor node1 → node3");
+  }
+
+  @Test
   void watchRunsAgainAfterASave() throws Exception {
     lab.run(0, "exercise start raft");
     var result =

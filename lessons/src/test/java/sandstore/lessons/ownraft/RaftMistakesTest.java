@@ -3,6 +3,7 @@ package sandstore.lessons.ownraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,22 @@ accepts-old-reply | counted a reply of term 1
         .extracting(RaftMove::kind)
         .containsExactly(RaftMove.Kind.KILL);
     assertThat(failure.violation().facts()).contains("a majority runs", "never commits");
+  }
+
+  @Test
+  void aMatchIndexWithAnotherNameIsNamedAsTheCause() throws Exception {
+    ExerciseLab.copyProgram("mistakes.py", folder);
+    Files.writeString(
+        folder.resolve("mistakes.py"),
+        Files.readString(folder.resolve("mistakes.py"))
+            .replace("{peer: 0 for", "{peer: 1 for")
+            .replace("matchIndex", "acked"));
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess("python3 mistakes.py", folder))) {
+      FailedRun failure =
+          search.search(RaftStage.COMMIT, 2_000, 1, steps -> {}).failure().orElseThrow();
+      assertThat(new FailureText(failure).leads().get(0)).contains("became leader with acked.node");
+    }
   }
 
   static List<String> correctPrograms() {

@@ -93,7 +93,7 @@ public final class FailureWalk implements SteppedSource {
       otherMoves =
           new OtherMoves(
               game.get(),
-              new SavedRun(saved.stage(), saved.nodes(), saved.steps().subList(0, step)),
+              new SavedRun(saved.stage(), saved.start(), saved.steps().subList(0, step)),
               newest());
     }
   }

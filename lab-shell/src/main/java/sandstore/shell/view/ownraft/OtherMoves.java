@@ -38,17 +38,17 @@ final class OtherMoves implements SteppedSource {
   private static final long PATIENCE_MILLIS = 1_000;
 
   private final ProgramGame game;
-  private final SavedRun start;
+  private final SavedRun kept;
   private final Moment startMoment;
   private final List<RaftMove> moves = new ArrayList<>();
   private @Nullable Future<ProgramGame.Result> pending;
   private @Nullable MovePicker picker;
   private StepText text = new StepText("");
 
-  /** {@code start} has the steps that stay, and {@code startMoment} is their picture. */
-  OtherMoves(ProgramGame game, SavedRun start, Moment startMoment) {
+  /** {@code kept} has the steps that stay, and {@code startMoment} is their picture. */
+  OtherMoves(ProgramGame game, SavedRun kept, Moment startMoment) {
     this.game = game;
-    this.start = start;
+    this.kept = kept;
     this.startMoment = startMoment;
     play();
   }
@@ -62,9 +62,9 @@ final class OtherMoves implements SteppedSource {
   private void play() {
     var script =
         new RunScript(
-            start.stage(),
-            start.nodes(),
-            Stream.concat(start.steps().stream().map(Simulation.Played::move), moves.stream())
+            kept.stage(),
+            kept.start(),
+            Stream.concat(kept.steps().stream().map(Simulation.Played::move), moves.stream())
                 .toList());
     FutureTask<ProgramGame.Result> task = new FutureTask<>(() -> game.play(script));
     pending = task;
@@ -98,9 +98,9 @@ final class OtherMoves implements SteppedSource {
         new StepText(
             steps.isEmpty()
                 ? "You control all timers and messages."
-                : FailureText.notes(steps, start.stage()).get(steps.size() - 1));
+                : FailureText.notes(steps, kept.stage()).get(steps.size() - 1));
     result.violation().ifPresent(violation -> text.add(violation.toString(), Ink.BAD));
-    if (moves.isEmpty() && !answers(steps).equals(answers(start.steps()))) {
+    if (moves.isEmpty() && !answers(steps).equals(answers(kept.steps()))) {
       text.add(
           "The picture has changed: "
               + game.command()
@@ -131,7 +131,7 @@ final class OtherMoves implements SteppedSource {
             "Your own run: "
                 + English.count(moves.size(), "move")
                 + " after step "
-                + start.steps().size());
+                + kept.steps().size());
     text.draw(pane, FailureWalk.TEXT_ROWS - 2);
     if (pending != null) {
       pane.button('q', "leave");

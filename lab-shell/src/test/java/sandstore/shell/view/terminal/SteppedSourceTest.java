@@ -18,6 +18,7 @@ import sandstore.ownraft.puzzle.ProgramGame;
 import sandstore.ownraft.report.SavedRun;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.RunStart;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
@@ -87,7 +88,7 @@ class SteppedSourceTest {
         open(
             new FailureWalk(
                 board.newest().timeline(),
-                new SavedRun(RaftStage.RESTART, 3, List.of()),
+                new SavedRun(RaftStage.RESTART, RunStart.empty(3), List.of()),
                 Optional.empty()));
     assertThat(press(session, ",")).contains("step 0 of 5", "no leader");
     assertThat(press(session, "....")).contains("step 4 of 5", "★ node1", "1 write 1");
@@ -125,7 +126,7 @@ class SteppedSourceTest {
           open(
               new FailureWalk(
                   same.newest().timeline(),
-                  new SavedRun(RaftStage.COMMIT, 3, run.steps()),
+                  new SavedRun(RaftStage.COMMIT, RunStart.empty(3), run.steps()),
                   Optional.of(game)));
       assertThat(press(session, ".")).contains("term 0 → 1", "[\"node1\"]", "printed: I am node1");
       assertThat(play(session, "omdmd")).contains("2 moves after step 1");

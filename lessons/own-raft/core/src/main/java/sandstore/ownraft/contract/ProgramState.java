@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.contract;
 
+import com.google.common.collect.Comparators;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import sandstore.rules.LogPosition;
@@ -51,5 +53,11 @@ public record ProgramState(long term, String votedFor, List<ProgramEntry> log, M
   /** The term of an entry; 0 for entry 0, and -1 if the log ends before it. */
   public long termAt(long index) {
     return index == 0 ? 0 : index > log.size() ? -1 : log.get((int) index - 1).term();
+  }
+
+  /** Whether the terms of the log never fall, and none is above the node's own. */
+  public boolean hasOrderedTerms() {
+    return end().term() <= term
+        && Comparators.isInOrder(log, Comparator.comparingLong(ProgramEntry::term));
   }
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.paper;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
@@ -17,6 +19,9 @@ record IndexComparison(ObservedStep observed, Transition step, StepDifferences f
     if (step.after().leads()) {
       now.matchIndex().forEach(this::compareMatch);
       now.nextIndex().forEach(this::compareNext);
+      if (step.won() && now.matchIndex().isEmpty()) {
+        step.after().nodes().forEach(this::compareOwnMatch);
+      }
       if (step.after().committed() > step.before().committed()) {
         compareLeaderCommit(now.commitIndex());
       }
@@ -38,6 +43,17 @@ record IndexComparison(ObservedStep observed, Transition step, StepDifferences f
       found.add(
           PaperRule.LOWERED_COMMIT,
           "lowered its commitIndex from %s to %s".formatted(oldCommit, now.commitIndex()));
+    }
+  }
+
+  /** Of the two indexes for each follower, one begins at 0, whatever their names are. */
+  private void compareOwnMatch(String peer) {
+    Map<String, Long> numbers = OwnNumbers.about(peer, step.after());
+    if (!peer.equals(step.node()) && numbers.size() > 1 && Collections.min(numbers.values()) > 0) {
+      found.add(
+          PaperRule.UNRESET_MATCH,
+          "became leader with %s, but each election must reset its matchIndex to 0"
+              .formatted(OwnNumbers.text(numbers)));
     }
   }
 

@@ -3,6 +3,7 @@ package sandstore.ownraft.paper;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramInput;
@@ -107,16 +108,29 @@ record MessageComparison(ObservedStep observed, Transition step, StepDifferences
       found.add(
           PaperRule.CONTRADICTING_REPLIES,
           "refused the request, but then also sent a reply that accepts it");
-    } else if (sent.type() == ProgramMessage.Type.APPEND_REPLY
-        && sent.accepted()
-        && sent.matchIndex() >= 0) {
-      boolean high = sent.matchIndex() > observed.verifiedIndex();
-      if (high || sent.matchIndex() < request.lastIndex()) {
-        found.add(
-            high ? PaperRule.HIGH_REPORTED_MATCH : PaperRule.LOW_REPORTED_MATCH,
-            "replied with matchIndex %s although the request ended at entry %s"
-                .formatted(sent.matchIndex(), request.lastIndex()));
-      }
+    } else if (sent.type() == ProgramMessage.Type.APPEND_REPLY && sent.accepted()) {
+      compareReportedMatch(sent, request);
+    }
+  }
+
+  /** The only number of a success says how far the logs match, whatever its name is. */
+  private void compareReportedMatch(ProgramMessage sent, ProgramMessage request) {
+
+    Map<String, Long> numbers =
+        sent.matchIndex() >= 0 ? Map.of("matchIndex", sent.matchIndex()) : OwnNumbers.of(sent);
+    // A field that the request also has is a copy, such as an id.
+    if (numbers.size() != 1
+        || request.json().contains('"' + numbers.keySet().iterator().next() + '"')) {
+      return;
+    }
+    Map.Entry<String, Long> field = numbers.entrySet().iterator().next();
+    long match = field.getValue() - (OwnNumbers.namesNextEntry(field.getKey()) ? 1 : 0);
+    boolean high = match > observed.verifiedIndex();
+    if (high || match < request.lastIndex()) {
+      found.add(
+          high ? PaperRule.HIGH_REPORTED_MATCH : PaperRule.LOW_REPORTED_MATCH,
+          "replied with %s %s although the request ended at entry %s"
+              .formatted(field.getKey(), field.getValue(), request.lastIndex()));
     }
   }
 }

@@ -2,10 +2,13 @@
 package sandstore.ownraft.paper;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.Transition;
 
 /**
@@ -86,6 +89,12 @@ record OmissionComparison(ObservedStep observed, Transition step, StepDifference
           PaperRule.UNSENT_ENTRIES,
           "sent %s no entries after entry %s although its log ended at entry %s"
               .formatted(sent.to(), sent.lastIndex(), node.log().size()));
+    } else if (sent.lastIndex() < node.log().size()
+        && sent.lastIndex() <= observed.replies().confirmedBy(sent.to())) {
+      found.add(
+          PaperRule.UNSENT_ENTRIES,
+          "sent %s only entries up to %s, which that node had already confirmed"
+              .formatted(sent.to(), sent.lastIndex()));
     }
     if (sent.leaderCommit()
         < Math.min(step.before().committed(), observed.replies().confirmedBy(sent.to()))) {
@@ -136,12 +145,44 @@ record OmissionComparison(ObservedStep observed, Transition step, StepDifference
             .mapToLong(sent -> sent.position().index())
             .min()
             .orElse(step.after().state().memory().nextIndex().getOrDefault(peer, refused + 1) - 1);
-    if (retry >= refused) {
+    if (retry < refused) {
+      return;
+    }
+    Map<String, Long> hints = uselessHints(refused);
+    if (!hints.isEmpty()) {
+      found.add(
+          new PaperDifference(
+              PaperRule.USELESS_REFUSAL,
+              peer,
+              "refused prevLogIndex %s, but its reply had %s, the end of its log, so %s did not go back to an earlier entry"
+                  .formatted(refused, OwnNumbers.text(hints), step.node()),
+              observed.replyStep()));
+    } else {
       found.add(
           PaperRule.NO_RETRY,
           "did not go back to an earlier entry although %s had refused prevLogIndex %s"
               .formatted(peer, refused),
           observed.replyStep());
     }
+  }
+
+  /** The fields of a refusal that name the end of the log, if none names an earlier entry. */
+  private Map<String, Long> uselessHints(long refused) {
+    ProgramState follower = Objects.requireNonNull(observed.origin()).transition().after().state();
+    int length = follower.log().size();
+    Map<String, Long> hints = new TreeMap<>();
+    int earlier = 0;
+    for (var field : OwnNumbers.of(Objects.requireNonNull(step.input().message())).entrySet()) {
+      long value = field.getValue();
+      long previous = OwnNumbers.namesNextEntry(field.getKey()) ? value - 1 : value;
+      if (previous >= refused && (value == length || value == length + 1)) {
+        hints.put(field.getKey(), value);
+      } else if (value > 0
+          && value <= refused
+          && (previous < value || value != follower.termAt(refused))) {
+        earlier++;
+      }
+    }
+    return earlier == 0 ? hints : Map.of();
   }
 }

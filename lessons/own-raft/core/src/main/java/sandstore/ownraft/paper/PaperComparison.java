@@ -30,6 +30,9 @@ public final class PaperComparison {
       }
       new IndexComparison(observed, step, found).compare();
       new MessageComparison(observed, step, found).compare();
+      if (found.list().isEmpty()) {
+        new ProofComparison(observed, step, found).compare();
+      }
     }
     return found.list();
   }
@@ -53,9 +56,7 @@ public final class PaperComparison {
                 step.reply().filter(reply -> reply.accepted() == decision.accepted()).isPresent()
                     && differences(new ObservedStep(1, step, null, null), PaperRule.Topic.COMMITS)
                         .stream()
-                        .noneMatch(
-                            difference ->
-                                difference.rule().severity() == PaperRule.Severity.BROKEN));
+                        .noneMatch(difference -> difference.rule().isWarning()));
   }
 
   /** What the paper does with the request of this step; empty for other inputs. */

@@ -21,9 +21,14 @@ final class StepDifferences {
   }
 
   void add(PaperRule rule, String action, int replyStep) {
-    if (rule.topic().compareTo(lastTopic) <= 0
-        && found.stream().noneMatch(known -> known.rule() == rule)) {
-      found.add(new PaperDifference(rule, node, action, replyStep));
+    add(new PaperDifference(rule, node, action, replyStep));
+  }
+
+  /** Adds a difference that can be of another node. */
+  void add(PaperDifference difference) {
+    if (difference.rule().topic().compareTo(lastTopic) <= 0
+        && found.stream().noneMatch(known -> known.rule() == difference.rule())) {
+      found.add(difference);
     }
   }
 

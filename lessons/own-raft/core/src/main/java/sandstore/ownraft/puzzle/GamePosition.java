@@ -35,7 +35,7 @@ public record GamePosition(
         List.copyOf(run.waiting()),
         possibleMoves(run),
         run.steps().size(),
-        new RunEvents(run.names(), run.steps(), run.waiting(), notes));
+        new RunEvents(run.start(), run.steps(), run.waiting(), notes));
   }
 
   static List<RaftMove> possibleMoves(Simulation run) {

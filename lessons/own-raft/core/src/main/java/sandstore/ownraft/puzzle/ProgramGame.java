@@ -51,7 +51,7 @@ public final class ProgramGame implements AutoCloseable {
    * @throws IOException if the program cannot be started
    */
   public Result play(RunScript script) throws IOException, InterruptedException {
-    Simulation run = new Simulation(started(), script.nodes(), RaftProperty.of(script.stage()));
+    Simulation run = new Simulation(started(), script.start(), RaftProperty.of(script.stage()));
     for (RaftMove move : script.moves()) {
       run.play(move);
     }

@@ -9,6 +9,7 @@ import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.report.RunEvents;
 import sandstore.ownraft.report.StepSentences;
 import sandstore.ownraft.search.RaftMove;
+import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation;
 
 /** A puzzle after some moves. Immutable. */
@@ -28,7 +29,8 @@ public final class PuzzleGame {
   private PuzzleGame(MissingRule rule, List<RaftMove> moves) {
     this.rule = rule;
     this.moves = moves;
-    run = new Simulation(PuzzleRaft.without(Set.of(rule)), 3, List.of(rule.target()));
+    run =
+        new Simulation(PuzzleRaft.without(Set.of(rule)), RunStart.empty(3), List.of(rule.target()));
     try {
       for (RaftMove move : moves) {
         run.play(move);
@@ -94,7 +96,7 @@ public final class PuzzleGame {
   /** The run so far, for the live views. */
   public RunEvents events() {
     return new RunEvents(
-        run.names(),
+        run.start(),
         run.steps(),
         run.waiting(),
         Stream.concat(Stream.of(rule.flaw()), steps().stream()).toList());

@@ -86,6 +86,9 @@ public record FailureCause(int step, PaperDifference difference) {
   /** Such as {@code at step 6, node2 voted although ...}. */
   @Override
   public String toString() {
+    if (difference.rule() == PaperRule.USELESS_REFUSAL) {
+      return "at step " + difference.replyStep() + ", " + difference + "; see also step " + step;
+    }
     return "at step "
         + step
         + ", "

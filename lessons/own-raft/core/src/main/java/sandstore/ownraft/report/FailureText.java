@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftStage;
@@ -16,8 +17,17 @@ import sandstore.proto.Event;
 
 /** The texts of a failed run. Pure. */
 public final class FailureText {
-  /** A cluster that makes no progress repeats itself, so these steps are enough to see it. */
-  private static final int RECOVERY_STEPS = 40;
+  /** A cluster that makes no progress repeats itself. So many steps show that. */
+  private static final int REPEATED_STEPS = 8;
+
+  /** A variable can change for ever without progress, so the steps have a limit, too. */
+  private static final int RECOVERY_STEPS = 80;
+
+  private static final int RECOVERY_STEPS_PER_ENTRY = 8;
+
+  /** Introduces the saved states of a run that does not begin with new nodes. */
+  public static final String START =
+      "The nodes restart with saved states that a correct Raft can reach.";
 
   private final FailedRun failure;
   private final List<FailureCause> causes;
@@ -28,10 +38,20 @@ public final class FailureText {
     this.failure = failure;
     causes = FailureCause.of(failure);
     int last =
-        causes.stream()
-            .mapToInt(FailureCause::step)
-            .reduce(failure.chosenSteps() + RECOVERY_STEPS, Math::max);
+        causes.stream().mapToInt(FailureCause::step).reduce(lastStepOfInterest(failure), Math::max);
     shown = failure.steps().stream().limit(last).toList();
+  }
+
+  private static int lastStepOfInterest(FailedRun failure) {
+    Set<HostedNode> states = new HashSet<>();
+    int lastChange = failure.chosenSteps();
+    int limit = lastChange + RECOVERY_STEPS + RECOVERY_STEPS_PER_ENTRY * failure.run().longestLog();
+    for (Simulation.Played step : Iterables.limit(failure.steps(), limit)) {
+      if (states.add(step.transition().after()) || step.move().kind() == RaftMove.Kind.PROPOSE) {
+        lastChange = Math.max(lastChange, step.number());
+      }
+    }
+    return lastChange + REPEATED_STEPS;
   }
 
   /** One sentence for each step, up to at least the last one that a lead cites. */
@@ -103,7 +123,11 @@ public final class FailureText {
    */
   public List<Event> events() {
     List<String> notes = new ArrayList<>(withDifferences(steps(), shown, failure.stage(), causes));
-    notes.add(0, "A search in memory found this run of your Raft. " + failure.violation());
+    notes.add(
+        0,
+        "A search in memory found this run of your Raft. "
+            + (failure.run().start().isEmpty() ? "" : START + " ")
+            + failure.violation());
     List<Simulation.Played> later = failure.steps().subList(shown.size(), failure.steps().size());
     notes.set(
         notes.size() - 1,
@@ -113,13 +137,13 @@ public final class FailureText {
             + failure.violation());
     List<Simulation.Sent> deliveredLater =
         later.stream().flatMap(step -> Stream.ofNullable(step.delivered())).distinct().toList();
-    return new RunEvents(failure.run().names(), shown, deliveredLater, notes).events();
+    return new RunEvents(failure.run().start(), shown, deliveredLater, notes).events();
   }
 
   /** The text that {@link RunScript#parse} and {@link SavedRun#parse} read. */
   public List<String> script() {
-    List<String> lines =
-        new ArrayList<>(List.of("# " + failure.violation(), failure.script().header()));
+    List<String> lines = new ArrayList<>(List.of("# " + failure.violation()));
+    lines.addAll(failure.script().header());
     List<String> sentences = steps();
     for (Simulation.Played step : shown) {
       lines.addAll(

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
-import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.search.RaftMove;
+import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation.Played;
 import sandstore.ownraft.search.Simulation.Sent;
 import sandstore.proto.Event;
@@ -60,11 +60,11 @@ public final class RunEvents {
    * @param waiting the messages that are still on their way after the last step
    * @param notes one for the start, and one for each step
    */
-  public RunEvents(List<String> nodes, List<Played> steps, List<Sent> waiting, List<String> notes) {
+  public RunEvents(RunStart start, List<Played> steps, List<Sent> waiting, List<String> notes) {
     Stream.concat(
             steps.stream().flatMap(step -> Stream.ofNullable(step.delivered())), waiting.stream())
         .forEach(sent -> uses.add(sent.name()));
-    nodes.forEach(node -> start(HostedNode.started(node, nodes, ProgramState.INITIAL)));
+    start.nodes().forEach(this::start);
     note(notes.get(0));
     for (Played step : steps) {
       nanos = TimeUnit.SECONDS.toNanos(step.number());

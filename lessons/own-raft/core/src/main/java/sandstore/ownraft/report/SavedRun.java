@@ -12,13 +12,14 @@ import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation;
 
 /**
  * The steps of a saved failure, as they happened. The comments of its file have the input, the
  * answer and the standard error of each step, so no program runs.
  */
-public record SavedRun(RaftStage stage, int nodes, List<Simulation.Played> steps) {
+public record SavedRun(RaftStage stage, RunStart start, List<Simulation.Played> steps) {
   private static final String STEP = "# step ";
   private static final String LATER_MOVE = "# move: ";
   private static final String INPUT = "# in:  ";
@@ -88,7 +89,7 @@ public record SavedRun(RaftStage stage, int nodes, List<Simulation.Played> steps
     RunScript script = RunScript.parse(lines);
     List<String> block = new ArrayList<>();
     Recorded recorded = new Recorded(block);
-    Simulation run = new Simulation(recorded, script.nodes(), List.of());
+    Simulation run = new Simulation(recorded, script.start(), List.of());
     List<Simulation.Played> steps = new ArrayList<>();
     int[] starts =
         IntStream.rangeClosed(0, lines.size())
@@ -99,7 +100,7 @@ public record SavedRun(RaftStage stage, int nodes, List<Simulation.Played> steps
       block.addAll(lines.subList(starts[i], starts[i + 1]));
       recorded.move().flatMap(move -> play(run, move)).filter(recorded::fits).ifPresent(steps::add);
     }
-    return new SavedRun(script.stage(), script.nodes(), List.copyOf(steps));
+    return new SavedRun(script.stage(), script.start(), List.copyOf(steps));
   }
 
   private static Optional<Simulation.Played> play(Simulation run, RaftMove move) {

@@ -7,9 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.Transition;
+import sandstore.ownraft.search.RunStart;
 import sandstore.rules.LogPosition;
 import sandstore.rules.TermLog;
 
@@ -81,6 +84,31 @@ public final class StepSentences {
             vote(node),
             logEnd(node.state().end()),
             node.committed());
+  }
+
+  /** The saved state of each node, and then the last commit; empty if all nodes are new. */
+  public static List<String> ofStart(RunStart start) {
+    Stream<String> committed =
+        start.commit().stream()
+            .map(
+                last ->
+                    "%s committed %s when it led term %s"
+                        .formatted(last.leader(), TermLog.entries(1, last.index()), last.term()));
+    return start.isEmpty()
+        ? List.of()
+        : Stream.concat(start.nodes().stream().map(StepSentences::saved), committed).toList();
+  }
+
+  private static String saved(HostedNode node) {
+    StringJoiner log = new StringJoiner(", ", "log: ", "").setEmptyValue("empty log");
+    int first = 1;
+    for (int index = 1; index <= node.log().size(); index++) {
+      if (node.state().termAt(index) != node.state().termAt(index + 1L)) {
+        log.add(TermLog.entries(first, index) + " of term " + node.state().termAt(index));
+        first = index + 1;
+      }
+    }
+    return node.name() + ": term " + node.term() + ", " + vote(node) + ", " + log;
   }
 
   private static String logEnd(LogPosition end) {

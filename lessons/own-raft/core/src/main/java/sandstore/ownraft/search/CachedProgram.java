@@ -23,6 +23,7 @@ import sandstore.ownraft.contract.RaftProgram;
 final class CachedProgram implements RaftProgram {
   private static final long MAX_CHARACTERS = 8 << 20;
   private static final int REPEAT_EVERY = 50;
+  private static final int ENTRIES_PER_STEP = 40;
   private static final Duration SPARE_TIME = Duration.ofSeconds(40);
   private static final Duration TIME_PER_CALL = Duration.ofMillis(10);
   private static final Duration TIME_FOR_CRASHES = Duration.ofSeconds(10);
@@ -33,6 +34,7 @@ final class CachedProgram implements RaftProgram {
   private @Nullable RaftProgram program;
   private long characters;
   private long steps;
+  private long work;
   private long nanosLeft = SPARE_TIME.toNanos();
   private long crashNanos;
 
@@ -43,6 +45,21 @@ final class CachedProgram implements RaftProgram {
   /** The number of steps so far, with those from the cache. */
   long steps() {
     return steps;
+  }
+
+  /** The same, but a step with a long log counts as several, because it takes that much longer. */
+  long work() {
+    return work;
+  }
+
+  /** For how many steps one step with so many entries counts. */
+  static int weight(int entries) {
+    return 1 + entries / ENTRIES_PER_STEP;
+  }
+
+  /** Gives the program the whole time for crashes again. */
+  void forgetCrashTime() {
+    crashNanos = 0;
   }
 
   /** A hang takes seconds, and so does the start of a program that is compiled. */
@@ -56,6 +73,7 @@ final class CachedProgram implements RaftProgram {
       throw new InterruptedException();
     }
     steps++;
+    work += weight(request.state().log().size());
     Answer known = answers.get(request);
     if (known != null) {
       if (steps % REPEAT_EVERY == 0 && program != null) {
@@ -88,7 +106,9 @@ final class CachedProgram implements RaftProgram {
       crashes.put(request, e);
       throw e;
     }
-    nanosLeft += TIME_PER_CALL.toNanos() - ownShare(System.nanoTime() - began);
+    nanosLeft +=
+        TIME_PER_CALL.toNanos()
+            - ownShare(System.nanoTime() - began) / weight(request.state().log().size());
     if (nanosLeft < 0) {
       throw ProgramException.ofWholeProgram(
           "the program is too slow for a search: it needs more than "

@@ -70,14 +70,7 @@ record DirectedScenario(RaftStage stage, int nodes, String tactics) {
               3,
               "elect 1 2, propose 1, replicate 1 2 3, propose 1, elect 2 3, propose 2, replicate 2 3, heartbeat 2 3, elect 3 2, heartbeat 3 1"
                   + ", duplicate 3 1".repeat(2)),
-          // The same for a leader that sends up to five entries at once.
-          new DirectedScenario(
-              RaftStage.COMMIT,
-              3,
-              "elect 1 2"
-                  + ", propose 1".repeat(5)
-                  + ", replicate 1 2 3, propose 1, elect 2 3, propose 2, replicate 2 3, heartbeat 2 3, elect 3 2, heartbeat 3 1"
-                  + ", duplicate 3 1".repeat(6)),
+
           // Figure 8 of the paper, on three nodes.
           new DirectedScenario(
               RaftStage.COMMIT,

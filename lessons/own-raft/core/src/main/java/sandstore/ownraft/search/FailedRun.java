@@ -3,6 +3,8 @@ package sandstore.ownraft.search;
 
 import java.util.List;
 import java.util.Optional;
+import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.Transition;
 
 /**
  * A run that breaks a property.
@@ -42,6 +44,33 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
     return violation().property() == RaftProperty.CONTRACT;
   }
 
+  /**
+   * Whether this is a crash of the first stage in code that handles entries. It is a mistake of the
+   * second stage, which a program with empty entries can reach early.
+   */
+  boolean belongsToReplication() {
+    if (stage != RaftStage.ELECTION || !crashed()) {
+      return false;
+    }
+    Transition step = run.lastStep().transition();
+    ProgramMessage message = step.input().message();
+    boolean hasEntries = !step.before().log().isEmpty();
+    return message == null
+        ? hasEntries && step.before().leads()
+        : message.type() != ProgramMessage.Type.VOTE
+            && (hasEntries || message.position().index() > 0);
+  }
+
+  /** Whether new nodes fail by themselves, because the program is not finished. */
+  public boolean hasNoFaults() {
+    return length() == 0;
+  }
+
+  /** What a reader must take in: the chosen steps, and the saved states before them. */
+  int length() {
+    return chosenSteps + run.start().lines().size();
+  }
+
   /** With those after the end of the faults. */
   public List<Simulation.Played> steps() {
     return run.steps();
@@ -51,7 +80,7 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
   public RunScript script() {
     return new RunScript(
         stage,
-        run.names().size(),
+        run.start(),
         run.steps().stream().limit(chosenSteps).map(Simulation.Played::move).toList());
   }
 }

@@ -30,7 +30,7 @@ final class HiddenState {
     RaftProgram fresh = launcher.start();
     try {
       Simulation run =
-          new Simulation(fresh, failure.run().names().size(), RaftProperty.of(failure.stage()));
+          new Simulation(fresh, failure.run().start(), RaftProperty.of(failure.stage()));
       for (Simulation.Played first : failure.steps()) {
         Simulation.Played second = run.play(first.move()).orElseThrow();
         if (first.crashed() != second.crashed()) {

@@ -3,25 +3,28 @@ package sandstore.ownraft.search;
 
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
-import sandstore.ownraft.contract.Transition;
 import sandstore.rules.LogPosition;
 import sandstore.rules.PeerRole;
 
 /**
  * Ends the faults of a run, and checks that the cluster recovers. Messages that are still waiting
- * are lost, and every later message arrives in order. Killed nodes remain down.
+ * are lost, and every later message arrives in order, except a copy of one that is still on its
+ * way. Killed nodes remain down.
  *
  * <p>The limits allow the slowest correct Raft, which goes back or forward by one entry in each
  * heartbeat interval.
  */
 final class ProgressCheck {
   private static final int MAX_MESSAGES = 3_000;
+  private static final int MESSAGES_PER_ENTRY = 20;
   private static final int SPARE_HEARTBEATS = 10;
 
   private final Simulation run;
@@ -153,21 +156,30 @@ final class ProgressCheck {
 
   private Optional<Simulation.Played> playAndDeliver(RaftMove.Kind kind, String node)
       throws InterruptedException {
-    int first = run.network().size();
-    Optional<Simulation.Played> step = run.play(RaftMove.on(kind, node));
-    for (int next = first; next < run.network().size() && run.violation().isEmpty(); next++) {
-      run.play(RaftMove.deliver(run.network().get(next).name()))
-          .map(Simulation.Played::transition)
-          .filter(Transition::heardLeader)
-          .ifPresent(heard -> reached.add(heard.node()));
-      if (run.network().size() - first > MAX_MESSAGES) {
+    int limit = MAX_MESSAGES + MESSAGES_PER_ENTRY * run.longestLog();
+    Map<String, Simulation.Sent> onTheirWay = new LinkedHashMap<>();
+    Optional<Simulation.Played> first = run.play(RaftMove.on(kind, node));
+    first.ifPresent(step -> send(step, onTheirWay));
+    for (int delivered = 0; !onTheirWay.isEmpty() && run.violation().isEmpty(); delivered++) {
+      Simulation.Sent next = onTheirWay.values().iterator().next();
+      onTheirWay.remove(next.message().json());
+      if (delivered == limit) {
         fail(
             "the nodes answer each other without end: one input caused more than "
                 + MAX_MESSAGES
                 + " messages");
+      } else if (stage.tests(run, next)) {
+        run.play(RaftMove.deliver(next.name())).ifPresent(step -> send(step, onTheirWay));
       }
     }
-    return step;
+    return first;
+  }
+
+  private void send(Simulation.Played step, Map<String, Simulation.Sent> onTheirWay) {
+    if (step.transition().heardLeader()) {
+      reached.add(step.move().node());
+    }
+    step.sent().forEach(sent -> onTheirWay.putIfAbsent(sent.message().json(), sent));
   }
 
   private void fail(String facts) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.paper.PaperDifference;
 
@@ -22,6 +23,12 @@ public final class RaftSearch implements AutoCloseable {
 
   private final ProgramLauncher launcher;
   private final CachedProgram program;
+
+  /** A failure that the first stage has found for the second. */
+  private Optional<FailedRun> postponed = Optional.empty();
+
+  /** Null until the program has copied a long log. */
+  private @Nullable ProgramTraits traitsWithBatch;
 
   /** Starts the program when it is first needed, after each crash, and to confirm a failure. */
   public RaftSearch(ProgramLauncher launcher) {
@@ -44,31 +51,74 @@ public final class RaftSearch implements AutoCloseable {
   /**
    * Searches one stage. The directed scenarios always run.
    *
-   * @param budget the number of steps after which no further seeded run begins
-   * @param progress gets the number of steps after each run
+   * @param budget the number of steps after which no further seeded run begins; a step with a long
+   *     log counts as several
+   * @param progress gets the used part of the budget after each run
    * @throws ProgramException if the program does not start, is too slow, or has hidden state
    */
   public Outcome search(RaftStage stage, long budget, long seed, LongConsumer progress)
       throws IOException, InterruptedException {
     List<FailedRun> failures = new ArrayList<>();
+    program.forgetCrashTime();
     int runs = 0;
     for (int nodes = 3; nodes <= 5 && failures.isEmpty(); nodes++, runs++) {
-      shrink(new RunScript(stage, nodes, List.of()).play(program)).ifPresent(failures::add);
+      shrink(new RunScript(stage, RunStart.empty(nodes), List.of()).play(program))
+          .ifPresent(failures::add);
     }
-    StageSearch search = new StageSearch(program, stage, seed);
+    if (postponed.isPresent() && failures.isEmpty() && stage.includes(RaftStage.REPLICATION)) {
+      RunScript script = postponed.get().script();
+      shrink(new RunScript(stage, script.start(), script.moves()).play(program))
+          .ifPresent(failures::add);
+    }
+    if (isEnough(failures)) {
+      return new Outcome(runs, 0, confirmShortest(failures), List.of());
+    }
+    List<FailedRun> withLongLog = new ArrayList<>();
+    StageSearch search = new StageSearch(program, stage, traits(stage, budget, withLongLog), seed);
     long steps = 0;
-    for (; (search.hasScenarios() || steps < budget) && !isEnough(failures); runs++) {
-      long before = program.steps();
+    for (long work = 0; search.continuesAfter(work, budget) && !isEnough(failures); runs++) {
+      long stepsBefore = program.steps();
+      long workBefore = program.work();
       Optional<FailedRun> failure = search.playRun();
-      steps += program.steps() - before;
-      progress.accept(steps);
-      shrink(failure).ifPresent(failures::add);
+      steps += program.steps() - stepsBefore;
+      work += program.work() - workBefore;
+      progress.accept(work > budget ? work - budget : work);
+      if (failure.filter(FailedRun::belongsToReplication).isEmpty()) {
+        shrink(failure).ifPresent(failures::add);
+      } else {
+        postponed = postponed.or(() -> failure);
+        if (!program.hasTimeForCrashes()) {
+          break;
+        }
+      }
     }
-    return new Outcome(
-        runs,
-        steps,
-        confirm(failures.stream().min(Comparator.comparingInt(FailedRun::chosenSteps))),
-        search.warnings());
+    if (failures.isEmpty()) {
+      shrink(withLongLog.stream().findFirst()).ifPresent(failures::add);
+    }
+    return new Outcome(runs, steps, confirmShortest(failures), search.warnings());
+  }
+
+  /** Adds the run with a long log to the failures, if it fails. */
+  private ProgramTraits traits(RaftStage stage, long budget, List<FailedRun> failures)
+      throws InterruptedException {
+    if (traitsWithBatch != null) {
+      return traitsWithBatch;
+    }
+    ProgramTraits traits = ProgramTraits.of(program, stage);
+    if (budget == 0 || !traits.restarts() || !stage.includes(RaftStage.REPLICATION)) {
+      return traits;
+    }
+    Simulation run = traits.copyLongLog(program, stage);
+    if (run.violation().isPresent()) {
+      FailedRun.of(stage, run).ifPresent(failures::add);
+    }
+    traitsWithBatch = traits.withBatchOf(run);
+    return traitsWithBatch;
+  }
+
+  private Optional<FailedRun> confirmShortest(List<FailedRun> failures)
+      throws IOException, InterruptedException {
+    return confirm(failures.stream().min(Comparator.comparingInt(FailedRun::length)));
   }
 
   private static boolean isEnough(List<FailedRun> failures) {

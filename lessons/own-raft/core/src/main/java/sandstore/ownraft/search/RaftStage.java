@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import sandstore.ownraft.contract.HostedNode;
+import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.paper.PaperRule;
 
 /** The stages of the exercise. Each includes the moves and the properties of the earlier ones. */
 public enum RaftStage {
-  ELECTION(4_000),
+  ELECTION(6_000),
   REPLICATION(5_000),
   COMMIT(30_000),
   RESTART(6_000);
@@ -47,6 +49,18 @@ public enum RaftStage {
       case REPLICATION -> PaperRule.Topic.LOGS;
       case COMMIT, RESTART -> PaperRule.Topic.COMMITS;
     };
+  }
+
+  /**
+   * Whether the search of this stage delivers the message. A leader that appends an empty entry has
+   * a log in the first stage, but what it does with its followers' replies belongs to the second.
+   */
+  boolean tests(Simulation run, Simulation.Sent sent) {
+    HostedNode receiver = run.node(sent.name().to());
+    return this != ELECTION
+        || sent.name().type() != ProgramMessage.Type.APPEND_REPLY
+        || sent.message().term() != receiver.term()
+        || receiver.log().isEmpty();
   }
 
   /** Whether this is that stage or a later one. */

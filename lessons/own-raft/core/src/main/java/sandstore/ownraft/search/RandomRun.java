@@ -82,13 +82,6 @@ final class RandomRun {
     }
   }
 
-  /** Kills a minority, or fewer nodes. */
-  void killSome() throws InterruptedException {
-    while (random.nextBoolean()) {
-      director.apply(Tactic.KILL, pick(director.run().names()), List.of());
-    }
-  }
-
   private void act(Action action) throws InterruptedException {
     Simulation run = director.run();
     String node = pick(run.names());

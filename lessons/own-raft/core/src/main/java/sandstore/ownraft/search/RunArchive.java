@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** For each situation, the shortest run that has reached it. */
+/** For each situation, the smallest run that has reached it. */
 final class RunArchive {
   /** Longer runs are slow to continue and to shrink. */
   private static final int MAX_STEPS = 120;
@@ -29,12 +29,12 @@ final class RunArchive {
   private final Map<Long, Cell> bySituation = new HashMap<>();
   private final List<Cell> cells = new ArrayList<>();
 
-  /** Counts a visit, and stores a copy of the run if it is the first or the shortest one. */
+  /** Counts a visit, and stores a copy of the run if it is the first or the smallest one. */
   void add(long situation, Simulation run) {
     Cell cell = bySituation.get(situation);
     if (cell != null) {
       cell.visits++;
-      if (run.steps().size() < cell.run.steps().size()) {
+      if (run.characters() < cell.run.characters()) {
         cell.run = run.fork();
       }
     } else if (run.steps().size() <= MAX_STEPS && run.characters() <= MAX_CHARACTERS) {

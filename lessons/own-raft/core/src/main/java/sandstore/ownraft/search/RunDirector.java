@@ -5,15 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
-import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.ObservedStep;
-import sandstore.rules.PeerRole;
 
 /**
  * Steers a run with tactics, such as "elect node1 with the vote of node2". A tactic reacts to the
@@ -22,8 +19,8 @@ import sandstore.rules.PeerRole;
  * <p>The director also tries side branches. If one breaks a property, that branch becomes the run.
  */
 final class RunDirector {
-  private static final int MAX_TIMEOUTS = 3;
-  private static final int MAX_ROUNDS = 12;
+  private static final int MAX_TIMEOUTS = 4;
+  private static final int SPARE_ROUNDS = 4;
   private static final int MAX_DELAYED = 40;
   private static final int MAX_SCANNED = 150;
 
@@ -67,6 +64,10 @@ final class RunDirector {
     this.branches = branches;
   }
 
+  static RunDirector withoutBranches(Simulation run, SearchGuide guide) {
+    return new RunDirector(run, guide, false);
+  }
+
   Simulation run() {
     return run;
   }
@@ -78,7 +79,7 @@ final class RunDirector {
       case HEARTBEAT -> play(RaftMove.on(RaftMove.Kind.HEARTBEAT, node));
       case RESTART -> play(RaftMove.on(RaftMove.Kind.RESTART, node));
       case KILL -> play(RaftMove.on(RaftMove.Kind.KILL, node));
-      case ELECT -> raiseTerm(node, peers);
+      case ELECT -> outbid(node, peers);
       case ASK, VOTE, COPY, REPLICATE, DUPLICATE -> {}
     }
     for (String peer : peers) {
@@ -93,9 +94,9 @@ final class RunDirector {
           deliver(ProgramMessage.Type.APPEND_REPLY, peer, node);
         }
         case DUPLICATE -> duplicateReply(node, peer);
-        case COPY -> copyLog(node, peer);
+        case COPY -> copyLog(node, peer, run.node(node).log().size());
         case REPLICATE -> {
-          copyLog(node, peer);
+          copyLog(node, peer, run.node(node).log().size());
           deliver(ProgramMessage.Type.APPEND_REPLY, peer, node);
         }
         case TIMEOUT, PROPOSE, RESTART, KILL -> {}
@@ -125,7 +126,7 @@ final class RunDirector {
     }
   }
 
-  private void raiseTerm(String node, List<String> voters) throws InterruptedException {
+  private void outbid(String node, List<String> voters) throws InterruptedException {
     // A RequestVote deposes an old leader, and leaves its log unchanged.
     Optional<Simulation.Sent> newer =
         run.newestMatch(
@@ -138,24 +139,32 @@ final class RunDirector {
       play(RaftMove.deliver(newer.get().name()));
     }
     long highest = voters.stream().mapToLong(voter -> run.node(voter).term()).max().orElse(0);
-    for (int i = 0; i == 0 || (i < MAX_TIMEOUTS && run.node(node).term() <= highest); i++) {
+    raiseTerm(node, Math.max(highest, run.node(node).term()) + 1);
+  }
+
+  /** The node times out until it is in this term. */
+  void raiseTerm(String node, long term) throws InterruptedException {
+    for (int i = 0; i < MAX_TIMEOUTS && run.node(node).term() < term; i++) {
       startElection(node);
     }
   }
 
-  private void copyLog(String leader, String peer) throws InterruptedException {
-    for (int i = 0; i < MAX_ROUNDS && run.node(leader).leads(); i++) {
+  /** Ends when the peer has so many of the leader's entries, or when a round changes nothing. */
+  void copyLog(String leader, String peer, int entries) throws InterruptedException {
+    int rounds = SPARE_ROUNDS + 2 * run.node(leader).log().size();
+    for (int idle = 0; rounds > 0 && idle < 2 && run.node(leader).leads(); rounds--) {
+      List<HostedNode> before = run.nodes();
       if (waiting(ProgramMessage.Type.APPEND, leader, peer)
           .filter(sent -> sent.message().term() == run.node(leader).term())
           .isEmpty()) {
         play(RaftMove.on(RaftMove.Kind.HEARTBEAT, leader));
       }
       deliver(ProgramMessage.Type.APPEND, leader, peer);
-      List<ProgramEntry> log = run.node(leader).log();
-      if (ProgramEntry.commonPrefix(log, run.node(peer).log()) == log.size()) {
+      if (ProgramEntry.commonPrefix(run.node(leader).log(), run.node(peer).log()) >= entries) {
         return;
       }
       deliver(ProgramMessage.Type.APPEND_REPLY, peer, leader);
+      idle = before.equals(run.nodes()) ? idle + 1 : 0;
     }
   }
 
@@ -171,48 +180,19 @@ final class RunDirector {
     return run.newest(type, from, to).filter(run::isWaiting);
   }
 
-  private void deliver(ProgramMessage.Type type, String from, String to)
-      throws InterruptedException {
+  /** Delivers the newest such message, if it still waits. */
+  void deliver(ProgramMessage.Type type, String from, String to) throws InterruptedException {
     Optional<Simulation.Sent> message = waiting(type, from, to);
     if (message.isPresent()) {
       play(RaftMove.deliver(message.get().name()));
     }
   }
 
-  /**
-   * Plays a move. After a commit, each node that lacks the entry tries to become leader in a side
-   * branch.
-   */
+  /** Plays a move, and then searches in side branches for harm that it has made possible. */
   void play(RaftMove move) throws InterruptedException {
-    int before = run.committed().size();
-    boolean rareReply =
-        branches
-            && run.messageOf(move)
-                .filter(
-                    sent ->
-                        sent.name().type() == ProgramMessage.Type.APPEND_REPLY
-                            && guide.isRare(run, sent))
-                .isPresent();
-    Optional<Simulation.Played> step = guide.play(run, move);
-    if (rareReply && step.isPresent()) {
-      tryCommitWithoutSender(step.get().transition());
-    }
-    if (branches && step.isPresent() && step.get().transition().won()) {
-      tryRivalOf(step.get().transition().after());
-    }
-    if (!branches || run.committed().size() == before) {
-      return;
-    }
-    SafetyJudge.Commit commit = run.committed().get(run.committed().size() - 1);
-    for (HostedNode node : run.nodes()) {
-      if (!commit.isIn(node)) {
-        RunDirector branch = new RunDirector(run.fork(), guide, false);
-        branch.apply(
-            Tactic.ELECT,
-            node.name(),
-            run.names().stream().filter(name -> !name.equals(node.name())).toList());
-        adoptIfFailed(branch);
-      }
+    Optional<SearchGuide.Visit> visit = guide.play(run, move);
+    if (branches && visit.isPresent()) {
+      run = HarmSearch.after(run, visit.get(), guide).orElse(run);
     }
   }
 
@@ -247,60 +227,10 @@ final class RunDirector {
     }
   }
 
-  /**
-   * A leader may have learned too much from a reply, in a variable that the lab cannot read. In a
-   * side branch, it counts its copies while one is missing for a majority.
-   */
-  private void tryCommitWithoutSender(Transition step) throws InterruptedException {
-    HostedNode leader = step.after();
-    String sender = Objects.requireNonNull(step.input().message()).from();
-    if (!leader.leads()
-        || leader.state().equals(step.before().state())
-        || run.node(sender).log().equals(leader.log())) {
-      return;
-    }
-    List<String> others = new ArrayList<>(run.names());
-    others.removeAll(List.of(leader.name(), sender));
-    RunDirector branch = new RunDirector(run.fork(), guide, false);
-    branch.apply(Tactic.REPLICATE, leader.name(), others.subList(1, leader.majority() - 1));
-    // The first request of the term confirms few entries, but its reply makes the leader count.
-    for (Simulation.Sent sent : run.network()) {
-      if (sent.name().type() == ProgramMessage.Type.APPEND
-          && sent.message().term() == leader.term()
-          && sent.name().to().equals(others.get(0))) {
-        branch.play(RaftMove.deliver(sent.name()));
-        branch.deliver(ProgramMessage.Type.APPEND_REPLY, others.get(0), leader.name());
-        break;
-      }
-    }
-    adoptIfFailed(branch);
-  }
-
-  /**
-   * A vote must last for its whole term. In a side branch, the voters hear the winner and time out,
-   * and then a rival of that term asks them.
-   */
-  private void tryRivalOf(HostedNode winner) throws InterruptedException {
-    Optional<String> rival =
-        run.nodes().stream()
-            .filter(node -> node.role() == PeerRole.CANDIDATE && node.term() == winner.term())
-            .map(HostedNode::name)
-            .findFirst();
-    if (rival.isEmpty()) {
-      return;
-    }
-    List<String> voters = new ArrayList<>(run.names());
-    voters.removeAll(List.of(winner.name(), rival.get()));
-    RunDirector branch = new RunDirector(run.fork(), guide, false);
-    for (String voter : voters) {
-      branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
-      branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
-    }
-    branch.apply(Tactic.VOTE, rival.get(), voters);
-    adoptIfFailed(branch);
-  }
-
   private void tryDelivery(Simulation.Sent sent) throws InterruptedException {
+    if (!guide.stage().tests(run, sent)) {
+      return;
+    }
     RunDirector branch = new RunDirector(run.fork(), guide);
     branch.play(RaftMove.deliver(sent.name()));
     for (Simulation.Sent reply : branch.run.lastStep().sent()) {
@@ -308,10 +238,7 @@ final class RunDirector {
         branch.play(RaftMove.deliver(reply.name()));
       }
     }
-    adoptIfFailed(branch);
-  }
 
-  private void adoptIfFailed(RunDirector branch) {
     if (branch.run.violation().isPresent()) {
       run = branch.run;
     }

@@ -14,7 +14,7 @@ import sandstore.ownraft.search.Simulation.Played;
 
 /**
  * Removes steps from a failed run for as long as it still fails: first blocks, then single steps,
- * then pairs.
+ * then pairs. It also simplifies the start.
  */
 final class RunShrinker {
   /** Bounds the time for one run. */
@@ -49,7 +49,7 @@ final class RunShrinker {
     }
     boolean shorter = true;
     while (shorter) {
-      shorter = shrinker.removeBlocks() || shrinker.removePair();
+      shorter = shrinker.simplifyStart() || shrinker.removeBlocks() || shrinker.removePair();
     }
     return shrinker.best;
   }
@@ -70,6 +70,15 @@ final class RunShrinker {
       }
     }
     var unused = tryWithout(unrelated);
+  }
+
+  private boolean simplifyStart() throws InterruptedException {
+    for (RunStart start : best.run().start().simpler()) {
+      if (tryFrom(start, Set.of(), best.chosenSteps())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean removeBlocks() throws InterruptedException {
@@ -96,17 +105,22 @@ final class RunShrinker {
   }
 
   private boolean tryWithout(Set<Integer> removed) throws InterruptedException {
+    return tryFrom(best.run().start(), removed, best.chosenSteps() - 1);
+  }
+
+  private boolean tryFrom(RunStart start, Set<Integer> removed, int maxSteps)
+      throws InterruptedException {
     for (Match match : Match.values()) {
       if (spentSteps > MAX_STEPS || !hasTime.getAsBoolean()) {
         return false;
       }
-      Simulation run = replay(removed, match);
+      Simulation run = replay(start, removed, match);
       Optional<FailedRun> failure =
           run.violation().isPresent() || best.lacksProgress()
               ? FailedRun.of(best.stage(), run)
               : Optional.empty();
-      spentSteps += run.steps().size();
-      if (failure.isPresent() && failure.get().chosenSteps() < best.chosenSteps()) {
+      spentSteps += run.steps().size() * CachedProgram.weight(run.longestLog());
+      if (failure.isPresent() && failure.get().chosenSteps() <= maxSteps) {
         best = failure.get();
         return true;
       }
@@ -114,8 +128,9 @@ final class RunShrinker {
     return false;
   }
 
-  private Simulation replay(Set<Integer> removed, Match match) throws InterruptedException {
-    Simulation run = best.run().fromStart();
+  private Simulation replay(RunStart start, Set<Integer> removed, Match match)
+      throws InterruptedException {
+    Simulation run = best.run().from(start);
     Map<RaftMove.MessageName, RaftMove.MessageName> renamed = new HashMap<>();
     for (Played old : best.run().steps().subList(0, best.chosenSteps())) {
       Optional<RaftMove> move =

@@ -22,8 +22,15 @@ import sandstore.ownraft.contract.Transition;
  */
 record SafetyJudge(
     PMap<Long, String> leaders, PSet<Vote> votes, List<Commit> committed, long proposals) {
-  static final SafetyJudge START =
-      new SafetyJudge(HashTreePMap.empty(), HashTreePSet.empty(), List.of(), 0);
+  static SafetyJudge at(RunStart start) {
+    List<Commit> commits = new ArrayList<>();
+    for (ProgramEntry entry : start.committed()) {
+      RunStart.PastCommit last = start.commit().orElseThrow();
+      commits.add(new Commit(commits.size() + 1, entry, last.leader(), last.term()));
+    }
+    long proposals = start.entries().mapToLong(ProgramEntry::id).max().orElse(0);
+    return new SafetyJudge(HashTreePMap.empty(), HashTreePSet.empty(), commits, proposals);
+  }
 
   record Vote(long term, String voter, String candidate) {}
 
@@ -140,7 +147,7 @@ record SafetyJudge(
         : Optional.empty();
   }
 
-  private static Optional<String> differentPrefix(HostedNode node, Collection<HostedNode> nodes) {
+  static Optional<String> differentPrefix(HostedNode node, Collection<HostedNode> nodes) {
     for (HostedNode other : nodes) {
       int common = ProgramEntry.commonPrefix(node.log(), other.log());
       for (int i = common; i < Math.min(node.log().size(), other.log().size()); i++) {

@@ -16,7 +16,6 @@ import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramMessage;
-import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.ObservedStep;
@@ -29,7 +28,6 @@ import sandstore.ownraft.paper.PaperDifference;
  */
 public final class Simulation {
   private static final long MAX_CHARACTERS = 32 << 20;
-  private static final List<String> NAMES = List.of("node1", "node2", "node3", "node4", "node5");
 
   /**
    * A message in the network.
@@ -71,6 +69,7 @@ public final class Simulation {
 
   private final RaftProgram program;
   private final List<RaftProperty> properties;
+  private final RunStart start;
   private final List<String> names;
   private final List<HostedNode> nodes = new ArrayList<>();
   private final List<Sent> network = new ArrayList<>();
@@ -79,43 +78,56 @@ public final class Simulation {
   private final Set<String> killed = new HashSet<>();
   private final Set<String> formerLeaders = new HashSet<>();
   private final Map<String, ObservedStep> lastSteps = new HashMap<>();
-  private SafetyJudge judge = SafetyJudge.START;
+  private SafetyJudge judge;
   private RaftProperty.@Nullable Violation violation;
   private List<String> crashDetails = List.of();
   private long characters;
 
-  /** Begins a run of 3 to 5 new nodes, and judges these properties after each step. */
-  public Simulation(RaftProgram program, int size, List<RaftProperty> properties) {
-    this(program, List.copyOf(NAMES.subList(0, size)), properties);
-    names.forEach(name -> nodes.add(HostedNode.started(name, names, ProgramState.INITIAL)));
-  }
-
-  private Simulation(RaftProgram program, List<String> names, List<RaftProperty> properties) {
+  /** Begins a run, and judges these properties after each step. */
+  public Simulation(RaftProgram program, RunStart start, List<RaftProperty> properties) {
     this.program = program;
-    this.names = names;
+    this.start = start;
     this.properties = properties;
+    nodes.addAll(start.nodes());
+    names = nodes.get(0).nodes();
+    judge = SafetyJudge.at(start);
   }
 
-  /** A new run of the same program and size. */
-  Simulation fromStart() {
-    return new Simulation(program, names.size(), properties);
+  private Simulation(Simulation other) {
+    program = other.program;
+    start = other.start;
+    properties = other.properties;
+    names = other.names;
+    nodes.addAll(other.nodes);
+    crashDetails = other.crashDetails;
+    network.addAll(other.network);
+    waiting.addAll(other.waiting);
+    steps.addAll(other.steps);
+    killed.addAll(other.killed);
+    formerLeaders.addAll(other.formerLeaders);
+    lastSteps.putAll(other.lastSteps);
+    judge = other.judge;
+    violation = other.violation;
+    characters = other.characters;
+  }
+
+  /** A new run of the same program. */
+  Simulation from(RunStart other) {
+    return new Simulation(program, other, properties);
   }
 
   /** An independent run that continues from here. */
   Simulation fork() {
-    Simulation copy = new Simulation(program, names, properties);
-    copy.nodes.addAll(nodes);
-    copy.crashDetails = crashDetails;
-    copy.network.addAll(network);
-    copy.waiting.addAll(waiting);
-    copy.steps.addAll(steps);
-    copy.killed.addAll(killed);
-    copy.formerLeaders.addAll(formerLeaders);
-    copy.lastSteps.putAll(lastSteps);
-    copy.judge = judge;
-    copy.violation = violation;
-    copy.characters = characters;
-    return copy;
+    return new Simulation(this);
+  }
+
+  public RunStart start() {
+    return start;
+  }
+
+  /** The number of entries in the longest log. */
+  public int longestLog() {
+    return nodes.stream().mapToInt(node -> node.log().size()).max().orElseThrow();
   }
 
   /**
@@ -241,10 +253,12 @@ public final class Simulation {
 
   private void limitMemory(Transition step) {
     characters += step.answer().characters();
-    if (characters > MAX_CHARACTERS) {
+    // A long start makes each step larger, and needs more steps.
+    if (characters > MAX_CHARACTERS
+        && characters > MAX_CHARACTERS * (1 + start.entries().count() / 100)) {
       throw ProgramException.ofWholeProgram(
           "the program wrote more than "
-              + (MAX_CHARACTERS >> 20)
+              + (characters >> 20)
               + " MiB in one short run; its log, its memory or its messages grow without a limit",
           List.of(
               "its last input: " + ContractWriter.request(step.before().request(step.input()))));

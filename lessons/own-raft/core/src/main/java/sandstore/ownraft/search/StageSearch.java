@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import sandstore.ownraft.contract.HostedNode;
+import sandstore.ownraft.paper.PaperRule;
+import sandstore.ownraft.search.RunDirector.Tactic;
 
 /**
- * Plays the runs of one stage: first the directed scenarios, and then seeded runs. Most seeded runs
- * continue an earlier one, which the {@link SearchGuide} proposes.
+ * Plays the runs of one stage: first the directed scenarios, and then seeded runs. A seeded run
+ * begins with new nodes or at one of the {@link HardStarts}, or it continues an earlier run, which
+ * the {@link SearchGuide} proposes.
  */
 final class StageSearch {
   /** Small clusters are faster, and their failures are easier to read. */
@@ -23,21 +28,32 @@ final class StageSearch {
   private final Random random;
   private final SearchGuide guide;
   private final Queue<DirectedScenario> scenarios = new ArrayDeque<>();
+  private final Optional<HardStarts> starts;
+  private final int batch;
   private long startedAt;
 
-  StageSearch(CachedProgram program, RaftStage stage, long seed) {
+  StageSearch(CachedProgram program, RaftStage stage, ProgramTraits traits, long seed) {
     this.program = program;
     this.stage = stage;
+    batch = traits.batch();
     random = new Random(seed * RaftStage.values().length + stage.number());
     guide = new SearchGuide(stage);
+    starts = Optional.of(new HardStarts(traits, stage, random)).filter(unused -> traits.restarts());
     startedAt = program.steps();
     DirectedScenario.ALL.stream()
         .filter(scenario -> scenario.stage() == stage)
         .forEach(scenarios::add);
   }
 
-  boolean hasScenarios() {
-    return !scenarios.isEmpty();
+  /** After an unsafe step, the search for its harm gets the budget a second time. */
+  boolean continuesAfter(long work, long budget) {
+
+    return !scenarios.isEmpty() || work < (hasUnsafeStep() ? 2 : 1) * budget;
+  }
+
+  private boolean hasUnsafeStep() {
+    return warnings().stream()
+        .anyMatch(warning -> warning.difference().rule().severity() == PaperRule.Severity.UNSAFE);
   }
 
   List<RaftSearch.Warning> warnings() {
@@ -46,9 +62,9 @@ final class StageSearch {
 
   /** Plays the next run, and returns it if it fails. */
   Optional<FailedRun> playRun() throws InterruptedException {
-    if (hasScenarios()) {
+    if (!scenarios.isEmpty()) {
       DirectedScenario scenario = scenarios.remove();
-      RunDirector director = new RunDirector(newRun(scenario.nodes()), guide);
+      RunDirector director = new RunDirector(newRun(RunStart.empty(scenario.nodes())), guide);
       scenario.play(director);
       return finish(director.run());
     }
@@ -57,27 +73,84 @@ final class StageSearch {
       guide.forget();
     }
     int nodes = SIZES.get(random.nextInt(SIZES.size()));
+    if (starts.isPresent() && random.nextInt(hasUnsafeStep() ? 2 : 4) == 0) {
+      HardStarts.Opening opening = starts.get().next(nodes);
+      long doubts = guide.doubts();
+      Optional<FailedRun> failure = playOpening(opening);
+      if (guide.doubts() > doubts) {
+        starts.get().doubt(opening);
+      }
+      return failure;
+    }
+    Optional<Simulation> omitting =
+        random.nextInt(stage == RaftStage.ELECTION ? 4 : 16) == 0
+            ? guide.omittingRun(random)
+            : Optional.empty();
+    if (omitting.isPresent()) {
+      return killAndFinish(new RunDirector(omitting.get(), guide));
+    }
     Optional<Simulation> differing =
         random.nextInt(3) > 0 ? guide.differingRun(random) : Optional.empty();
     Optional<Simulation> earlier =
         differing.or(
             () -> random.nextInt(10) > 0 ? guide.rareRun(nodes, random) : Optional.empty());
-    RunDirector director = new RunDirector(earlier.orElseGet(() -> newRun(nodes)), guide);
+    RunDirector director =
+        new RunDirector(earlier.orElseGet(() -> newRun(RunStart.empty(nodes))), guide);
     RandomRun actions = new RandomRun(director, stage, random);
     if (differing.isPresent() && random.nextBoolean()) {
       actions.deliverConsequences();
     }
     actions.play(earlier.isPresent() ? 1 + random.nextInt(12) : 30);
+    return end(director);
+  }
+
+  /**
+   * The new leader copies its log to its voters and to the others. The first group can commit it.
+   */
+  private Optional<FailedRun> playOpening(HardStarts.Opening opening) throws InterruptedException {
+    RunDirector director = new RunDirector(newRun(opening.start()), guide);
+    RandomRun actions = new RandomRun(director, stage, random);
+    if (random.nextInt(stage == RaftStage.ELECTION ? 3 : 6) == 0) {
+      return killAndFinish(director);
+    }
+    String leader = opening.leader().name();
+    List<String> voters = Lists.transform(opening.voters(), HostedNode::name);
+    director.apply(Tactic.ELECT, leader, voters);
+    // Sometimes the leader's own entries fill more than one request.
+    int writes = random.nextInt(12) == 0 ? batch + 2 : random.nextInt(2);
+    for (int i = 0; i < writes && stage.includes(RaftStage.REPLICATION); i++) {
+      director.apply(Tactic.PROPOSE, leader, List.of());
+    }
+    List<List<String>> groups =
+        List.of(voters, Lists.transform(opening.others(), HostedNode::name));
+    int first = random.nextInt(3) / 2;
+    director.apply(Tactic.REPLICATE, leader, groups.get(first));
+    if (random.nextBoolean()) {
+      actions.play(1 + random.nextInt(3));
+    }
+    director.apply(Tactic.REPLICATE, leader, groups.get(1 - first));
+    return end(director);
+  }
+
+  private Optional<FailedRun> end(RunDirector director) throws InterruptedException {
     // A check of progress takes more steps than the actions before it.
     if (director.run().violation().isEmpty() && random.nextInt(5) > 0) {
       return Optional.empty();
     }
-    actions.killSome();
+    return killAndFinish(director);
+  }
+
+  /** Kills a minority, or fewer nodes, and checks the progress of the others. */
+  private Optional<FailedRun> killAndFinish(RunDirector director) throws InterruptedException {
+    List<String> names = director.run().names();
+    while (random.nextInt(3) > 0) {
+      director.apply(Tactic.KILL, names.get(random.nextInt(names.size())), List.of());
+    }
     return finish(director.run());
   }
 
-  private Simulation newRun(int nodes) {
-    return new Simulation(program, nodes, RaftProperty.of(stage));
+  private Simulation newRun(RunStart start) {
+    return new Simulation(program, start, RaftProperty.of(stage));
   }
 
   private Optional<FailedRun> finish(Simulation run) throws InterruptedException {

@@ -6,8 +6,9 @@
  * node. The network remembers every message. A message that no move delivers is lost, and one that
  * two moves deliver is duplicated. So losses, partitions and duplicates add no steps to a failure.
  *
- * <p>Most runs continue an earlier run: from a situation that the search has seldom seen, or from a
- * step that differs from the paper. So a mistake needs no scenario of its own.
+ * <p>Many runs begin at a {@link sandstore.ownraft.search.RunStart} with long and diverged logs.
+ * Others continue an earlier run: from a situation that the search has seldom seen, or from a step
+ * that differs from the paper. So a mistake needs no scenario of its own.
  *
  * <p>The search judges only what every correct Raft guarantees. It never compares a program with
  * another Raft. A pass is no proof, because the search tries only some runs.

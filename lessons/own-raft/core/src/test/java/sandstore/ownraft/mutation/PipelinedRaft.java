@@ -6,11 +6,11 @@ import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.rules.PeerRole;
 
 /**
- * A leader begins with an empty entry, sends batches without waiting for replies, and goes back by
- * a whole term at a refusal. Messages of earlier terms get no reply.
+ * A leader begins with an empty entry, sends batches of 100 without waiting for replies, and goes
+ * back by a whole term at a refusal. Messages of earlier terms get no reply.
  */
 class PipelinedRaft extends RaftSkeleton {
-  private static final int BATCH = 2;
+  int batch = 100;
 
   int termAt(int index) {
     return index == 0 ? 0 : (int) log.get(index - 1).term();
@@ -34,7 +34,7 @@ class PipelinedRaft extends RaftSkeleton {
 
   void replicate(String peer) {
     int previous = nextIndex.get(peer) - 1;
-    int last = Math.min(log.size(), previous + BATCH);
+    int last = Math.min(log.size(), previous + batch);
     sendAppend(peer, previous, termAt(previous), log.subList(previous, last), commitIndex);
     nextIndex.put(peer, last + 1);
   }

@@ -4,9 +4,16 @@ package sandstore.ownraft.mutation;
 import java.util.Map;
 import sandstore.rules.PeerRole;
 
-/** The pipelined Raft with a pre-vote (thesis 9.6), whose messages name the next term. */
+/**
+ * The pipelined Raft with batches of 2 and a pre-vote (thesis 9.6), whose messages name the next
+ * term.
+ */
 class PreVoteRaft extends PipelinedRaft {
   private static final Map<String, Integer> MARK = Map.of("preVote", 1);
+
+  PreVoteRaft() {
+    batch = 2;
+  }
 
   @Override
   void onTimeout() {

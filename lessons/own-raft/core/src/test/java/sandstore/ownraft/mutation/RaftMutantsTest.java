@@ -7,23 +7,22 @@ import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.ownraft.report.FailureCause;
 import sandstore.ownraft.search.FailedRun;
 
 /**
- * Measures the search with mechanical mutants. {@code target/raft-mutants.txt} lists the result of
- * each.
+ * Measures the search with mechanical mutants. A file such as {@code target/PlainRaft-mutants.txt}
+ * lists the result of each.
  */
 @Tag("prove")
 class RaftMutantsTest {
@@ -36,13 +35,16 @@ class RaftMutantsTest {
     SURVIVED
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(
+      classes = {PlainRaft.class, PipelinedRaft.class, BatchedRaft.class, OneEntryRaft.class})
   @Timeout(value = 18, unit = TimeUnit.MINUTES)
-  void theDefaultSearchFindsAndExplainsTheMutants(@TempDir Path folder) throws Exception {
-    List<RaftMutant> mutants = new ArrayList<>(RaftMutant.of(PlainRaft.class, folder));
-    mutants.addAll(RaftMutant.of(PipelinedRaft.class, folder));
+  void theDefaultSearchFindsAndExplainsTheMutants(Class<?> type, @TempDir Path folder)
+      throws Exception {
+    List<RaftMutant> mutants = RaftMutant.of(type, folder);
     Multiset<Result> counts = EnumMultiset.create(Result.class);
-    try (var report = Files.newBufferedWriter(Path.of("target/raft-mutants.txt"))) {
+    try (var report =
+        Files.newBufferedWriter(Path.of("target", type.getSimpleName() + "-mutants.txt"))) {
       for (RaftMutant mutant : mutants) {
         SearchVerdict verdict = SearchVerdict.of(mutant.program(), 1, 1);
         Result result = judge(mutant, verdict);
@@ -62,7 +64,7 @@ class RaftMutantsTest {
       report.write(counts + "\n");
     }
     double found = counts.count(Result.EXPLAINED) + counts.count(Result.UNEXPLAINED);
-    assertThat(found).as("%s", counts).isGreaterThan(150);
+    assertThat(found).as("%s", counts).isGreaterThan(50);
     assertThat(found / (found + counts.count(Result.MISSED)))
         .as("%s", counts)
         .isGreaterThanOrEqualTo(0.98);
@@ -90,15 +92,24 @@ class RaftMutantsTest {
     return Result.UNEXPLAINED;
   }
 
+  static List<Class<?>> correctPrograms() {
+    return List.of(
+        PlainRaft.class,
+        PipelinedRaft.class,
+        BatchedRaft.class,
+        OneEntryRaft.class,
+        PreVoteRaft.class);
+  }
+
   @ParameterizedTest
-  @ValueSource(classes = {PlainRaft.class, PipelinedRaft.class, PreVoteRaft.class})
+  @MethodSource("correctPrograms")
   void aCorrectProgramPassesTheLongSearchWithoutWarnings(Class<?> type) throws Exception {
     assertThat(SearchVerdict.of(RaftMutant.programOf(type), LONG_SEARCH, 1))
         .isEqualTo(new SearchVerdict(Optional.empty(), Set.of()));
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {PlainRaft.class, PipelinedRaft.class, PreVoteRaft.class})
+  @MethodSource("correctPrograms")
   void theDefaultSearchFindsKnownKindsOfMistake(Class<?> type, @TempDir Path folder)
       throws Exception {
     for (RaftMutant mutant : RaftMutant.listed(type, folder)) {

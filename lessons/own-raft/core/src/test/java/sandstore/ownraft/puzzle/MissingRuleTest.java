@@ -21,6 +21,7 @@ import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
+import sandstore.ownraft.search.RunStart;
 
 /** The puzzles, and the search on their Raft, which needs no other program. */
 class MissingRuleTest {
@@ -47,7 +48,8 @@ class MissingRuleTest {
     assertThat(game.verdict()).isPresent();
     assertThat(game.choices()).isEmpty();
     assertThat(game.undo().verdict()).isEmpty();
-    assertThat(new RunScript(RaftStage.RESTART, 3, rule.solution()).play(CORRECT)).isEmpty();
+    assertThat(new RunScript(RaftStage.RESTART, RunStart.empty(3), rule.solution()).play(CORRECT))
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -180,7 +180,10 @@ final class OwnRaftLoop {
         });
   }
 
-  /** Handles an input of the lab, and returns the answer of the program. */
+  /**
+   * Handles an input of the lab, and returns the answer of the program. An answer in place of an
+   * input sets the saved state, and an empty text only asks for the state.
+   */
   CompletableFuture<OwnRaftMessage> stepByScript(OwnRaftMessage input) {
     if (!scripted) {
       throw new DefiniteFailure(Failure.Code.UNSUPPORTED, "this node chooses its own inputs");
@@ -188,8 +191,12 @@ final class OwnRaftLoop {
     return submit(
         messages,
         result -> {
+          boolean setsState = input.getJson().startsWith("{\"saved\"");
+          if (setsState) {
+            replica.begin(reader().answer(input.getJson()).state());
+          }
           RaftProgram.Answer answer =
-              input.getJson().isEmpty()
+              setsState || input.getJson().isEmpty()
                   ? new RaftProgram.Answer(replica.node().state(), List.of())
                   : replica.step(read(input), true).answer();
           result.complete(
@@ -198,8 +205,11 @@ final class OwnRaftLoop {
   }
 
   private ProgramInput read(OwnRaftMessage message) {
-    return new ContractReader(replica.node().name(), replica.node().nodes())
-        .input(message.getJson());
+    return reader().input(message.getJson());
+  }
+
+  private ContractReader reader() {
+    return new ContractReader(replica.node().name(), replica.node().nodes());
   }
 
   /** Lets the election timeout expire now. The result is empty, or says why no election began. */

@@ -19,6 +19,7 @@ import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramProcess;
+import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.report.StepEvents;
 import sandstore.proto.NodeState;
@@ -88,6 +89,13 @@ final class OwnRaftReplica implements Closeable {
       events.changes(step, forced).forEach(context.reporter()::report);
     }
     return step;
+  }
+
+  /** Saves the state at which a replay begins, and continues with what the disk then has. */
+  void begin(ProgramState state) throws IOException {
+    HostedNode started = HostedNode.started(node.name(), node.nodes(), state);
+    storage.save(new Transition(node, ProgramInput.RESTART, started, List.of()));
+    node = HostedNode.started(node.name(), node.nodes(), storage.load());
   }
 
   /** The namespace cannot undo an entry, or apply one whose bytes it lacks. */
