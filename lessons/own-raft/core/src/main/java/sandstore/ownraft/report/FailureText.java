@@ -123,10 +123,11 @@ public final class FailureText {
    */
   public List<Event> events() {
     List<String> notes = new ArrayList<>(withDifferences(steps(), shown, failure.stage(), causes));
+    List<String> start = StepSentences.ofStart(failure.run().start());
     notes.add(
         0,
         "A search in memory found this run of your Raft. "
-            + (failure.run().start().isEmpty() ? "" : START + " ")
+            + (start.isEmpty() ? "" : START + " " + String.join(". ", start) + ". ")
             + failure.violation());
     List<Simulation.Played> later = failure.steps().subList(shown.size(), failure.steps().size());
     notes.set(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
 import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RunStart;
@@ -64,7 +65,13 @@ public final class RunEvents {
     Stream.concat(
             steps.stream().flatMap(step -> Stream.ofNullable(step.delivered())), waiting.stream())
         .forEach(sent -> uses.add(sent.name()));
-    start.nodes().forEach(this::start);
+    for (HostedNode node : start.nodes()) {
+      var withoutLog =
+          new ProgramState(
+              node.term(), node.state().votedFor(), List.of(), ProgramState.Memory.EMPTY);
+      start(HostedNode.started(node.name(), node.nodes(), withoutLog));
+      STEPS.filling(node.log()).forEach(event -> report(node.name(), event));
+    }
     note(notes.get(0));
     for (Played step : steps) {
       nanos = TimeUnit.SECONDS.toNanos(step.number());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.report;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -62,13 +63,7 @@ public record StepEvents(Function<ProgramEntry, String> labels) {
           .addAllOperations(labelsOf(removed));
     }
     if (kept < after.size()) {
-      List<ProgramEntry> added = after.subList(kept, after.size());
-      next.get()
-          .getEntriesAppendedBuilder()
-          .setFirst(kept + 1L)
-          .setLast(after.size())
-          .addAllTerms(terms(kept, added))
-          .addAllOperations(labelsOf(added));
+      events.add(appended(kept, after.subList(kept, after.size())));
     }
     List<ReplicatorMoved> known = replicators(step.before());
     replicators(step.after()).stream()
@@ -78,6 +73,26 @@ public record StepEvents(Function<ProgramEntry, String> labels) {
       next.get().getCommitAdvancedBuilder().setTo(step.after().committed());
     }
     return events;
+  }
+
+  /** Events that fill an empty log, and say what each entry holds. */
+  List<Event.Builder> filling(List<ProgramEntry> log) {
+    List<Event.Builder> events = new ArrayList<>();
+    for (List<ProgramEntry> part : Lists.partition(log, MAX_LABELS)) {
+      events.add(appended(events.size() * MAX_LABELS, part));
+    }
+    return events;
+  }
+
+  private Event.Builder appended(int previous, List<ProgramEntry> added) {
+    Event.Builder event = Event.newBuilder();
+    event
+        .getEntriesAppendedBuilder()
+        .setFirst(previous + 1L)
+        .setLast(previous + (long) added.size())
+        .addAllTerms(terms(previous, added))
+        .addAllOperations(labelsOf(added));
+    return event;
   }
 
   private static void addElection(Transition step, boolean forced, Supplier<Event.Builder> next) {
