@@ -1,4 +1,5 @@
-# Tests each change. A tag such as v1.2.3 also gets a release with the zips of the lab and of its Maven repository.
+# Tests each change. A tag such as v1.2.3 also gets a release with the zips of the lab, its Maven repository and the
+# course as a site, and with the archives that bring their own Java.
 name: build
 
 on:
@@ -52,18 +53,48 @@ jobs:
           name: zip
           path: lab-shell/target/sandstore-*.zip
 
+  with-java:
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: all-checks
+    strategy:
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/download-artifact@v7
+        with:
+          name: zip
+      - run: .ci/check-archive "$(lab-shell/packaging/with-java sandstore-lab-*.zip)"
+      - uses: actions/upload-artifact@v6
+        with:
+          name: with-java-${{ matrix.os }}
+          path: sandstore-lab-*.tar.gz
+
+  site:
+    if: startsWith(github.ref, 'refs/tags/v')
+    uses: ./.github/workflows/site.yml
+
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [fast-tests, all-checks]
+    needs: [fast-tests, all-checks, with-java, site]
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
       - uses: actions/download-artifact@v7
         with:
-          name: zip
+          merge-multiple: true
       # This fails if the tag is not the version of the build.
-      - run: gh release create "$GITHUB_REF_NAME" "sandstore-lab-${GITHUB_REF_NAME#v}.zip" "sandstore-maven-${GITHUB_REF_NAME#v}.zip" --generate-notes
+      - run: |
+          version=${GITHUB_REF_NAME#v}
+          mv sandstore-site.zip "sandstore-site-$version.zip"
+          gh release create "$GITHUB_REF_NAME" sandstore-{lab,maven,site}-"$version".zip sandstore-lab-"$version"-*.tar.gz --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

@@ -37,6 +37,7 @@ jobs:
           fetch-depth: 0 # UpgradeTest builds a released commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/install-tools
+      - run: npm install --prefix .ci --no-package-lock --ignore-scripts # axe-core, for the site
       - run: .ci/prove "$PART"
         env:
           PART: ${{ matrix.part }}

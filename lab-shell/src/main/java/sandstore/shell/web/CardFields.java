@@ -79,7 +79,7 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
     return Map.of("state", word(tick.state()), "label", MarkdownTree.of(tick.label()));
   }
 
-  private static Map<String, Object> verdict(Card.Judgement verdict) {
+  static Map<String, Object> verdict(Card.Judgement verdict) {
     return Map.of(
         "ruling",
         word(verdict.ruling()),
@@ -123,7 +123,8 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
     if (card.presented() && card.asks()) {
       // A lesson takes no answer without a vote.
       boolean answers = quiz || poll.filter(open -> open.answers() > 0).isPresent();
-      return Map.of("label", "Reveal", "line", answers ? "answer" : "skip");
+      return Map.of(
+          "label", quiz ? "Reveal" : "Close the vote", "line", answers ? "answer" : "skip");
     }
     if (card.onward().isEmpty() && card.actions().contains("show")) {
       return Map.of("label", "Show the next step", "line", "show");

@@ -104,7 +104,7 @@ public final class EventRedactor {
     return typed ? withoutSecrets(text) : text;
   }
 
-  private String withoutSecrets(String text) {
+  synchronized String withoutSecrets(String text) {
     return secrets
         .matcher(text)
         .replaceAll(

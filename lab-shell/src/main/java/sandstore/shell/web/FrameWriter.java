@@ -101,6 +101,16 @@ final class FrameWriter {
     return order;
   }
 
+  /** The number of the last frame. */
+  long number() {
+    return number;
+  }
+
+  /** The time of the last frame. */
+  long millis() {
+    return frameMillis;
+  }
+
   /** Whether events have begun to share frames. */
   boolean isUnderLoad() {
     return credit < FRAMES_A_SECOND;

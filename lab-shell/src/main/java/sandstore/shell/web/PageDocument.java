@@ -17,14 +17,18 @@ import java.util.stream.Collectors;
 public final class PageDocument {
   private static final String COMMON =
       "dom frames player timeline keys clock flights marks flows site-layout overview logs messages chunks metrics ";
+  private static final String CARDS = "card card-picture card-keys sketch ballot lesson main";
   private static final String LIVE_SCRIPT =
       script(
           COMMON
               + "stream lab-source command-runner command-line actions gestures "
-              + "card card-picture card-keys sketch ballot course lesson main");
+              + "course "
+              + CARDS);
 
   private static final String STYLE = style("page.css");
   private static final String LIVE_STYLE = STYLE + style("lesson.css");
+
+  private static final String SITE_STYLE = LIVE_STYLE + style("site.css");
 
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY =
@@ -33,7 +37,7 @@ public final class PageDocument {
   private PageDocument() {}
 
   public static byte[] live() {
-    return html(LIVE_POLICY, LIVE_SCRIPT, LIVE_STYLE, "");
+    return html("page.html", LIVE_POLICY, LIVE_SCRIPT, LIVE_STYLE, "");
   }
 
   /**
@@ -41,7 +45,20 @@ public final class PageDocument {
    */
   static byte[] replay(String data) {
     String script = script(COMMON + "file-source main");
-    return html(policy(script, STYLE), script, STYLE, data);
+    return html("page.html", policy(script, STYLE), script, STYLE, data);
+  }
+
+  /** A lesson of the site; see {@link SiteLesson}. */
+  static byte[] lesson(String data) {
+    String script =
+        script(COMMON + "file-source progress recorded-source recorded-runner " + CARDS);
+    return html("page.html", policy(script, SITE_STYLE), script, SITE_STYLE, data);
+  }
+
+  /** The first page of the site. */
+  static byte[] map(String data) {
+    String script = script("dom frames file-source progress site-map");
+    return html("site-map.html", policy(script, SITE_STYLE), script, SITE_STYLE, data);
   }
 
   /** The script of the worker that reads one stream for all tabs. */
@@ -77,8 +94,8 @@ public final class PageDocument {
         + hash(style);
   }
 
-  private static byte[] html(String policy, String script, String style, String data) {
-    return resource("page.html")
+  private static byte[] html(String page, String policy, String script, String style, String data) {
+    return resource(page)
         .replace("@POLICY@", policy)
         .replace("@STYLE@", style)
         .replace("@SCRIPT@", script)

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes the JSON of the page. */
@@ -32,5 +33,10 @@ final class PageJson {
       throw new UncheckedIOException(e);
     }
     return packed.toByteArray();
+  }
+
+  /** The compressed line in Base64, so that no text in it can end an element of HTML. */
+  static String packed(Object value) {
+    return Base64.getEncoder().encodeToString(gzip(line(value)));
   }
 }

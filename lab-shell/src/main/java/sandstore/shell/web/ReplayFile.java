@@ -130,7 +130,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
   }
 
   /** Lines of Base64: an index with the marks, then each segment. */
-  private static String data(FrameWriter writer, FrameHistory history) {
+  static String data(FrameWriter writer, FrameHistory history) {
     List<FrameHistory.Segment> segments = history.all();
     Map<String, Object> index = writer.whole();
     index.put("view", Map.of());

@@ -95,7 +95,7 @@ class CommandRunner {
   }
 
   /** Prints the replies that jobs have given since the last call. */
-  async readJobs() {
+  async follow() {
     const [from, to] = [this.#jobRepliesRead, this.#source.jobReplies];
     if (from === undefined || from === to || this.#readsJobs) return;
     this.#readsJobs = true;

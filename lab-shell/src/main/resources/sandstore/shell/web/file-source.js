@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frames of the recording in this file.
 
+/** The lines of JSON in a compressed part. */
+async function unpack(base64) {
+  const packed = Uint8Array.from(atob(base64), c => c.charCodeAt(0));
+  const stream = new Response(packed).body.pipeThrough(new DecompressionStream('gzip'));
+  return parseLines(await new Response(stream).text());
+}
+
 class FileSource {
   #parts;
 
@@ -8,14 +15,8 @@ class FileSource {
     this.#parts = data.trim().split(/\s+/);
   }
 
-  async #unpack(part) {
-    const packed = Uint8Array.from(atob(this.#parts[part]), c => c.charCodeAt(0));
-    const stream = new Response(packed).body.pipeThrough(new DecompressionStream('gzip'));
-    return parseLines(await new Response(stream).text());
-  }
-
   async open() {
-    const [index] = await this.#unpack(0).catch(() => {
+    const [index] = await unpack(this.#parts[0]).catch(() => {
       throw new Error('This replay is damaged, or this browser is older than 2023.');
     });
     const {begin, marks, election, segments} = index;
@@ -25,6 +26,6 @@ class FileSource {
   async segment(by, value) {
     const found = this.segments.findLastIndex(segment => segment[by] <= value);
     if (found < 0) throw new Error(GONE);
-    return this.#unpack(found + 1);
+    return unpack(this.#parts[found + 1]);
   }
 }

@@ -32,13 +32,13 @@ class LessonPage {
     new ResizeObserver(() => $('card-body') && fitCard($('card-body'))).observe($('card'));
     new ResizeObserver(scrollToMarks).observe($('picture'));
     if (!runner) return;
-    this.#course = new CourseDialog(source, runner);
+    this.#course = runner.course ?? new CourseDialog(source, runner);
     runner.onCourse = () => this.#openCourse();
     for (const type of ['click', 'focusin']) $('picture').addEventListener(type, event => this.#hasSelected ||= Boolean(event.target.closest('.node')));
     addEventListener('keydown', event => {
       if (this.card && event.key === 'N' && event.target.value === '' && event.target === $('line') && document.body.dataset.time === 'stopped') {
         event.preventDefault(); // a card may name this key right after a typed command
-        $('do-next').click();
+        $('do-next')?.click();
       }
       const line = this.card && cardKeyLine(event, this.card);
       if (line === undefined) return;
@@ -81,6 +81,7 @@ class LessonPage {
 
   /** @param {{t: number, e: number} | undefined} moment */
   #showMoment(moment) {
+    if (!this.#source.isLive) return; // the runner of a recording moves the picture
     if (moment) this.#player.seekEvent(moment);
     else if (this.#showsMoment || this.card) this.#player.goLive();
     this.#showsMoment = Boolean(moment);
@@ -95,7 +96,7 @@ class LessonPage {
     if (this.#runner) {
       const openCourse = () => this.#openCourse();
       this.#runner.presents = Boolean(card?.presented);
-      render($('steps'), card ? drawCardButtons(card, {run: line => this.#run(line), move: line => this.#move(line), openCourse})
+      render($('steps'), this.#runner.drawMoves?.(), card ? drawCardButtons(card, {run: line => this.#run(line), move: line => this.#move(line), openCourse})
         : h('div', {class: 'row'}, h('button', {onclick: openCourse}, 'Course'), caption('Lessons, puzzles and the drill')));
     }
     if (card) fitCard($('card-body'));
@@ -107,7 +108,7 @@ class LessonPage {
    */
   #reader(card) {
     const poll = card.asks ? this.#source.newest.view.lesson.polls.find(one => !one.counts) : undefined;
-    if (this.#runner) return {votes: poll?.answers, hasSelected: this.#hasSelected, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
+    if (this.#runner) return {votes: poll?.answers, hasSelected: this.#hasSelected, advice: this.#source.newest.view.lesson.advice, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
     if (poll) return {votes: poll.answers, ...this.#ballot.reader(poll.id)};
     return {advice: card.asks ? 'You watch this lesson; your key cannot answer it.' : undefined};
   }

@@ -23,7 +23,9 @@ function takeKey() {
   return stored('sessionStorage', 'key', key) ?? '';
 }
 
-const source = $('recording').textContent ? new FileSource($('recording').textContent) : new LabSource(takeKey());
+/** Only a lesson of the site contains that class. */
+const isSite = typeof RecordedSource !== 'undefined';
+const source = $('recording').textContent ? new (isSite ? RecordedSource : FileSource)($('recording').textContent) : new LabSource(takeKey());
 const player = new Player(source);
 const calm = matchMedia('(prefers-reduced-motion)');
 const drawnFrom = {};
@@ -64,9 +66,9 @@ function draw() {
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
   if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
-  runner?.readJobs();
+  runner?.follow();
   if (changed('event', moment.e)) document.body.dataset.event = moment.e;
-  if (!source.isLive && changed('link', mode === 'paused' && time, shownView)) linkSoon();
+  if (!source.isLive && !isSite && changed('link', mode === 'paused' && time, shownView)) linkSoon();
 }
 
 /** The top line and the prompt show the present clock, also while the picture shows the past. */
@@ -118,6 +120,7 @@ function linkSoon() {
 
 async function followLink() {
   const link = fragment();
+  if (isSite) return runner.open(link.get('card'));
   if (link.has('key') && source.isLive) return location.reload();
   clearTimeout(linkTimer);
   shownView = Object.keys(VIEWS).find(name => name.toLowerCase() === link.get('view')) ?? shownView;
@@ -158,9 +161,10 @@ async function start() {
     actions = new Actions(source, runner);
     gestures = new Gestures(actions);
   }
-  if (source.isLive) lesson = new LessonPage(source, player, runner);
+  if (isSite) runner = new RecordedRunner(source, player, calm);
+  if (source.isLive || isSite) lesson = new LessonPage(source, player, runner);
   const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
-  new Keys({...viewKeys, ...connectTimeControls(source, player)}, actions && {
+  new Keys({...viewKeys, ...connectTimeControls(source, player), N: isSite ? () => runner.step() : undefined}, actions && {
     actions,
     line: new CommandLine(source, runner),
     isPast: () => player.mode !== 'live',

@@ -51,6 +51,12 @@ class Player {
     }
   }
 
+  /** Drops the loaded frames, because the source has turned to another recorded cluster. */
+  forget() {
+    this.mode = 'paused';
+    return this.#move(() => this.#frames = []);
+  }
+
   goLive() {
     if (this.#source.isLive) Object.assign(this, {mode: 'live', walk: [], speed: 1, problem: ''});
   }

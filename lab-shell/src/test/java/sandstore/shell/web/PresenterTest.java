@@ -116,7 +116,7 @@ kill node1
         .doesNotContain("/f14 #", "no faults", "Events");
     assertThat(browser.value("JSON.stringify(source.newest.view.lesson)"))
         .doesNotContain("counts", "votes", "ends the process");
-    forward(browser, "Reveal");
+    forward(browser, "Close the vote");
     browser.awaitText(".tally", "Yes. 0", "No. 2");
     forward(browser, "Show the next step");
     forward(browser, "Continue");

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.card;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lessons.script.ScreenPart;
@@ -23,31 +26,46 @@ public final class VerdictCards {
    */
   public static Card ofLearner(
       ScreenPart.Question question, Optional<String> answer, String right, String evidence) {
+    Map<String, Card.Judgement> all =
+        Maps.toMap(
+            Sets.union(question.choices().keySet(), Set.of("")),
+            letter -> judge(question, "You said ", letter, right, evidence));
+    Card.Judgement own = judge(question, "You said ", answer.orElse(""), right, evidence);
+    return card(
+        question,
+        new Card.Judgement(
+            own.ruling(),
+            own.headline(),
+            evidence,
+            "",
+            List.of(),
+            Optional.of(new Card.Answers(question.id(), all))));
+  }
+
+  private static Card.Judgement judge(
+      ScreenPart.Question question, String said, String answer, String right, String evidence) {
     String was = "It was " + strong(question, right);
     if (answer.isEmpty()) {
-      return card(
-          question,
-          new Card.Judgement(Card.Ruling.UNGRADED, "You skipped the question. " + was, evidence));
+      return new Card.Judgement(Card.Ruling.UNGRADED, "You skipped the question. " + was, evidence);
     }
-    if (answer.get().equals(right)) {
-      return card(
-          question,
-          new Card.Judgement(
-              Card.Ruling.RIGHT, "**Right.** You said " + question.choice(right), evidence));
+    if (answer.equals(right)) {
+      return new Card.Judgement(
+          Card.Ruling.RIGHT, "**Right.** " + said + question.choice(right), evidence);
     }
-    String said = "**Not quite.** You said ";
-    List<Card> forms =
+    List<Card.Judgement> forms =
         Stream.of(
-                question.choice(answer.get()) + "\n\n",
-                question.choice(answer.get()).replaceFirst("(?<![.!?])$", ".") + " ",
-                answer.get() + ". ")
+                question.choice(answer) + "\n\n",
+                question.choice(answer).replaceFirst("(?<![.!?])$", ".") + " ",
+                answer + ". ")
             .map(
                 choice ->
-                    card(
-                        question,
-                        new Card.Judgement(Card.Ruling.WRONG, said + choice + was, evidence)))
+                    new Card.Judgement(
+                        Card.Ruling.WRONG, "**Not quite.** " + said + choice + was, evidence))
             .toList();
-    return forms.stream().filter(CardLines::fits).findFirst().orElse(forms.get(0));
+    return forms.stream()
+        .filter(form -> CardLines.fits(card(question, form)))
+        .findFirst()
+        .orElse(forms.get(0));
   }
 
   /**
@@ -65,7 +83,7 @@ public final class VerdictCards {
       String evidence) {
     if (votes.isEmpty()) {
       return answer.isPresent()
-          ? ofLearner(question, answer, right, evidence)
+          ? card(question, judge(question, "The class said ", answer.get(), right, evidence))
           : card(
               question,
               new Card.Judgement(
@@ -93,7 +111,8 @@ public final class VerdictCards {
                 + strong(question, right),
             evidence,
             question.text(),
-            bars));
+            bars,
+            Optional.empty()));
   }
 
   /** Only the explanation, below a headline in Markdown. */

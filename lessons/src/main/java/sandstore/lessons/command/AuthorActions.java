@@ -11,10 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -181,9 +184,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   void test(List<String> words, TestOptions options)
       throws InterruptedException, IOException, LessonException {
     int times = options.times();
-    if (options.atOnce() < 1 || options.atOnce() > MOST_AT_ONCE) {
-      throw new UsageException("--at-once is from 1 to " + MOST_AT_ONCE, "--at-once 2");
-    }
+    requireAtOnce(options.atOnce());
     if (times < 1 || times > MOST_TIMES) {
       throw new UsageException("--times is from 1 to " + MOST_TIMES, "--times 20");
     }
@@ -202,10 +203,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     Instant started = Instant.now();
     long startNanos = System.nanoTime();
     try {
-      Consumer<LessonTrial.Result> print =
-          r ->
-              context.result(
-                  new Played(r.lesson(), r.passed(), r.path(), r.problem(), r.seconds()), line(r));
+      Consumer<LessonTrial.Result> print = this::print;
       new LessonTrials(
               context.lab().settings(),
               options.wrongPaths(),
@@ -227,6 +225,68 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
         TeacherActions.report(results, started, file); // also after Ctrl-C
       }
     }
+    requireAllPassed(results);
+  }
+
+  /** {@code lesson site}. */
+  void site(String named, List<String> words, int atOnce)
+      throws InterruptedException, IOException, LessonException {
+    requireAtOnce(atOnce);
+    Map<String, Lesson> lessons = new LinkedHashMap<>();
+    for (String word : words) {
+      Lesson lesson = checked(word, true);
+      if (lesson.isPuzzle()
+          || !lessons.getOrDefault(lesson.id(), lesson).source().equals(lesson.source())) {
+        throw new UsageException(
+            Style.sanitize(word)
+                + (lesson.isPuzzle()
+                    ? " is a puzzle, and puzzles stay in the lab"
+                    : " has the id of another lesson"),
+            "nothing was written");
+      }
+      lessons.put(lesson.id(), lesson);
+    }
+    Path folder = TeacherActions.siteFolder(context, named);
+    context.note(
+        "playing "
+            + English.count(lessons.size(), "lesson")
+            + " on new clusters; each takes a few minutes");
+    List<LessonTrial.Result> results = new ArrayList<>();
+    ServiceLoader.load(LessonSite.class)
+        .findFirst()
+        .orElseThrow()
+        .write(
+            context.lab().settings(),
+            List.copyOf(lessons.values()),
+            atOnce,
+            folder,
+            result -> {
+              results.add(result);
+              print(result);
+            });
+    long written = results.stream().filter(r -> r.passed() && r.path().equals("cards")).count();
+    if (written > 0) {
+      Path first = folder.resolve("index.html");
+      context.result(
+          "site",
+          new TeacherActions.Written(first, (int) written),
+          List.of(
+              "wrote " + English.count(written, "lesson") + "; open " + first + " in a browser"));
+    }
+    requireAllPassed(results);
+  }
+
+  private static void requireAtOnce(int atOnce) {
+    if (atOnce < 1 || atOnce > MOST_AT_ONCE) {
+      throw new UsageException("--at-once is from 1 to " + MOST_AT_ONCE, "--at-once 2");
+    }
+  }
+
+  private void print(LessonTrial.Result r) {
+    context.result(new Played(r.lesson(), r.passed(), r.path(), r.problem(), r.seconds()), line(r));
+  }
+
+  private static void requireAllPassed(List<LessonTrial.Result> results) {
     long failed = results.stream().filter(r -> !r.passed()).count();
     if (failed > 0) {
       throw new ExpectationFailedException(

@@ -24,6 +24,7 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.catalog.AddedLessons;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.CourseTranscript;
 import sandstore.lessons.catalog.LearnerProgress;
@@ -62,9 +63,11 @@ import sandstore.lessons.script.LessonException;
       "",
       "For teachers:",
       "  handout   writes the lessons without answers, for printing",
-      "  pack      writes a zip file of the lessons without solutions",
+      "  pack      writes a zip file of the lessons without solutions; it has the answers to",
+      "            the questions, because the lab grades them",
+      "  site      plays lessons, and writes them into a folder as a static web site",
       "  grade     checks submissions again, event by event, and lists the predictions that",
-      "            most learners got wrong; it accepts zip files, folders, and the zip file",
+      "            learners got wrong; it accepts zip files, folders, and the zip file",
       "            of a whole class from a learning platform",
       "With --present, you show a lesson to a class. No progress is saved, and the votes of the",
       "class are the answers (a 12 b 7). The command show then types the next line of a solution.",
@@ -83,6 +86,7 @@ import sandstore.lessons.script.LessonException;
       "  lesson test elections --solutions --think 20s",
       "  lesson handout class.md; lesson pack class.zip",
       "  lesson list --lessons class.zip",
+      "  lesson site course; lesson site week1 elections my-lesson.md",
       "",
       "Related words: tutorial, learn, course, teach, guide, tour, study, progress."
     })
@@ -104,7 +108,7 @@ public final class LessonCommand implements ImmediateCommand {
   private static final List<String> ACTIONS =
       List.of(
           "list", "start", "check", "reset", "quit", "export", "submit", "grade", "handout", "pack",
-          "new", "lint", "preview", "test");
+          "site", "new", "lint", "preview", "test");
 
   private static final Set<String> IN_THE_PAGE = Set.of("list", "start", "check", "reset", "quit");
 
@@ -156,7 +160,7 @@ public final class LessonCommand implements ImmediateCommand {
   @Option(
       names = "--at-once",
       paramLabel = "N",
-      description = "test: how many lessons run in parallel (default: 2)")
+      description = "test, site: how many lessons run in parallel (default: 2)")
   private int atOnce = 2;
 
   @Option(names = "--solutions", description = "test: play only the solutions, not the wrong paths")
@@ -238,6 +242,7 @@ public final class LessonCommand implements ImmediateCommand {
       case "handout" ->
           TeacherActions.handout(context, catalog(context), one("lesson handout class.md"));
       case "pack" -> TeacherActions.pack(context, catalog(context), one("lesson pack class.zip"));
+      case "site" -> site(context);
       case "new" -> AuthorActions.skeleton(context, "lesson", one("lesson new my-lesson"));
       case "lint" -> author(context).lint(words(context));
       case "preview" -> author(context).preview(one("lesson preview my-lesson.md"));
@@ -271,7 +276,8 @@ public final class LessonCommand implements ImmediateCommand {
         || source != null
         || lessons.stream().anyMatch(LessonCatalog::isFile)) {
       throw new UsageException(
-          "the page can only play the lab's own lessons", "type this line at the lab's prompt");
+          "the page can only play the lab's own lessons",
+          "start yours once at the lab's prompt; the course map then has it");
     }
   }
 
@@ -304,7 +310,16 @@ public final class LessonCommand implements ImmediateCommand {
     if (id.isEmpty()) {
       throw new UsageException("all lessons are done", "lesson start ID --again plays one again");
     }
-    Lesson lesson = new AuthorActions(context, catalog).checked(id, source != null);
+    AddedLessons added = new AddedLessons(context.lab().home());
+    List<Lesson> earlier =
+        source != null || catalog.lessonIds().contains(id) ? List.of() : added.all();
+    boolean wasAdded = earlier.stream().anyMatch(copy -> copy.id().equals(id));
+    Lesson lesson =
+        new AuthorActions(context, wasAdded ? new LessonCatalog(earlier, List.of()) : catalog)
+            .checked(id, source != null || wasAdded);
+    if (!wasAdded && !lesson.isPuzzle()) {
+      added.keep(lesson);
+    }
     LessonSession.start(context, lesson, again, present, Optional.ofNullable(leader));
   }
 
@@ -323,6 +338,18 @@ public final class LessonCommand implements ImmediateCommand {
     }
     Files.write(file, page);
     context.result(new Exported(file, null), "wrote " + file);
+  }
+
+  private void site(CommandContext context)
+      throws InterruptedException, IOException, LessonException {
+    if (lessons.isEmpty()) {
+      throw new UsageException("name a folder for the site", "lesson site course");
+    }
+    List<String> named =
+        lessons.size() == 1
+            ? catalog(context).all().stream().map(Lesson::id).toList()
+            : LocalPatterns.expand(context, lessons.subList(1, lessons.size()));
+    author(context).site(lessons.get(0), named, atOnce);
   }
 
   private String one(String example) {

@@ -24,7 +24,7 @@ final class TeacherActions {
   private static final String JUNIT = ".xml";
   private static final String MARKDOWN = ".md";
 
-  @ResultKind({"handout", "pack"})
+  @ResultKind({"handout", "pack", "site"})
   record Written(Path file, int lessons) {}
 
   private TeacherActions() {}
@@ -48,6 +48,7 @@ final class TeacherActions {
         new Written(file, catalog.all().size()),
         List.of(
             "wrote " + file + ": " + count(catalog) + ", without solutions",
+            "It has the hints, and the answers to all questions, because the lab grades them.",
             "  %1$s list --%1$ss %2$s".formatted(catalog.kind(), named)));
   }
 
@@ -114,6 +115,18 @@ final class TeacherActions {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UsageException(
           Style.sanitize(named) + " is a file", "name a folder: --transcript runs");
+    }
+    return Files.createDirectories(folder);
+  }
+
+  /** A new or empty folder, so that no page of an earlier site stays in it. */
+  static Path siteFolder(CommandContext context, String named) throws IOException {
+    Path folder = context.local(named);
+    String[] present = folder.toFile().list();
+    if (Files.exists(folder) && (present == null || present.length > 0)) {
+      throw new UsageException(
+          Style.sanitize(named) + " exists and is no empty folder; nothing was written",
+          "name a new folder: lesson site course");
     }
     return Files.createDirectories(folder);
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sandstore.lessons.catalog.AddedLessons;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.catalog.LearnerProgress;
@@ -45,6 +46,10 @@ final class CourseMapReader {
     List<Section> sections = new ArrayList<>();
     for (CoursePath path : CoursePath.of(LessonCatalog.lessons())) {
       sections.add(new Section(path.title(), path.lessons().stream().map(this::lesson).toList()));
+    }
+    List<Lesson> added = new AddedLessons(home).all();
+    if (!added.isEmpty()) {
+      sections.add(new Section("Added lessons", added.stream().map(this::lesson).toList()));
     }
     sections.add(
         new Section("Puzzles", LessonCatalog.puzzles().all().stream().map(this::lesson).toList()));

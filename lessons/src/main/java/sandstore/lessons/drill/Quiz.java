@@ -205,7 +205,8 @@ public abstract class Quiz implements CardSequence {
                     headline,
                     observed ? reason : "",
                     closed.isEmpty() ? "" : asked.brief(),
-                    votes(key)))
+                    votes(key),
+                    Optional.empty()))
             .text(observed ? score : reason + "\n\n" + (score + " " + wayOut() + ".").strip())
             .onward("next")
             .build();

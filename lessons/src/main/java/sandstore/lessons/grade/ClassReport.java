@@ -147,7 +147,7 @@ public final class ClassReport {
     }
     List<Missed> missed = missed();
     if (!missed.isEmpty()) {
-      page.append("\n## Predictions that most learners missed\n\n");
+      page.append("\n## Predictions with wrong answers, the most missed first\n\n");
       missed.forEach(m -> page.append(line(m)));
     }
     return page.append("\n")

@@ -453,4 +453,9 @@ public final class LessonSession implements CardSequence {
   public void close() {
     driver.checks.stop();
   }
+
+  /** Whether the last card so far is the summary of the guided screens or of the lesson. */
+  public boolean showsSummary() {
+    return driver.cards.hasSummary();
+  }
 }

@@ -180,6 +180,11 @@ public final class LessonCards {
     summaryShown = true;
   }
 
+  /** Whether the present screen has shown its summary. */
+  public synchronized boolean hasSummary() {
+    return summaryShown;
+  }
+
   /** Shows a verdict with the picture of the card before it. */
   public synchronized void showVerdict(Card verdict) {
     follow(CardSplitter.splitVerdict(verdict), current(deck.lastStep().get(0)).picture());

@@ -26,6 +26,11 @@ public interface LearnerScreen {
   /** The lesson waits at this card. A task comes twice: open, and done. */
   default void read(Card card) {}
 
+  /** Whether the learner also takes the task that names no command, and reads the summaries. */
+  default boolean readsToTheEnd() {
+    return true;
+  }
+
   /** The letter to answer. A verdict repeats the answer, so the longest makes the longest card. */
   default String choose(List<Card.Option> choices) {
     return Collections.max(choices, Comparator.comparingInt(choice -> choice.text().length()))

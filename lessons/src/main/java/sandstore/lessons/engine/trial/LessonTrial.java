@@ -88,19 +88,25 @@ public final class LessonTrial {
 
   /** The solutions, then each wrong path if they are wanted. Several threads may play them. */
   public List<Walk> walks(Lesson lesson, boolean wrongPaths) {
-    Steps solutions = (lab, onIdle) -> solve(lab, lesson, line -> lab.run(line, reply -> {}), "");
+    Steps solutions = (lab, onIdle) -> solve(lab, lesson, silent(lab), "");
     List<Walk> walks = new ArrayList<>(List.of(walk(lesson, "solutions", solutions)));
     for (Lesson.Way way : lesson.ways()) {
       if (wrongPaths && !way.right()) {
-        Steps steps = (lab, onIdle) -> new WrongPath(lab, lesson, onIdle).play(way);
+        Steps steps = (lab, onIdle) -> new WrongPath(lab, lesson, silent(lab), onIdle).play(way);
         walks.add(walk(lesson, "wrong " + way.of() + ":" + way.line(), steps));
       }
     }
     if (wrongPaths && lesson.isPuzzle()) {
-      Steps steps = (lab, onIdle) -> new WrongPath(lab, lesson, onIdle).requireUnsolvedBy(UNDO_ALL);
+      Steps steps =
+          (lab, onIdle) ->
+              new WrongPath(lab, lesson, silent(lab), onIdle).requireUnsolvedBy(UNDO_ALL);
       walks.add(walk(lesson, UNDO_ALL, steps));
     }
     return walks;
+  }
+
+  private static LearnerScreen silent(Lab lab) {
+    return line -> lab.run(line, reply -> {});
   }
 
   private void solve(Lab lab, Lesson lesson, LearnerScreen screen, String options)
@@ -139,6 +145,17 @@ public final class LessonTrial {
         (lab, onIdle) -> {
           lab.showCards(true);
           solve(lab, lesson, screen.apply(lab), "");
+        });
+  }
+
+  /** A wrong path, card by card. Its last two cards are its task, before and after its lines. */
+  public Walk cards(Lesson lesson, Lesson.Way way, Function<Lab, LearnerScreen> screen) {
+    return walk(
+        lesson,
+        "wrong " + way.of() + ":" + way.line(),
+        (lab, onIdle) -> {
+          lab.showCards(true);
+          new WrongPath(lab, lesson, screen.apply(lab), onIdle).play(way);
         });
   }
 

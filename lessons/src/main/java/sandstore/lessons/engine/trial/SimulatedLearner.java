@@ -77,6 +77,9 @@ final class SimulatedLearner {
   /** Plays to the end with the solutions. Returns the right choice of each question. */
   Map<String, String> finish() throws OffScriptException, InterruptedException {
     while (lab.card().kind() != Card.Kind.END) {
+      if (!screen.readsToTheEnd() && session().showsSummary()) {
+        return grades;
+      }
       step();
     }
     screen.read(lab.card());

@@ -21,16 +21,15 @@ import sandstore.lessons.script.ScreenPart;
  *
  * @param onIdle runs when all lines were typed, and only time has to pass
  */
-record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
+record WrongPath(Lab lab, Lesson lesson, LearnerScreen screen, Runnable onIdle) {
   /** Resumes at the screen of the task, and solves what comes before the task. */
   private SimulatedLearner reach(ScreenPart.Task task)
       throws OffScriptException, InterruptedException, IOException {
     LearnerProgress.in(lab.home())
         .at(
             lesson.id(),
-            Iterables.indexOf(lesson.screens(), screen -> screen.parts().contains(task)));
-    SimulatedLearner learner =
-        new SimulatedLearner(lab, lesson, line -> lab.run(line, reply -> {}), Duration.ZERO);
+            Iterables.indexOf(lesson.screens(), shown -> shown.parts().contains(task)));
+    SimulatedLearner learner = new SimulatedLearner(lab, lesson, screen, Duration.ZERO);
     learner.start("");
     while (learner.openTask().filter(open -> open.id().equals(task.id())).isEmpty()) {
       learner.step();
@@ -43,6 +42,7 @@ record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
     ScreenPart.Task task =
         lesson.tasks().filter(each -> each.id().equals(way.of())).findFirst().orElseThrow();
     SimulatedLearner learner = reach(task);
+    screen.read(lab.card());
     learner.solver().type(way);
     onIdle.run();
     CheckEvaluator checks = learner.session().checks().evaluator();
@@ -74,6 +74,7 @@ record WrongPath(Lab lab, Lesson lesson, Runnable onIdle) {
                     : " fails " + name + " as well, saw " + status.saw()));
       }
     }
+    screen.read(lab.card());
   }
 
   /** Fails if this line alone solves a puzzle. */

@@ -4,11 +4,13 @@ package sandstore.lessons.engine.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,10 +95,14 @@ final class LessonCardsTest {
             "4/6 VERDICT next",
             "5/6 TEXT next",
             "6/6 END course");
-    assertThat(cards.get(3).verdict())
-        .contains(
-            new Card.Judgement(
-                Card.Ruling.WRONG, "**Not quite.** You said b) Three\n\nIt was **a) Two**", ""));
+    Card.Judgement verdict = cards.get(3).verdict().orElseThrow();
+    assertThat(verdict.headline())
+        .isEqualTo("**Not quite.** You said b) Three\n\nIt was **a) Two**");
+    assertThat(
+            Maps.transformValues(
+                verdict.answers().orElseThrow().verdicts(), Card.Judgement::ruling))
+        .isEqualTo(
+            Map.of("a", Card.Ruling.RIGHT, "b", Card.Ruling.WRONG, "", Card.Ruling.UNGRADED));
     assertThat(after("back; back; back").choices())
         .extracting(Card.Option::chosen)
         .containsExactly(false, true);

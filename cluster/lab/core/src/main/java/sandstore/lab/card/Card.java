@@ -3,6 +3,7 @@ package sandstore.lab.card;
 
 import com.google.auto.value.AutoBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
@@ -121,14 +122,28 @@ public record Card(
    * @param evidence the one observation that decided; empty if the question needed none
    * @param question the text of the question; empty unless there are votes
    * @param votes of a class, for each choice; empty without a class
+   * @param answers empty unless one learner has answered a question of a lesson
    */
   public record Judgement(
-      Ruling ruling, String headline, String evidence, String question, List<Votes> votes) {
+      Ruling ruling,
+      String headline,
+      String evidence,
+      String question,
+      List<Votes> votes,
+      Optional<Answers> answers) {
     /** The grade of one learner. */
     public Judgement(Ruling ruling, String headline, String evidence) {
-      this(ruling, headline, evidence, "", List.of());
+      this(ruling, headline, evidence, "", List.of(), Optional.empty());
     }
   }
+
+  /**
+   * What each answer would have got in this run.
+   *
+   * @param question its id in the lesson
+   * @param verdicts by letter; the empty letter is a skipped question
+   */
+  public record Answers(String question, Map<String, Judgement> verdicts) {}
 
   /** How many in a class took a choice. Its text is Markdown. */
   public record Votes(String letter, String text, int count, boolean right) {}

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import com.google.auto.service.AutoService;
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
+import sandstore.lab.process.LabHome;
+import sandstore.lessons.catalog.CoursePath;
+import sandstore.lessons.command.LessonSite;
+import sandstore.lessons.engine.trial.LearnerScreen;
+import sandstore.lessons.engine.trial.LessonTrial;
+import sandstore.lessons.script.Lesson;
+
+/**
+ * Records lessons, and writes the static site: {@code index.html}, and one page for each lesson.
+ */
+@AutoService(LessonSite.class)
+public final class SiteFolder implements LessonSite {
+  /** A busy machine can start an election that the lesson has not planned. */
+  private static final int ATTEMPTS = 3;
+
+  private static final int USUAL_NODES = 3;
+  private static final long END_SECONDS = 60;
+
+  private final Set<String> written = new HashSet<>();
+
+  @Override
+  public void write(
+      LabSettings like,
+      List<Lesson> lessons,
+      int atOnce,
+      Path folder,
+      Consumer<LessonTrial.Result> each)
+      throws IOException, InterruptedException {
+    LessonTrial trial = new LessonTrial(like, USUAL_NODES * atOnce);
+    // About half of the clusters only wait.
+    ExecutorService players = Executors.newFixedThreadPool(2 * atOnce);
+    try {
+      List<Callable<Void>> jobs = new ArrayList<>();
+      for (Lesson lesson : lessons) {
+        jobs.add(
+            () -> {
+              Optional<SiteLesson.Recording> recording = record(trial, lesson, each);
+              if (recording.isPresent()) {
+                add(lesson, SiteLesson.data(lesson, recording.get()), lessons, folder);
+              }
+              return null;
+            });
+      }
+      for (Future<Void> job : players.invokeAll(jobs)) {
+        job.get();
+      }
+    } catch (ExecutionException e) {
+      Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+      throw new IllegalStateException("a recording failed", e.getCause());
+    } finally {
+      players.shutdownNow();
+      var unused = players.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  private Optional<SiteLesson.Recording> record(
+      LessonTrial trial, Lesson lesson, Consumer<LessonTrial.Result> each) throws Exception {
+    Optional<RecordedCards> solutions = play("", screen -> trial.cards(lesson, screen), each);
+    if (solutions.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> tasks =
+        solutions.get().stops().stream().map(RecordedCards.Stop::part).collect(Collectors.toSet());
+    Map<Lesson.Way, RecordedCards> wrongPaths = new LinkedHashMap<>();
+    for (Lesson.Way way : lesson.ways()) {
+      if (!way.right() && tasks.contains(way.of())) {
+        play(way.of(), screen -> trial.cards(lesson, way, screen), each)
+            .ifPresent(cards -> wrongPaths.put(way, cards));
+      }
+    }
+    return Optional.of(new SiteLesson.Recording(solutions.get(), wrongPaths));
+  }
+
+  private Optional<RecordedCards> play(
+      String firstTask,
+      Function<Function<Lab, LearnerScreen>, LessonTrial.Walk> walk,
+      Consumer<LessonTrial.Result> each)
+      throws Exception {
+    for (int attempt = 1; ; attempt++) {
+      List<RecordedCards> made = new ArrayList<>();
+      LessonTrial.Result result;
+      try {
+        result =
+            walk.apply(
+                    lab -> {
+                      made.add(new RecordedCards(lab, firstTask));
+                      return made.get(0);
+                    })
+                .play()
+                .call();
+      } finally {
+        made.forEach(RecordedCards::close);
+      }
+      if (result.passed() && made.get(0).hasUngradedVerdict()) {
+        result =
+            new LessonTrial.Result(
+                result.lesson(),
+                result.path(),
+                result.seconds(),
+                "the run differed from one of its questions");
+      }
+      if (result.passed() || attempt == ATTEMPTS) {
+        synchronized (this) {
+          each.accept(result);
+        }
+        return result.passed() ? Optional.of(made.get(0)) : Optional.empty();
+      }
+    }
+  }
+
+  private synchronized void add(Lesson lesson, String data, List<Lesson> all, Path folder)
+      throws IOException {
+    LabHome.replace(folder.resolve(fileOf(lesson)), PageDocument.lesson(data));
+    written.add(lesson.id());
+    List<Object> sections = new ArrayList<>();
+    for (CoursePath path : CoursePath.of(all)) {
+      var items =
+          path.lessons().stream()
+              .filter(one -> written.contains(one.id()))
+              .map(SiteFolder::item)
+              .toList();
+      if (!items.isEmpty()) {
+        sections.add(
+            Map.of("title", path.title().isEmpty() ? "Lessons" : path.title(), "items", items));
+      }
+    }
+    LabHome.replace(folder.resolve("index.html"), PageDocument.map(PageJson.packed(sections)));
+  }
+
+  private static Map<String, Object> item(Lesson lesson) {
+    return Map.of(
+        "id", lesson.id(),
+        "title", lesson.title(),
+        "file", fileOf(lesson),
+        "minutes", lesson.minutes(),
+        "concepts", lesson.concepts());
+  }
+
+  private static String fileOf(Lesson lesson) {
+    return "lesson-" + lesson.id() + ".html";
+  }
+}

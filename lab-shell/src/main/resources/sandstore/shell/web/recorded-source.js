@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// The frames and the cards of a lesson of the site. SiteLesson.java describes them.
+/* global unpack, FileSource */
+/* exported RecordedSource */
+
+/** @typedef {{run: number, n: number, t: number}} RecordedPlace */
+/** @typedef {{lines: string[], right: boolean, from: RecordedPlace, result: RecordedCard}} RecordedMove */
+/**
+ * @typedef {object} RecordedCard
+ * @property {Card} card
+ * @property {RecordedPlace} at
+ * @property {{t: number, text: string}[]} output
+ * @property {string} [question]
+ * @property {Record<string, Card['verdict']>} [verdicts]
+ * @property {RecordedMove[]} [moves]
+ */
+
+/** To the player, it is a replay that ends at the present card. So the picture never shows what comes later. */
+class RecordedSource {
+  /** @type {{id: string, title: string, edition: string, cards: RecordedCard[]}} */
+  lesson = {id: '', title: '', edition: '', cards: []};
+  begin = 0;
+  end = 0;
+  /** @type {{t: number}[]} */
+  marks = [];
+  /** @type {number[]} */
+  election = [];
+  /** @type {{n: number, e: number, view: {lesson?: {card: Card, polls: [], advice: string}}}} */
+  newest = {n: 0, e: 0, view: {}};
+  #parts;
+  /** @type {any} the FileSource of the shown cluster */
+  #frames;
+
+  /** @param {string} data */
+  constructor(data) {
+    this.#parts = data.split('!');
+  }
+
+  async open() {
+    [this.lesson] = await unpack(this.#parts[0].trim()).catch(() => {
+      throw new Error('This lesson is damaged, or this browser is older than 2023.');
+    });
+  }
+
+  /** @param {number} run the number of a recorded cluster */
+  async turnTo(run) {
+    this.#frames = new FileSource(this.#parts[run + 1]);
+    await this.#frames.open();
+  }
+
+  /**
+   * @param {number} begin in milliseconds
+   * @param {RecordedPlace} end
+   */
+  limit(begin, end) {
+    const {marks, election, begin: first} = this.#frames;
+    this.begin = Math.min(end.t, Math.max(first, begin));
+    this.end = end.t;
+    this.marks = marks.filter((/** @type {{t: number}} */ mark) => mark.t <= end.t);
+    this.election = election.at(-1) <= end.n ? election : [];
+    this.newest = {...this.newest, n: end.n};
+  }
+
+  /**
+   * @param {Card} card
+   * @param {string} advice a line below the card
+   */
+  show(card, advice) {
+    this.newest = {...this.newest, view: {lesson: {card, polls: [], advice}}};
+  }
+
+  /** @type {(by: string, value: number) => Promise<object[]>} */
+  segment = (by, value) => this.#frames.segment(by, value);
+}

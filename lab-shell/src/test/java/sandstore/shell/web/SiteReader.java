@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.openqa.selenium.By;
+import sandstore.RequiredTool;
+
+/** Reads a lesson of the site in a browser, by its buttons alone, and notes what is wrong. */
+final class SiteReader {
+  private static final Path AXE = Path.of("../.ci/node_modules/axe-core/axe.min.js");
+
+  /** Waits until the page has drawn the card and the picture that follow the last input. */
+  private static final String SETTLE =
+      """
+      const done = arguments[0];
+      const frames = count => count ? requestAnimationFrame(() => frames(count - 1)) : done();
+      const wait = () => typeof runner === 'object' && source.newest.view.lesson && !runner.isLoading
+        ? (draw(), frames(1)) : setTimeout(wait, 5);
+      setTimeout(wait);""";
+
+  /** The marks of the card that the window does not show, and any text that does not fit. */
+  private static final String HIDDEN =
+      """
+      const seen = element => {
+        const box = element.getBoundingClientRect();
+        const [x, y] = [box.left + Math.min(box.width / 2, 20), box.top + box.height / 2];
+        let inside = x >= 0 && x <= innerWidth && y >= 0 && y <= innerHeight && box.width + box.height > 0;
+        for (let parent = element.parentElement; parent; parent = parent.parentElement) {
+          const frame = parent.getBoundingClientRect();
+          if (getComputedStyle(parent).overflowY !== 'visible') inside &&= y >= frame.top && y <= frame.bottom;
+        }
+        return inside;
+      };
+      const {card} = source.newest.view.lesson;
+      const shapes = {node: 'rect.marked, th.marked', message: 'g.marked', entry: '.parts .marked, .scroll .marked'};
+      const mayLack = card.kind === 'task' || card.kind === 'verdict';
+      const hidden = card.picture.marks.filter(mark => {
+        const all = [...$('picture').querySelectorAll(shapes[mark.kind] ?? '.marked')];
+        return all.length ? !(mark.kind === 'node' ? all.every(seen) : all.some(seen)) : !mayLack;
+      }).map(mark => 'not visible: ' + JSON.stringify(mark));
+      if (document.documentElement.scrollWidth > innerWidth) hidden.push('the page is too wide');
+      if (![...document.querySelectorAll('#card-back, #card .heading')].every(seen)) hidden.push('the card is cut');
+      return [...hidden, $('problem').textContent, player.problem].filter(Boolean);""";
+
+  final List<String> problems = new ArrayList<>();
+  private final Browser browser;
+  private final Set<String> audited = new HashSet<>();
+  private String place = "";
+
+  SiteReader(Browser browser) {
+    this.browser = browser;
+  }
+
+  void settle() {
+    browser.driver.executeAsyncScript(SETTLE);
+  }
+
+  void press(String selector, int index) {
+    browser.driver.findElements(By.cssSelector(selector)).get(index).click();
+    settle();
+  }
+
+  int count(String selector) {
+    return Integer.parseInt(browser.value("document.querySelectorAll('" + selector + "').length"));
+  }
+
+  /** Takes the right move, or the first choice, or else continues. */
+  void advance() {
+    if (count("#moves") > 0) {
+      press("#moves button", moves().indexOf(true));
+    } else {
+      press(count(".choices button:enabled") > 0 ? ".choices button" : "#card-forward", 0);
+    }
+  }
+
+  /** For each button of the open task, whether its move is the right one. */
+  private List<Boolean> moves() {
+    String rights =
+        browser.value(
+            """
+            [...document.querySelectorAll('#moves button')].map(button => source.lesson.cards[source.newest.view.lesson.card.number - 1]
+              .moves.find(move => (move.lines.join('; ') || 'Only wait') === button.textContent).right).join()""");
+    return Splitter.on(',').splitToStream(rights).map(Boolean::parseBoolean).toList();
+  }
+
+  /** Reads all cards and tries each wrong move. Each verdict must agree with the given answers. */
+  void read(Path page, boolean rightAnswers) {
+    browser.open(page.toUri() + "#card=1");
+    settle();
+    while (true) {
+      String kind = look(page);
+      if (kind.equals("end")) {
+        assertThat(browser.text("#card-body")).contains("lesson start ");
+        problems.addAll(browser.errors());
+        return;
+      }
+      if (count(".ruling") > 0 && count(rightAnswers ? ".ruling.right" : ".ruling.wrong") == 0) {
+        problems.add(place + ": " + browser.text(".ruling"));
+      }
+      if (count("#moves") > 0) {
+        tryWrongMoves(page);
+      }
+      if (count(".choices button:enabled") > 0) {
+        press(".choices button", choice(rightAnswers));
+      } else {
+        advance();
+      }
+    }
+  }
+
+  private int choice(boolean right) {
+    return Integer.parseInt(
+        browser.value(
+            """
+            (({card, question}) => card.choices.findIndex(({letter}) => source.lesson.cards
+              .find(later => later.verdicts && later.question === question).verdicts[letter].ruling === '%s'))
+              (source.lesson.cards[source.newest.view.lesson.card.number - 1])"""
+                .formatted(right ? "right" : "wrong")));
+  }
+
+  private void tryWrongMoves(Path page) {
+    List<Boolean> moves = moves();
+    for (int i = 0; i < moves.size(); i++) {
+      if (!moves.get(i)) {
+        press("#moves button", i);
+        var unused = look(page);
+        assertThat(browser.text("#card-body")).as(place).contains("does not complete the task");
+        press("#card-forward", 0);
+      }
+    }
+  }
+
+  /** Checks the present card, and returns its kind. */
+  private String look(Path page) {
+    String kind = browser.value("source.newest.view.lesson.card.kind");
+    place = page.getFileName() + browser.value("location.hash + ' at ' + innerWidth");
+    for (Object hidden : (List<?>) Objects.requireNonNull(browser.driver.executeScript(HIDDEN))) {
+      problems.add(place + ": " + hidden);
+    }
+    audit(
+        browser.value(
+                "[innerWidth, Boolean($('moves')), $('picture').querySelectorAll('table').length]")
+            + kind);
+    return kind;
+  }
+
+  /** Runs axe-core once for each kind of page. */
+  void audit(String kind) {
+    RequiredTool.check(
+        Files.exists(AXE), "axe-core is not installed; .ci/lint scripts installs it");
+    if (!audited.add(kind)) {
+      return;
+    }
+    try {
+      browser.driver.executeScript(Files.readString(AXE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Object found =
+        browser.driver.executeAsyncScript(
+            """
+            axe.run().then(({violations}) => arguments[0](violations.filter(one => /serious|critical/.test(one.impact))
+              .map(one => `${one.id}: ${one.nodes[0].html.slice(0, 160)}`)));""");
+    ((List<?>) Objects.requireNonNull(found))
+        .forEach(finding -> problems.add(place + " " + kind + ": " + finding));
+  }
+}

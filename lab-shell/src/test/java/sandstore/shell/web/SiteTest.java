@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.Keys;
+import sandstore.TestNodes;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.script.Lesson;
+
+/**
+ * Writes the site with {@code lesson site}, and reads it in Chromium from files. {@code
+ * -Dsite=FOLDER} reads a site that is already written.
+ */
+@Tag("slow")
+final class SiteTest {
+  private static final long MEGABYTE = 1_000_000;
+  private static final String MARKUP = "<img src=x onerror=alert(1)> </script>";
+
+  @TempDir Path folder;
+
+  private Path write(String lessons) {
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
+      Path site = folder.resolve("my site");
+      lab.runOrThrow("lesson site '" + site + "' " + lessons);
+      assertThat(lab.run("lesson site '" + site + "' " + lessons, reply -> {}).status())
+          .isEqualTo(2);
+      return site;
+    }
+  }
+
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void theFirstLessonAndATeachersLessonPlayFromFiles() throws Exception {
+    Path own = folder.resolve("mine.md");
+    String skeleton =
+        Resources.toString(
+            Resources.getResource("sandstore/lessons/skeleton.md"), StandardCharsets.UTF_8);
+    Files.writeString(
+        own,
+        skeleton
+            .replaceFirst("(?m)^id: .*", "id: mine")
+            .replaceFirst("(?m)^## .*", "$0\n`" + MARKUP + "`\n"));
+    Path site = write("first-hour '" + own + "'");
+    try (Browser browser = Browser.withReducedMotion()) {
+      reachTheFirstVerdict(browser, site);
+      assertThat(problems(browser, site)).isEmpty();
+      browser.open(site.resolve("lesson-mine.html").toUri() + "#card=1");
+      browser.awaitText("#card-body", MARKUP);
+      browser.open(site.resolve("index.html").toUri().toString());
+      browser.awaitText("#lessons", "✔ done");
+    }
+  }
+
+  private static void reachTheFirstVerdict(Browser browser, Path site) throws IOException {
+    assertThat(
+            Files.size(site.resolve("index.html"))
+                + Files.size(site.resolve("lesson-first-hour.html")))
+        .isLessThan(MEGABYTE);
+    SiteReader reader = new SiteReader(browser);
+    browser.open(site.resolve("index.html").toUri().toString());
+    reader.press("#start", 0);
+    int clicks = 1;
+    for (; reader.count(".ruling") == 0; clicks++) {
+      reader.advance();
+    }
+    assertThat(clicks).isLessThanOrEqualTo(8);
+
+    browser.open(site.resolve("lesson-first-hour.html").toUri() + "#card=1");
+    reader.settle();
+    browser.press(Keys.ENTER);
+    browser.find("#move").sendKeys("rm /hello", Keys.ENTER);
+    browser.awaitText("#ballots", "Nothing ran");
+    browser.find("#move").clear();
+    browser.find("#move").sendKeys(" Put  --text hello /hello", Keys.ENTER);
+    browser.awaitText("#output", "› put --text hello /hello");
+    browser.find(".checklist .ticked");
+    browser.find("#back").click();
+    browser.awaitText("#says", "Event e");
+  }
+
+  static Stream<String> lessons() {
+    return LessonCatalog.lessons().stream().map(Lesson::id);
+  }
+
+  @Tag("prove")
+  @ParameterizedTest
+  @MethodSource("lessons")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void everyLessonPlaysFromFiles(String id) throws Exception {
+    String written = System.getProperty("site");
+    Path site = written == null ? write(id) : Path.of(written);
+    try (Browser browser = Browser.withReducedMotion()) {
+      SiteReader reader = new SiteReader(browser);
+      read(reader, browser, site.resolve("lesson-" + id + ".html"));
+      assertThat(reader.problems).isEmpty();
+    }
+  }
+
+  private static List<String> problems(Browser browser, Path site) throws IOException {
+    SiteReader reader = new SiteReader(browser);
+    browser.open(site.resolve("index.html").toUri().toString());
+    browser.find("#start");
+    reader.audit("map");
+    read(reader, browser, site.resolve("lesson-first-hour.html"));
+    read(reader, browser, site.resolve("lesson-mine.html"));
+    return reader.problems;
+  }
+
+  /** The security policy of the page turns each request into an error, which the reader notes. */
+  private static void read(SiteReader reader, Browser browser, Path page) throws IOException {
+    assertThat(Files.size(page)).isLessThan(2 * MEGABYTE);
+    browser.resize(1366, 768);
+    reader.read(page, true);
+    browser.resize(390, 844);
+    reader.read(page, false);
+  }
+}
