@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -97,6 +98,19 @@ final class LessonPageTest {
                     .message())
             .contains("only play the lab's own lessons");
       }
+    }
+  }
+
+  @Test
+  void thePageStartsALessonThatThePromptHasStartedOnce() throws IOException {
+    try (WebLab web = new WebLab(folder)) {
+      CommandSource page = new CommandSource(folder, CommandSource.Access.PAGE, reply -> {});
+      assertThat(web.lab.runFrom(page, "lesson start mine").status()).isEqualTo(2);
+      web.ok("lesson new mine");
+      web.ok("lesson start mine.md; lesson quit");
+      Files.delete(web.lab.settings().workingFolder().resolve("mine.md"));
+      assertThat(web.lab.runFrom(page, "lesson start mine").status()).isZero();
+      assertThat(web.lab.position()).startsWith("mine ");
     }
   }
 
