@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public final class PageDocument {
   private static final String COMMON =
-      "dom frames player timeline keys clock flights marks flows site-layout overview logs messages chunks metrics ";
+      "dom json-lines frames player timeline keys clock flights marks flows site-layout overview logs messages chunks metrics ";
   private static final String CARDS = "card card-picture card-keys sketch ballot lesson main";
   private static final String LIVE_SCRIPT =
       script(
@@ -57,7 +57,7 @@ public final class PageDocument {
 
   /** The first page of the site. */
   static byte[] map(String data) {
-    String script = script("dom frames file-source progress site-map");
+    String script = script("dom json-lines progress site-map");
     return html("site-map.html", policy(script, SITE_STYLE), script, SITE_STYLE, data);
   }
 

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.engine.machine.LessonStep;
@@ -56,6 +58,7 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   private final List<Stop> stops = new ArrayList<>();
   private final List<String> typed = new ArrayList<>();
   private final Queue<Output> output = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean awaitsAnswer = new AtomicBoolean();
 
   /** With the id of a task, the record begins when that task is open. */
   RecordedCards(Lab lab, String firstTask) {
@@ -103,6 +106,10 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   }
 
   private void receive(Reply reply) {
+    if (ScreenResult.of(reply).equals(new ScreenResult.LessonProse(false))
+        && awaitsAnswer.getAndSet(false)) {
+      return; // it repeats the simulated learner's answer, which is not the reader's
+    }
     if (reply instanceof Reply.Result result && !Card.isRepeatedBy(reply)) {
       List<String> lines = result.text();
       print(
@@ -125,6 +132,7 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   @Override
   public void read(Card card) {
     String part = partOf(card);
+    awaitsAnswer.set(card.asks());
     if (stops.isEmpty() && !firstTask.isEmpty() && !part.equals(firstTask)) {
       return;
     }

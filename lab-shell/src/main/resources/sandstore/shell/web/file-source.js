@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frames of the recording in this file.
 
-/** The lines of JSON in a compressed part. */
-async function unpack(base64) {
-  const packed = Uint8Array.from(atob(base64), c => c.charCodeAt(0));
-  const stream = new Response(packed).body.pipeThrough(new DecompressionStream('gzip'));
-  return parseLines(await new Response(stream).text());
-}
-
 class FileSource {
   #parts;
 

@@ -16,4 +16,3 @@ function merge(target, patch) {
 
 /** A moment is a frame with the whole state. */
 const momentAfter = (moment, frame) => ({...frame, view: frame.view ?? merge(moment.view, frame.patch)});
-const parseLines = text => text.split('\n').filter(Boolean).map(line => JSON.parse(line));

@@ -25,7 +25,8 @@ function takeKey() {
 
 /** Only a lesson of the site contains that class. */
 const isSite = typeof RecordedSource !== 'undefined';
-const source = $('recording').textContent ? new (isSite ? RecordedSource : FileSource)($('recording').textContent) : new LabSource(takeKey());
+const recording = $('recording').textContent;
+const source = isSite ? new RecordedSource(recording, part => new FileSource(part)) : recording ? new FileSource(recording) : new LabSource(takeKey());
 const player = new Player(source);
 const calm = matchMedia('(prefers-reduced-motion)');
 const drawnFrom = {};

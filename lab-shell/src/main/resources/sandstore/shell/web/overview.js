@@ -9,6 +9,8 @@ const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C
 const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
 /** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
 const LANE = 11;
+/** The width of a letter in the label of a faulty link. */
+const FAULT_LETTER = 9;
 
 /** Places the client and the nodes on an ellipse, so that no link crosses a box. Sites, and the sides of a partition, get frames instead. A `flat` view has tables below. */
 function ringLayout(view) {
@@ -142,23 +144,23 @@ function drawNode(node, place, actions, labels, aboutChunks) {
   const tone = NODE_TONES[node.state];
   return h('g', {
       id: node.id, class: `node ${node.leads ? 'leads' : tone ?? 'accent'}`, transform: translate(place),
-      role: 'img', 'aria-label': [node.id, ...facts, ...labels].filter(Boolean).join(', '), ...actions && nodeButton(node.id, actions),
+      'aria-label': [node.id, ...rows, ...facts.filter(fact => !rows.includes(fact))].filter(Boolean).join(', '), ...nodeButton(node.id, actions),
     },
     h('rect', {class: tone ? 'box dashed' : 'box', x: -BOX.width / 2, y: -BOX.height / 2, rx: 10, ...BOX}),
     h('text', {class: 'name', y: -21}, `${node.sign} ${node.id}`),
-    rows.map((fact, i) => h('text', {class: faults.includes(fact) ? 'fact condition' : 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
+    rows.map((fact, i) => [' ', h('text', {class: faults.includes(fact) ? 'fact condition' : 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)]));
 }
 
 /**
  * The attributes that make a node a button.
  * @param {string} id
- * @param {Actions} actions
+ * @param {Actions | undefined} actions without them, it tells the node's state at the shown moment
  */
 function nodeButton(id, actions) {
   const open = () => {
-    const node = source.newest.view.nodes[id];
+    const node = (actions ? source.newest : player.moment).view.nodes[id];
     const inside = node && `${node.state}, term ${node.term}. Its log ends at entry ${node.lastIndex}, and it has ${count(node.chunks, 'chunk')}.`;
-    actions.open(`${id} now: ${inside ?? 'gone'}`, `node=${id}`);
+    showDetails(`${id}${actions ? ' now' : ''}: ${inside ?? 'gone'}`, actions, `node=${id}`);
   };
   const onkeydown = (/** @type {KeyboardEvent} */ event) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
@@ -187,8 +189,13 @@ function drawLink({from, to, fault, both, tone}, at) {
     !both && h('path', {class: 'solid', d: 'M3 0l-10 -5v10z', transform: `${translate(between(a, b, 1))} rotate(${degrees(a, b)})`}));
 }
 
-const drawFault = ({from, to, fault, both, tone}, at) =>
-  h('text', {class: `halo fault ${tone}`, dy: 4, ...between(at(from), at(to), both ? 0.5 : 0.6)}, fault);
+function drawFault({from, to, fault, both, tone}, at) {
+  const [a, b] = [at(from), at(to)];
+  const {x, y} = between(a, b, both ? 0.5 : 0.6);
+  // Between close neighbours there is no room for the words, so they move towards the middle of the ring.
+  const isTight = Math.abs(a.y - b.y) < 1 && Math.abs(a.x - b.x) - BOX.width < FAULT_LETTER * fault.length;
+  return h('text', {class: `halo fault ${tone}`, dy: 4, x, y: isTight ? y + (y < 0 ? 1 : -1) * (BOX.height / 2 + 18) : y}, fault);
+}
 
 function drawVotes({election, voters}) {
   if (!election || !voters.length) return false;

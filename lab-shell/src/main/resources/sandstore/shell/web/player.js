@@ -51,7 +51,7 @@ class Player {
     }
   }
 
-  /** Drops the loaded frames, because the source has turned to another recorded cluster. */
+  /** Drops the loaded frames, because the source has turned to another recorded card. */
   forget() {
     this.mode = 'paused';
     return this.#move(() => this.#frames = []);

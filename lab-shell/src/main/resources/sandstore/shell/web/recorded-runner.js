@@ -128,10 +128,8 @@ class RecordedRunner {
 
   async #showPicture() {
     const {at, card} = this.#shown;
-    if (at.run !== this.#run) {
-      await this.#player.forget();
-      await this.#source.turnTo(this.#run = at.run);
-    }
+    await this.#player.forget();
+    if (at.run !== this.#run) await this.#source.turnTo(this.#run = at.run);
     const {moment} = card.picture;
     const from = this.#move?.from.run === at.run ? this.#move.from.t : undefined;
     // A card explains what the cards before it did, so the reader can step back to the last task.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frames and the cards of a lesson of the site. SiteLesson.java describes them.
-/* global unpack, FileSource */
+/* global unpack */
 /* exported RecordedSource */
 
 /** @typedef {{run: number, n: number, t: number}} RecordedPlace */
@@ -28,12 +28,17 @@ class RecordedSource {
   /** @type {{n: number, e: number, view: {lesson?: {card: Card, polls: [], advice: string}}}} */
   newest = {n: 0, e: 0, view: {}};
   #parts;
+  #sourceOf;
   /** @type {any} the FileSource of the shown cluster */
   #frames;
 
-  /** @param {string} data */
-  constructor(data) {
+  /**
+   * @param {string} data
+   * @param {(part: string) => any} sourceOf makes the FileSource of one recorded cluster
+   */
+  constructor(data, sourceOf) {
     this.#parts = data.split('!');
+    this.#sourceOf = sourceOf;
   }
 
   async open() {
@@ -44,7 +49,7 @@ class RecordedSource {
 
   /** @param {number} run the number of a recorded cluster */
   async turnTo(run) {
-    this.#frames = new FileSource(this.#parts[run + 1]);
+    this.#frames = this.#sourceOf(this.#parts[run + 1]);
     await this.#frames.open();
   }
 
@@ -69,6 +74,14 @@ class RecordedSource {
     this.newest = {...this.newest, view: {lesson: {card, polls: [], advice}}};
   }
 
-  /** @type {(by: string, value: number) => Promise<object[]>} */
-  segment = (by, value) => this.#frames.segment(by, value);
+  /**
+   * Frames of the next card can have the same millisecond as the last one of this card, so their number decides.
+   * @param {string} by
+   * @param {number} value
+   */
+  async segment(by, value) {
+    const {n} = this.newest;
+    const frames = await (by === 't' && value >= this.end ? this.#frames.segment('n', n) : this.#frames.segment(by, value));
+    return frames.filter((/** @type {{n: number}} */ frame) => frame.n <= n);
+  }
 }

@@ -108,6 +108,9 @@ final class SiteReader {
       if (count(".ruling") > 0 && count(rightAnswers ? ".ruling.right" : ".ruling.wrong") == 0) {
         problems.add(place + ": " + browser.text(".ruling"));
       }
+      if (browser.value("$('output').textContent").contains("noted:")) {
+        problems.add(place + ": it shows an answer that is not the reader's");
+      }
       if (count("#moves") > 0) {
         tryWrongMoves(page);
       }

@@ -84,7 +84,10 @@ final class SiteTest {
 
     browser.open(site.resolve("lesson-first-hour.html").toUri() + "#card=1");
     reader.settle();
-    browser.press(Keys.ENTER);
+    browser.find("#node2").click();
+    browser.awaitText("#menu", "node2: ", "Its log ends at entry");
+    browser.press(Keys.ESCAPE);
+    reader.advance();
     browser.find("#move").sendKeys("rm /hello", Keys.ENTER);
     browser.awaitText("#ballots", "Nothing ran");
     browser.find("#move").clear();
@@ -93,6 +96,8 @@ final class SiteTest {
     browser.find(".checklist .ticked");
     browser.find("#back").click();
     browser.awaitText("#says", "Event e");
+    browser.press(Keys.PAGE_DOWN);
+    browser.awaitText("#card .heading", "3 of");
   }
 
   static Stream<String> lessons() {
