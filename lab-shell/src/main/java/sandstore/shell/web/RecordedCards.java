@@ -125,7 +125,8 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
     long millis =
         lab.cluster().map(up -> (nanos - up.events().originNanos()) / 1_000_000).orElse(0L);
     if (!styled.isBlank()) {
-      output.add(new Output(millis, redactor.withoutSecrets(Style.strip(styled))));
+      String text = Style.strip(styled).replace(lab.settings().workingFolder() + "/", "");
+      output.add(new Output(millis, redactor.withoutSecrets(text)));
     }
   }
 

@@ -52,7 +52,7 @@ function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, 
 }
 
 /**
- * The last call of each marked link, and whether heartbeats have followed it. Without such marks, the ways of the marked file, or else the last calls.
+ * The last call of each marked link, whether heartbeats have followed it, and its last lost call. Without such marks, the ways of the marked file, or else the last calls.
  * @param {{messages?: Record<string, ListedCall>, heartbeats?: Record<string, ListedCall>, marks: CardMarks, clock: ClockState, aboutChunks: boolean}} view
  */
 function drawLastCalls(view) {
@@ -64,9 +64,11 @@ function drawLastCalls(view) {
   const calls = Object.values(messages).filter(call => call.from !== 'lab' && (view.clock.bookkeeping || !LOOKUPS.test(call.text))).reverse();
   const marked = marks.links.flatMap(({from, to}) => {
     const sent = (/** @type {ListedCall} */ call) => call.from === from && call.to === to;
-    const last = calls.find(sent) ?? calls.find(call => call.from === to && call.to === from);
+    const answered = (/** @type {ListedCall} */ call) => call.from === to && call.to === from;
+    const last = calls.find(sent) ?? calls.find(answered);
     const beat = Object.values(heartbeats).find(call => sent(call) && call.t > (last?.t ?? 0));
-    return [...beat ? [{...beat, text: 'heartbeats', fate: ''}] : [], ...last ? [last] : []];
+    const lost = calls.find(call => call.fate === 'lost' ? sent(call) : call.fate === 'reply lost' && answered(call));
+    return [beat && {...beat, text: 'heartbeats', fate: ''}, last, lost].flatMap(call => call ?? []);
   });
   const listed = marks.links.length ? [...new Set(marked)] : calls.slice(0, LISTED_CALLS);
   return h('div', {id: 'calls'}, listed.length > 0 && scrolling('The last messages', h('table', {class: 'grid'}, listed.map(({from, to, text, fate}) =>

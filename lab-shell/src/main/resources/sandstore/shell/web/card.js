@@ -119,12 +119,14 @@ function drawCardButtons({suggestion, help, back, forward, presented}, {run, mov
  * @param {HTMLElement} body
  */
 function fitCard(body) {
+  body.removeAttribute('tabindex');
   for (let percent = 100; percent >= SMALLEST_PERCENT; percent -= 4) {
     body.classList.toggle('crowded', percent < CROWDED_PERCENT);
     body.style.fontSize = `max(14px, ${percent}%)`;
     body.querySelectorAll('pre').forEach(fitDiagram);
     if (body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth) return;
   }
+  body.tabIndex = 0; // so that the keyboard can scroll it
 }
 
 /** @param {HTMLElement} diagram its lines cannot wrap, so it shrinks apart from the text */

@@ -46,6 +46,9 @@ class RecordedRunner {
     // On a phone, the replies would be below the picture, and out of sight.
     if (innerWidth < 960) $('card').after($('output'));
     $('console').hidden = innerWidth < 960;
+    // There, the picture takes the height that the card leaves.
+    const above = new ResizeObserver(() => $('stage').style.setProperty('--above', `${$('stage').offsetTop}px`));
+    for (const part of [$('headline'), $('lesson')]) above.observe(part);
     $('signs').before(Object.assign(document.createElement('strong'), {id: 'recorded', textContent: 'Recorded run'}));
   }
 
@@ -176,7 +179,9 @@ class RecordedRunner {
     const type = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const typed = normalLine(/** @type {HTMLInputElement} */ ($('move')).value);
-      const move = moves.find(one => normalLine(label(one)) === typed) ?? moves.find(one => normalLine(label(one)).startsWith(`${typed};`));
+      const commands = (/** @type {RecordedMove} */ one) => `; ${normalLine(label(one))};`;
+      const move = moves.find(one => commands(one) === `; ${typed};`) ?? moves.find(one => commands(one).startsWith(`; ${typed};`))
+        ?? moves.find(one => commands(one).includes(`; ${typed};`));
       if (move) return choose(move);
       this.#problem = 'Nothing ran: the recording has only the moves below. In the live lab, you can type any line.';
       return this.#showCard();
