@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
@@ -125,7 +126,9 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
     long millis =
         lab.cluster().map(up -> (nanos - up.events().originNanos()) / 1_000_000).orElse(0L);
     if (!styled.isBlank()) {
-      String text = Style.strip(styled).replace(lab.settings().workingFolder() + "/", "");
+      // Of a lesson's local file, only the name stays.
+      String text =
+          Style.strip(styled).replaceAll(Pattern.quote(lab.home() + "/") + "(\\S*/)?", "");
       output.add(new Output(millis, redactor.withoutSecrets(text)));
     }
   }
