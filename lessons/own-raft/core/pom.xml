@@ -32,5 +32,12 @@
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>
+    <!-- has TestShards -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
