@@ -39,7 +39,7 @@ final class BatchDownload {
     this.context = context;
     this.call = call;
     this.downloader = downloader;
-    this.batch = new BatchTransfer(context, "get");
+    this.batch = new BatchTransfer(context, "get", call);
   }
 
   void run(String folder, Path to) throws InterruptedException {
@@ -96,7 +96,7 @@ final class BatchDownload {
     }
   }
 
-  private void makeFolder(String path, Path local) throws IOException {
+  private synchronized void makeFolder(String path, Path local) throws IOException {
     Optional<String> owner = names.owner(local);
     if (owner.isPresent() && Files.isDirectory(local)) {
       context.note(
@@ -112,7 +112,7 @@ final class BatchDownload {
     names.claim(local, path);
   }
 
-  private void requireUnclaimed(Path local) throws IOException {
+  private synchronized void requireUnclaimed(Path local) throws IOException {
     Optional<String> owner = names.owner(local);
     if (owner.isPresent()) {
       throw new UsageException(
@@ -127,7 +127,7 @@ final class BatchDownload {
     requireUnclaimed(local);
     try (LocalTarget target = LocalTarget.open(local, context)) {
       downloader.get(file, target.stream(), progress);
-      target.finish();
+      finish(target, local, file.getPath());
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.TIMEOUT && clusterAnswers()) {
         // Only the nodes of this file are silent, so the batch continues.
@@ -137,6 +137,13 @@ final class BatchDownload {
     } finally {
       names.claim(local, file.getPath()); // after a failure, this protects an earlier copy
     }
+  }
+
+  /** A file with an equal name may have arrived during the download. */
+  private synchronized void finish(LocalTarget target, Path local, String path) throws IOException {
+    requireUnclaimed(local);
+    target.finish();
+    names.claim(local, path);
   }
 
   private boolean clusterAnswers() throws InterruptedException {

@@ -39,7 +39,7 @@ final class BatchUpload {
     this.call = call;
     this.recursive = recursive;
     this.uploader = uploader;
-    this.batch = new BatchTransfer(context, "put");
+    this.batch = new BatchTransfer(context, "put", call);
   }
 
   /**

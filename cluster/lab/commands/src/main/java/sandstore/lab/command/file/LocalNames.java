@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Records which path of the store each local file of one download belongs to. On a file system that
  * ignores case or normalizes Unicode, two names lead to the same file. The rules differ between
- * file systems, so this class compares the files and not their names.
+ * file systems, so this class compares the files and not their names. Thread-safe.
  */
 final class LocalNames {
-  private final Map<Object, String> owners = new HashMap<>();
+  private final Map<Object, String> owners = new ConcurrentHashMap<>();
 
   /** Assigns a local file or folder to a path of the store, if it exists and has no owner. */
   void claim(Path local, String remote) throws IOException {

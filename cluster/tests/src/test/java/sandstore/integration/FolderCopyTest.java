@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.reply.CommandResult;
+
+/** {@code put -r} and {@code get -r} move several files at once, and say which have arrived. */
+@Tag("slow")
+final class FolderCopyTest {
+  private static final int FILES = 90;
+
+  @TempDir Path folder;
+
+  private static String name(int number) {
+    return "d" + number / 10 + "/f" + number % 10;
+  }
+
+  private static void writeTree(TestLab lab) throws IOException {
+    for (int number = 0; number < FILES; number++) {
+      Path file = lab.path("tree/" + name(number));
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, name(number));
+    }
+  }
+
+  @Test
+  void aTreeComesBackWhole() throws IOException {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      writeTree(lab);
+      lab.ok("up raft; put -r tree; get -r /tree back");
+      assertThat(lab.result("get-files").fields().get("files")).isEqualTo(FILES);
+      assertThat(lab.result("get-files").fields()).doesNotContainKey("copied");
+      for (int number = 0; number < FILES; number++) {
+        assertThat(lab.path("back/" + name(number))).hasContent(name(number));
+      }
+    }
+  }
+
+  @Test
+  void afterCtrlCEachFileIsStoredOrUnknownOrNotTried() throws IOException {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      writeTree(lab);
+      lab.ok("up basic; hold reply CommitFile");
+      CompletableFuture<CommandResult> ending = new CompletableFuture<>();
+      Thread person =
+          new Thread(() -> ending.complete(lab.run("put -r tree --at node1 --timeout 10m")));
+      person.start();
+      await().until(() -> lab.view().heldMessages().held().size() == 1);
+      lab.ok("deliver CommitFile");
+      await().until(() -> lab.view().heldMessages().held().size() == 2);
+      person.interrupt();
+
+      assertThat(ending.join().status()).as("an unknown outcome").isEqualTo(3);
+      var summary = lab.result("put-files").fields();
+      assertThat(summary.get("notTried")).isEqualTo(FILES - 3);
+      assertThat(summary.get("copied")).asInstanceOf(LIST).containsExactly("/tree/d0/f0");
+      assertThat(summary.get("failures").toString())
+          .contains("/tree/d0/f1", "/tree/d0/f2", "unknown")
+          .doesNotContain("failed");
+      lab.ok("cat /tree/d0/f0");
+      assertThat(lab.run("stat /tree/d0/f3").status()).isNotZero();
+    }
+  }
+}
