@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.health.LostWrites;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -20,8 +21,8 @@ import sandstore.lab.view.NodeView;
  * @param problems worst first
  */
 public record HealthHeadlines(List<Problem> problems) {
-  private static final ViewMemory<LostWrites> LOST_WRITES =
-      new ViewMemory<>(LostWrites::new, LostWrites::add);
+  private static final EventMemory<LostWrites> LOST_WRITES =
+      new EventMemory<>(LostWrites::new, LostWrites::add);
 
   /**
    * A status bar has its own fields for the leaders, the quorum, the invariants and the injected

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import sandstore.lab.LabSession;
 import sandstore.lab.event.EventLog;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
@@ -21,7 +22,8 @@ import sandstore.lab.view.ClusterView;
  * @param live it is the newest moment, and the clock goes on
  */
 public record Moment(
-    ClusterView view, EventTimeline timeline, long order, long nowNanos, boolean live) {
+    ClusterView view, EventTimeline timeline, long order, long nowNanos, boolean live)
+    implements EventMemory.Place {
   private static final long NANOS_A_MILLI = 1_000_000;
 
   /** The events of no cluster. */

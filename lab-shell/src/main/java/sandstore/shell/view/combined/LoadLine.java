@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import sandstore.lab.card.Card;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ChunkSentences;
 import sandstore.proto.LatencyMeasured;
 import sandstore.proto.LoadMeasured;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -24,8 +24,8 @@ final class LoadLine {
   private static final int SECONDS = 20;
   private static final long STALE_MILLIS = 3_000;
   private static final String BARS = "▁▂▃▄▅▆▇█";
-  private static final ViewMemory<Queue<LabEvent>> MEASURED =
-      new ViewMemory<>(
+  private static final EventMemory<Queue<LabEvent>> MEASURED =
+      new EventMemory<>(
           () -> EvictingQueue.create(SECONDS),
           (seconds, at) -> {
             if (at.event().hasLoadMeasured()) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.event.EventMemory;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.action.ClockActions;
 import sandstore.shell.view.action.FreePaths;
@@ -20,8 +20,8 @@ import sandstore.shell.view.storage.ChunkRows;
 
 /** Chooses the actions that are possible in the terminal now. The past has none. */
 public record OfferedActions(Moment moment, ViewOptions options) {
-  private static final ViewMemory<FreePaths> PATHS =
-      new ViewMemory<>(FreePaths::new, FreePaths::add);
+  private static final EventMemory<FreePaths> PATHS =
+      new EventMemory<>(FreePaths::new, FreePaths::add);
 
   /** The controls of the clock. They work in every view. */
   public List<LabAction> controls() {

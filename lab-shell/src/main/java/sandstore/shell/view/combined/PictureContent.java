@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.LinkRule;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.network.MessageRow;
@@ -43,8 +43,8 @@ record PictureContent(
     List<ChunkRow> chunks,
     ClientStory.Scene client,
     CardMarks marks) {
-  private static final ViewMemory<ClientStory> CLIENT =
-      new ViewMemory<>(ClientStory::new, ClientStory::add);
+  private static final EventMemory<ClientStory> CLIENT =
+      new EventMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
     CardMarks marks = new CardMarks(options.card(), selectedFile(moment, options.selection()));

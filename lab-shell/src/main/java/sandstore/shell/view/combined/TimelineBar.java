@@ -4,11 +4,11 @@ package sandstore.shell.view.combined;
 import com.google.common.collect.EvictingQueue;
 import java.util.List;
 import java.util.Queue;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.TimeSteps;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.Walkthrough;
@@ -24,8 +24,8 @@ final class TimelineBar {
   /** The scale doubles when the time is used up, so the marks do not creep. */
   private static final long SHORTEST_NANOS = 30_000_000_000L;
 
-  private static final ViewMemory<Queue<LabEvent>> MARKS =
-      new ViewMemory<>(
+  private static final EventMemory<Queue<LabEvent>> MARKS =
+      new EventMemory<>(
           () -> EvictingQueue.create(MAX_MARKS),
           (marks, at) -> {
             if (TimeSteps.isMark(at.event())) {

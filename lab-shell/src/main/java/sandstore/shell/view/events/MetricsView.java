@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.View;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -27,8 +27,8 @@ public final class MetricsView implements View {
   private static final int LABEL = 25;
   private static final int VALUE = 22;
 
-  private final ViewMemory<PerSecondCounts> memory =
-      new ViewMemory<>(PerSecondCounts::new, PerSecondCounts::add);
+  private final EventMemory<PerSecondCounts> memory =
+      new EventMemory<>(PerSecondCounts::new, PerSecondCounts::add);
 
   /** One line: its label, and how to compute it. */
   record Measure(String label, String unit, Ink ink, ToDoubleFunction<Second> value) {

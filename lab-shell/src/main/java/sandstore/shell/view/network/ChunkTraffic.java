@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.view.ClusterView;
@@ -19,7 +20,6 @@ import sandstore.proto.Event;
 import sandstore.proto.RepairDone;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 
 /**
  * Remembers the latest writes, reads, copies and removals of chunks, for the terminal and the page.
@@ -28,8 +28,8 @@ import sandstore.shell.view.ViewMemory;
 public final class ChunkTraffic {
   private static final int KEPT = 400;
   private static final int MAX_ROWS = 40;
-  private static final ViewMemory<ChunkTraffic> MEMORY =
-      new ViewMemory<>(ChunkTraffic::new, ChunkTraffic::add);
+  private static final EventMemory<ChunkTraffic> MEMORY =
+      new EventMemory<>(ChunkTraffic::new, ChunkTraffic::add);
 
   /** One row. {@code latest} is its newest event, and {@code words} are the outcomes of a write. */
   private static final class Transfer {

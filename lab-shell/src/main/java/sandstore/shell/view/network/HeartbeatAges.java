@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClockView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
@@ -27,8 +27,8 @@ public final class HeartbeatAges {
   /** The longest timeout of a follower, in election timeouts of the cluster. */
   private static final double LONGEST = 1.4;
 
-  private static final ViewMemory<Map<String, Long>> REPORTED =
-      new ViewMemory<>(HashMap::new, HeartbeatAges::noteTimeout);
+  private static final EventMemory<Map<String, Long>> REPORTED =
+      new EventMemory<>(HashMap::new, HeartbeatAges::noteTimeout);
 
   private final Map<String, Long> millis = new HashMap<>();
   private final Map<String, Long> remaining = new HashMap<>();

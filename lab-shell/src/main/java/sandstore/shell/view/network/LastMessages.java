@@ -16,10 +16,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 
@@ -29,8 +29,8 @@ import sandstore.wire.NodeId;
  */
 public final class LastMessages {
   private static final int CALLS_PER_LINK = 16;
-  private static final ViewMemory<LastMessages> MEMORY =
-      new ViewMemory<>(LastMessages::new, LastMessages::add);
+  private static final EventMemory<LastMessages> MEMORY =
+      new EventMemory<>(LastMessages::new, LastMessages::add);
 
   private record Lane(String from, String to, boolean heartbeats) {}
 

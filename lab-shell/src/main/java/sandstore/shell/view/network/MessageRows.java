@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.step.Bookkeeping;
@@ -28,7 +29,6 @@ import sandstore.proto.RpcHeld;
 import sandstore.rules.LogPosition;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 
@@ -42,8 +42,8 @@ public final class MessageRows {
 
   private static final int REACH = 2_000;
 
-  private static final ViewMemory<Bookkeeping> BOOKKEEPING =
-      new ViewMemory<>(Bookkeeping::new, Bookkeeping::add);
+  private static final EventMemory<Bookkeeping> BOOKKEEPING =
+      new EventMemory<>(Bookkeeping::new, Bookkeeping::add);
 
   /** By kind: the request and its reply. */
   private static final Map<String, List<String>> PLAIN_NAMES =

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.CopyState;
 import sandstore.lab.view.StoreContents;
@@ -26,7 +27,6 @@ import sandstore.proto.SurveyedChunk;
 import sandstore.proto.SurveyedCopy;
 import sandstore.proto.SurveyedFile;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.member.NodeAbilities;
@@ -40,7 +40,8 @@ import sandstore.wire.text.English;
  * newest.
  */
 public final class ChunkRows {
-  private static final ViewMemory<ChunkMap> MEMORY = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
+  private static final EventMemory<ChunkMap> MEMORY =
+      new EventMemory<>(ChunkMap::new, ChunkMap::add);
 
   private record Group(ChunkRow.Owner owner, int margin, long index, List<ChunkRow> rows) {}
 

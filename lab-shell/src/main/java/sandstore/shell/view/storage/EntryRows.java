@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EntryState;
@@ -29,7 +30,6 @@ import sandstore.proto.Event;
 import sandstore.proto.SurveyedEntry;
 import sandstore.proto.TermRun;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 import sandstore.wire.NodeId;
 
 /**
@@ -40,8 +40,8 @@ public final class EntryRows {
   private static final int MAX_OPERATIONS = 2_000;
   private static final int MAX_TRUNCATIONS = 20;
   private static final int NEWEST = 200;
-  private static final ViewMemory<EntryRows> MEMORY =
-      new ViewMemory<>(EntryRows::new, EntryRows::add);
+  private static final EventMemory<EntryRows> MEMORY =
+      new EventMemory<>(EntryRows::new, EntryRows::add);
 
   private final Map<String, String> operations = new LinkedHashMap<>();
   private final Queue<Event> truncations = EvictingQueue.create(MAX_TRUNCATIONS);

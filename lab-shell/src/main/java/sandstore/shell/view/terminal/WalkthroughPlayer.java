@@ -2,10 +2,10 @@
 package sandstore.shell.view.terminal;
 
 import java.util.List;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.Walkthrough;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -22,7 +22,7 @@ final class WalkthroughPlayer {
 
   WalkthroughPlayer(Moment newest, long nowNanos) {
     steps =
-        new ViewMemory<>(Walkthrough::new, (all, event) -> all.add(event, event.order()))
+        new EventMemory<>(Walkthrough::new, (all, event) -> all.add(event, event.order()))
             .at(newest)
             .last();
     shownNanos = nowNanos;

@@ -23,6 +23,7 @@ public final class EventLog implements EventTimeline {
   private long begin = 1;
   private long last;
   private long originNanos;
+  private EventTimeline source = this;
   private @Nullable RetainedEvents retained;
 
   /** When {@link #awaitAfter} was last called. */
@@ -79,12 +80,18 @@ public final class EventLog implements EventTimeline {
     EventLog copy = new EventLog(ring.length, start);
     System.arraycopy(ring, 0, copy.ring, 0, ring.length);
     System.arraycopy(views, 0, copy.views, 0, views.length);
+    copy.source = source;
     copy.newest = newest;
     copy.begin = begin;
     copy.last = last;
     copy.originNanos = originNanos;
     copy.retained = retained == null ? null : retained.copy();
     return copy;
+  }
+
+  @Override
+  public synchronized EventTimeline source() {
+    return source;
   }
 
   @Override

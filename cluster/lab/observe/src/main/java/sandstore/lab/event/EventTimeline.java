@@ -34,6 +34,11 @@ public interface EventTimeline {
     return event(first()).map(LabEvent::receivedNanos).orElse(0L);
   }
 
+  /** The timeline that this one is a snapshot of; otherwise itself. */
+  default EventTimeline source() {
+    return this;
+  }
+
   /** Some events from before {@link #first}, oldest first; see {@link RetainedEvents}. */
   default List<LabEvent> retained() {
     return List.of();

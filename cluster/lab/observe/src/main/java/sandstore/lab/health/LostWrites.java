@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import sandstore.lab.event.EventMemory;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClientWrites;
@@ -28,6 +29,8 @@ import sandstore.proto.Role;
 public final class LostWrites {
   private static final int MAX_INDEXES = 2_000;
   private static final long NEWS_NANOS = 60_000_000_000L;
+  private static final EventMemory<LostWrites> MEMORY =
+      new EventMemory<>(LostWrites::new, LostWrites::add);
 
   /**
    * One log entry. Its holders are the nodes that have it, each with the incarnation that wrote it.
@@ -54,14 +57,16 @@ public final class LostWrites {
   private long lossNanos;
   private ClockView clock = ClockView.NORMAL;
 
-  /** The {@link #headline} after the last event of a timeline. */
+  /**
+   * The {@link #headline} after the last event of a timeline. It reads only the events since the
+   * last call.
+   */
   static Optional<String> after(EventTimeline timeline) {
-    LostWrites writes = new LostWrites();
-    long last = timeline.last();
-    for (long order = timeline.first(); order <= last; order++) {
-      timeline.event(order).ifPresent(writes::add);
-    }
-    return timeline.event(last).flatMap(newest -> writes.headline(newest.receivedNanos()));
+    record Newest(EventTimeline timeline, long order) implements EventMemory.Place {}
+    var place = new Newest(timeline, timeline.last());
+    return timeline
+        .event(place.order())
+        .flatMap(newest -> MEMORY.read(place, writes -> writes.headline(newest.receivedNanos())));
   }
 
   /**

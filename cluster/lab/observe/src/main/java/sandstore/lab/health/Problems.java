@@ -21,7 +21,7 @@ public final class Problems {
 
   private Problems() {}
 
-  /** All problems after the last event, worst first. It reads each event of the timeline once. */
+  /** All problems after the last event, worst first. */
   public static List<Problem> of(EventTimeline timeline) {
     return of(timeline.viewAt(timeline.last()), LostWrites.after(timeline));
   }
