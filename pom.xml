@@ -366,7 +366,7 @@
         <version>${metrics.version}</version>
       </dependency>
 
-      <!-- every RPC of the lab -->
+      <!-- the services and stubs of all RPCs -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>

@@ -27,8 +27,8 @@
  * difference ({@link sandstore.wire.error}).
  *
  * <p><b>Fast paths.</b> Chunk bytes bypass gRPC on a data connection ({@link sandstore.wire.data}).
- * Small calls share one HTTP/2 stream ({@link sandstore.wire.multiplex}). Link and hold rules apply
- * to both.
+ * Small calls share one HTTP/2 stream, or on loopback a plain socket ({@link
+ * sandstore.wire.multiplex}). Link and hold rules apply to both.
  *
  * <p><b>Authentication.</b> Every call carries the {@link Token} of the home and the name of the
  * receiver. On loopback that is all. A node listens on another address only with mutual TLS 1.3

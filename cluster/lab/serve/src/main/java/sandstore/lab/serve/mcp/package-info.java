@@ -16,7 +16,7 @@
  * request. The transports are {@code McpStdio} and {@code McpEndpoint}, because those of the SDK
  * serve one of the two servers each, and need servlets for HTTP.
  *
- * <p><b>Left out.</b> Subscriptions, progress and batches. The server only answers requests.
+ * <p><b>Left out.</b> Subscriptions and progress. The server only answers requests.
  */
 @NullMarked
 package sandstore.lab.serve.mcp;
