@@ -34,9 +34,17 @@ final class RaftLeaderAnswer {
                     ? "the lab has dropped the start of its election"
                     : "the lab did not see its election start");
     String how = "in term " + term + ": " + start + "; " + result(story, node, term, won);
+    // The events of a voter can arrive before those of the candidate, and show its later log.
+    Optional<LabEvent> first =
+        started.map(
+            at ->
+                story.all(e -> isVoteIn(e, term) && isVoteFor(e, node)).stream()
+                    .findFirst()
+                    .filter(vote -> vote.order() < at.order())
+                    .orElse(at));
     return LeadershipPeriod.answer(story, node, won, how)
         .withDetails(
-            started.map(at -> UnelectableNodes.in(story.viewBefore(at), node)).orElse(List.of()));
+            first.map(at -> UnelectableNodes.in(story.viewBefore(at), node)).orElse(List.of()));
   }
 
   private static String result(EventStory story, NodeId winner, long term, LabEvent won) {

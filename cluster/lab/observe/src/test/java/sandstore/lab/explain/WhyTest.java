@@ -119,6 +119,22 @@ class WhyTest {
   }
 
   @Test
+  void aVotersLogCountsAsItWasBeforeItsVote() {
+    List<Event> events =
+        eventsOf(
+            trace -> {
+              trace.up("raft", 3).wins(1, 1, 2, 3);
+              trace.appended(1, 1, 2, 1, 1).appended(2, 1, 2, 1, 1).appended(3, 1, 1, 1, 1);
+              trace.term(3, 2).votes(3, 2, 2).appended(3, 2, 2, 2, 1); // these arrive early
+              trace.wins(2, 2, 1);
+            });
+    assertThat(ask(new LeaderQuestion(), "node2", events).details())
+        .singleElement()
+        .asString()
+        .startsWith("node3 could not have won then: its log ended at entry 1");
+  }
+
+  @Test
   void unnamedItIsTheOneThatLeadsNow() {
     List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     assertThat(ask(new LeaderQuestion(), "", events))
