@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * The frames of all clusters of one lab, for the site. It keeps the events live, as a viewer does.
@@ -46,7 +47,8 @@ final class RecordedFrames implements AutoCloseable {
   RecordedFrames(Lab lab, EventRedactor redactor) {
     this.lab = lab;
     this.redactor = redactor;
-    var unused = poller.scheduleWithFixedDelay(this::follow, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    var unused =
+        PeriodicTask.withFixedDelay(poller, this::follow, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   synchronized void begin() {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -70,7 +71,7 @@ public final class SiteFolder implements LessonSite {
         job.get();
       }
     } catch (ExecutionException e) {
-      Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+      Throwables.throwIfInstanceOf(Objects.requireNonNull(e.getCause()), IOException.class);
       throw new IllegalStateException("a recording failed", e.getCause());
     } finally {
       players.shutdownNow();

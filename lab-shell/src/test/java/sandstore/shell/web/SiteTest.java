@@ -94,10 +94,10 @@ final class SiteTest {
     browser.find("#move").sendKeys(" Put  --text hello /hello", Keys.ENTER);
     browser.awaitText("#output", "› put --text hello /hello");
     browser.find(".checklist .ticked");
-    browser.find("#back").click();
-    browser.awaitText("#says", "Event e");
     browser.press(Keys.PAGE_DOWN);
     browser.awaitText("#card .heading", "3 of");
+    browser.find("#back").click();
+    browser.awaitText("#says", "Event e");
   }
 
   static Stream<String> lessons() {
