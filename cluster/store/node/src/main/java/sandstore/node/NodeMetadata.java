@@ -12,12 +12,10 @@ import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.QuarantinedJournal;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
-import sandstore.node.metadata.MemberTable;
 import sandstore.node.observe.Breakpoints;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.topology.Topology;
 import sandstore.proto.NodeRule;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -67,7 +65,7 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
     effects.setJournal(journal);
     var group = journal.group();
     if (group.isPresent()) {
-      membership.follow(() -> members(journal));
+      membership.follow(group.get()::members);
       membership.whenHeard(group.get()::heard);
       membership.whenRefused(group.get()::refusedBy);
     }
@@ -84,15 +82,6 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
   static void obey(Journal journal, NodeRule rule) {
     boolean mayForget = rule.getUnsafeIdentity() || rule.getUnsafeFsync();
     journal.group().ifPresent(group -> group.disableHistoryCheck(mayForget));
-  }
-
-  /** A node can go into quarantine while it runs. Its table then rejects no peer. */
-  private static MemberTable members(Journal journal) {
-    try {
-      return journal.readLocal().namespace().members();
-    } catch (DefiniteFailure quarantined) {
-      return MemberTable.EMPTY;
-    }
   }
 
   /** A node with damaged metadata does not take part, but it runs and reports the damage. */

@@ -2,6 +2,7 @@ package sandstore.node.journal;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import sandstore.node.metadata.MemberTable;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.HeartbeatRequest;
@@ -18,6 +19,9 @@ public interface VotingGroup {
   record Votes(List<String> voters, List<String> learners) {}
 
   Votes votes();
+
+  /** The members after the applied entries; none in quarantine. It takes no lock. */
+  MemberTable members();
 
   /**
    * Changes the configuration by one peer. The future completes when the change is committed, or at

@@ -109,7 +109,7 @@ public final class Membership implements AutoCloseable {
     activity.listen(this::recordContact);
   }
 
-  /** Takes the members from this table from now on. Each round of heartbeats reads it. */
+  /** Takes the members from this table from now on. The supplier must take no lock. */
   public void follow(Supplier<MemberTable> members) {
     table = members;
   }
@@ -175,7 +175,7 @@ public final class Membership implements AutoCloseable {
   private void beat() {
     long now = now();
 
-    follow(table.get());
+    followTable();
     if (starting) {
       synchronized (detector) {
         detector.ignoreSilenceBefore(now);
@@ -291,13 +291,15 @@ public final class Membership implements AutoCloseable {
     return !rejected && (news || (!covered && turns.shouldSend(peer, now)));
   }
 
-  private void follow(MemberTable now) {
-    if (knownNodes.table() != now) {
-      KnownNodes next = KnownNodes.of(settings, now);
-      synchronized (detector) {
-        detector.follow(next.others(settings.node()), now());
+  /** A new node can lead before its first heartbeat, so each question about members calls this. */
+  private KnownNodes followTable() {
+    synchronized (detector) {
+      MemberTable now = table.get();
+      if (knownNodes.table() != now) {
+        knownNodes = KnownNodes.of(settings, now);
+        detector.follow(knownNodes.others(settings.node()), now());
       }
-      knownNodes = next;
+      return knownNodes;
     }
   }
 
@@ -411,12 +413,12 @@ public final class Membership implements AutoCloseable {
 
   /** This node and all others that belong to the cluster, in order. */
   public List<NodeId> nodes() {
-    return List.copyOf(knownNodes.zones().keySet());
+    return List.copyOf(followTable().zones().keySet());
   }
 
   /** Empty for a node that does not belong to the cluster. */
   public String zoneOf(NodeId node) {
-    return knownNodes.zones().getOrDefault(node, "");
+    return followTable().zones().getOrDefault(node, "");
   }
 
   /** This node and all peers that it believes alive, in order. */

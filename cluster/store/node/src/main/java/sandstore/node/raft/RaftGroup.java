@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.VotingGroup;
+import sandstore.node.metadata.MemberTable;
 import sandstore.proto.Claim;
 import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Failure;
@@ -35,8 +36,14 @@ record RaftGroup(
     Supplier<RaftMember> member,
     Supplier<DefiniteFailure> notLeader,
     FailStop failStop,
-    HistoryCheck history)
+    HistoryCheck history,
+    Supplier<MemberTable> applied)
     implements VotingGroup {
+  @Override
+  public MemberTable members() {
+    return applied.get();
+  }
+
   @Override
   public VotingGroup.Votes votes() {
     Configuration now = member.get().configuration();

@@ -492,7 +492,14 @@ public final class RaftJournal implements Journal {
   public Optional<VotingGroup> group() {
     return quarantined != null
         ? Optional.empty()
-        : Optional.of(new RaftGroup(self, this::running, this::notLeader, failStop, history));
+        : Optional.of(
+            new RaftGroup(
+                self, this::running, this::notLeader, failStop, history, this::appliedMembers));
+  }
+
+  /** A node can go into quarantine while it runs. Its table then rejects no peer. */
+  private MemberTable appliedMembers() {
+    return quarantined == null ? machine.state().namespace().members() : MemberTable.EMPTY;
   }
 
   /**

@@ -137,14 +137,19 @@ final class RepairLeader {
   }
 
   /**
-   * A new leader knows no damaged replica, and a node that has just started may have lost any. The
-   * leader must promise nothing until the nodes have reported.
+   * A new leader knows no damaged replica, and a node that has just started may have lost any. A
+   * node that the leader has not heard yet may be alive. The leader must promise nothing, and call
+   * nothing lost, until the nodes have reported.
    */
   private boolean hasAllReports(NodeAvailability cluster, long nowNanos) {
     long leadsSince = leadsSinceNanos.orElse(nowNanos);
     leadsSinceNanos = OptionalLong.of(leadsSince);
+    List<NodeId> unheard = withHealth(inputs.members().get(), Health.HEALTH_UNKNOWN);
     return cluster.nodes().keySet().stream()
-        .filter(node -> cluster.abilities(node).countsAsCopy() && !reporters.contains(node))
+        .filter(
+            node ->
+                unheard.contains(node)
+                    || (cluster.abilities(node).countsAsCopy() && !reporters.contains(node)))
         .allMatch(
             node -> nowNanos - askedNanos.getOrDefault(node, leadsSince) >= ALL_REPORTED_NANOS);
   }
@@ -175,12 +180,7 @@ final class RepairLeader {
     long nowNanos = inputs.nanoTime().getAsLong();
     List<Member> members = inputs.members().get();
     List<NodeId> all = members.stream().map(m -> new NodeId(m.getNode())).toList();
-    List<NodeId> alive =
-        members.stream()
-            .filter(m -> m.getHealth() == Health.ALIVE)
-            .map(m -> new NodeId(m.getNode()))
-            .toList();
-    absences.observe(all, alive, nowNanos);
+    absences.observe(all, withHealth(members, Health.ALIVE), nowNanos);
     SiteMap sites = peers.sites();
     SortedMap<NodeId, NodeStatus> nodes = new TreeMap<>();
     for (Member member : members) {
@@ -197,6 +197,13 @@ final class RepairLeader {
     }
     return new NodeAvailability(
         inputs.copies().wanted(), nodes, repair.avoid(nowNanos), placement, sites.groups());
+  }
+
+  private static List<NodeId> withHealth(List<Member> members, Health health) {
+    return members.stream()
+        .filter(member -> member.getHealth() == health)
+        .map(member -> new NodeId(member.getNode()))
+        .toList();
   }
 
   /** Keeps a node's report about its replicas. */

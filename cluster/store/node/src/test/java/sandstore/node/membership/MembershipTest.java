@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.node.metadata.MemberTable;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.proto.Address;
+import sandstore.proto.AdmitNode;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
 import sandstore.proto.HeartbeatRequest;
+import sandstore.proto.Operation;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
@@ -58,6 +61,22 @@ class MembershipTest {
       signs.received(FROM_TWO);
 
       assertThat(membership.alive()).containsExactly(ONE, TWO);
+    }
+  }
+
+  /** A node that leads right after it joined must not take later members for removed ones. */
+  @Test
+  void aNewMemberIsKnownBeforeTheFirstHeartbeat() {
+    var admit = AdmitNode.newBuilder().setNode("node3").setZone("zone3").setGeneration(1);
+    MemberTable table =
+        MemberTable.EMPTY.after(Operation.newBuilder().setAdmitNode(admit).build(), 1);
+    try (Channels channels = channels();
+        Membership membership = membership(channels)) {
+      membership.follow(() -> table);
+
+      assertThat(membership.nodes()).containsExactly(ONE, TWO, NodeId.of(3));
+      signs.received(new RpcTap.Rpc(2, NodeId.of(3), ONE, "AppendEntries"));
+      assertThat(membership.alive()).containsExactly(ONE, NodeId.of(3));
     }
   }
 
