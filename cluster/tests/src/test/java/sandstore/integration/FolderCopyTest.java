@@ -8,10 +8,12 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.client.Call;
 import sandstore.lab.reply.CommandResult;
 
 /** {@code put -r} and {@code get -r} move several files at once, and say which have arrived. */
@@ -43,6 +45,43 @@ final class FolderCopyTest {
       for (int number = 0; number < FILES; number++) {
         assertThat(lab.path("back/" + name(number))).hasContent(name(number));
       }
+    }
+  }
+
+  /** The leader stores only plain copies itself, and must not hand out a damaged one. */
+  @Test
+  void smallFilesFollowThePolicyAndSurviveDamageOnTheLeader()
+      throws IOException, InterruptedException {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      writeTree(lab);
+      lab.ok("up raft; mkdir /two; policy /two --copies 2; put -r tree/d0 /two; put -r tree/d1 /");
+      assertThat(replicas(lab, "/two/d0/f3")).hasSize(2);
+      assertThat(replicas(lab, "/d1/f3")).hasSize(3);
+
+      lab.ok("corrupt " + lab.leader() + " /d1/f3; get -r /d1 back");
+      assertThat(lab.path("back/f3")).hasContent("d1/f3");
+    }
+  }
+
+  private static List<String> replicas(TestLab lab, String path) throws InterruptedException {
+    return lab.cluster()
+        .client()
+        .manifest(path, Call.DEFAULT)
+        .getManifest()
+        .getChunks(0)
+        .getReplicasList();
+  }
+
+  @Test
+  void aFullQuotaRefusesOnlyTheFilesBeyondIt() throws IOException {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      writeTree(lab);
+      lab.ok("up raft; mkdir /few; quota /few --files 4");
+      assertThat(lab.run("put -r tree/d0 /few").status()).isEqualTo(1);
+      var summary = lab.result("put-files").fields();
+      assertThat(summary.get("copied")).asInstanceOf(LIST).hasSize(4);
+      assertThat(summary.get("failures")).asInstanceOf(LIST).hasSize(6);
+      assertThat(summary.get("failures").toString()).contains("quota").doesNotContain("unknown");
     }
   }
 

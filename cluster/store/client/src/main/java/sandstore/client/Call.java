@@ -12,16 +12,28 @@ import sandstore.wire.NodeId;
  * @param timeout for the whole operation, including retries and transfer
  * @param stale lets a read return what the node has applied, which may be out of date
  * @param hashed makes a get verify the SHA-256 also of a file above 4 MiB
+ * @param inline lets a file of up to 64 KiB travel in its commit or its manifest. That is one call
+ *     instead of four or two, but the listener does not see the way of the chunk
  */
-public record Call(Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed) {
+public record Call(
+    Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed, boolean inline) {
   public static final Call DEFAULT = new Call(Optional.empty(), Duration.ofSeconds(10), false);
 
   public Call(Optional<NodeId> at, Duration timeout, boolean stale) {
     this(at, timeout, stale, false);
   }
 
+  public Call(Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed) {
+    this(at, timeout, stale, hashed, false);
+  }
+
   /** Returns these options with {@code hashed} set. */
   public Call withHash() {
-    return new Call(at, timeout, stale, true);
+    return new Call(at, timeout, stale, true, inline);
+  }
+
+  /** Returns these options with {@code inline} set. */
+  public Call withInline() {
+    return new Call(at, timeout, stale, hashed, true);
   }
 }

@@ -7,13 +7,19 @@ import sandstore.wire.clock.ClusterClock;
 
 /** The options of a running operation: a {@link Call} whose timeout has started. */
 record CallContext(
-    Optional<NodeId> at, Deadline deadline, boolean stale, boolean hashed, CallTrace trace) {
+    Optional<NodeId> at,
+    Deadline deadline,
+    boolean stale,
+    boolean hashed,
+    boolean inline,
+    CallTrace trace) {
   static CallContext start(Call call, ClusterClock clock) {
     return new CallContext(
         call.at(),
         new Deadline(clock, call.timeout()),
         call.stale(),
         call.hashed(),
+        call.inline() && call.at().isEmpty(),
         new CallTrace(clock));
   }
 

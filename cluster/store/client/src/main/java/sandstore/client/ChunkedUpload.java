@@ -183,7 +183,7 @@ record ChunkedUpload(
     }
   }
 
-  private static int read(InputStream from, byte[] buffer) throws InterruptedException {
+  static int read(InputStream from, byte[] buffer) throws InterruptedException {
     try {
       int filled = 0;
       for (int n = SLICE_BYTES; n == SLICE_BYTES && filled < buffer.length; filled += n) {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import sandstore.wire.Channels;
 import sandstore.wire.MessageTravel;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.clock.ClusterClock;
 
 /**
@@ -47,6 +48,14 @@ record ClientResources(
     long began = clock().nanos();
     memory.reserve(plain ? window : 2 * window);
     call.deadline().extend(Duration.ofNanos(clock().nanos() - began));
+  }
+
+  /** See {@link ObjectClient#takesSmall}. */
+  boolean inlines(long length) {
+    return length > 0
+        && length <= ChunkRefs.SMALL_BYTES
+        && channels.sites().isEmpty()
+        && !channels.hasHolds();
   }
 
   ClusterClock clock() {

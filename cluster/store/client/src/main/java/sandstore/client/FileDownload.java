@@ -78,7 +78,10 @@ final class FileDownload {
   Read get(ManifestRequest file, Optional<NodeId> from, Progress progress)
       throws InterruptedException {
     String path = file.getPath();
-    ManifestResponse response = new MetadataReads(client.loop()).manifest(file, call);
+    boolean withData = call.inline() && from.isEmpty() && range.isWhole() && client.inlines(1);
+    ManifestResponse response =
+        new MetadataReads(client.loop())
+            .manifest(file.toBuilder().setWithData(withData).build(), call);
     FileInfo info = response.getManifest().getInfo();
     TransferMeter meter = new TransferMeter(progress, expected(info), "from");
     PieceReader reader = new PieceReader(client, file, from, call, meter);
@@ -152,6 +155,10 @@ final class FileDownload {
         Piece.within(Piece.of(manifest), range.from(length) + written, range.to(length));
     if (written == 0) { // a resumed transfer continues its digest
       sha = range.isWhole() && isHashed(manifest.getInfo()) ? Sha256.begin() : null;
+    }
+    if (range.isWhole() && written == 0 && !manifest.getData().isEmpty()) {
+      write(pieces.get(0), manifest.getData().toByteArray());
+      return;
     }
     int largest = pieces.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
 

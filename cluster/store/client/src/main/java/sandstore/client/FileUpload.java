@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,9 +60,15 @@ record FileUpload(
    */
   Written put(RepeatableSource source, long length, @Nullable Long ifEtag, Policy changes)
       throws InterruptedException {
-    StatResponse checked =
-        length == 0 ? StatResponse.getDefaultInstance() : checkPreconditions(length, ifEtag);
     try {
+      boolean plain = ifEtag == null && changes.equals(Policy.getDefaultInstance());
+      Written inline =
+          call.inline() && plain && client.inlines(length) ? putInline(source, (int) length) : null;
+      if (inline != null) {
+        return inline;
+      }
+      StatResponse checked =
+          length == 0 ? StatResponse.getDefaultInstance() : checkPreconditions(length, ifEtag);
       Written shared =
           checked.getMatches() == 0
               ? null
@@ -85,6 +92,32 @@ record FileUpload(
       return upload(source.open(), length, ifEtag, changes);
     } catch (IOException e) {
       throw ChunkedUpload.unreadable(e);
+    }
+  }
+
+  /**
+   * Sends the bytes in the commit. Returns null if they must be uploaded, which finds the cause.
+   */
+  private @Nullable Written putInline(RepeatableSource source, int length)
+      throws IOException, InterruptedException {
+    byte[] bytes = new byte[length + 1];
+    if (ChunkedUpload.read(source.open(), bytes) != length) {
+      return null;
+    }
+    MessageDigest sha = Sha256.begin();
+    Sha256.update(sha, bytes, length);
+    var commit =
+        CommitFile.newBuilder()
+            .setLength(length)
+            .setSha256(ByteString.copyFrom(sha.digest()))
+            .setData(ByteString.copyFrom(bytes, 0, length));
+    try {
+      return commit(commit, Duration.ZERO);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.BAD_REQUEST) {
+        throw e;
+      }
+      return null;
     }
   }
 

@@ -1,6 +1,7 @@
 package sandstore.client;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import sandstore.proto.Consistency;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -15,6 +16,7 @@ import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.PackedChunkList;
 
 /** Reads the namespace, with the consistency that the caller chose. */
@@ -113,6 +115,7 @@ record MetadataReads(RetryLoop loop) {
     return ManifestRequest.newBuilder().setPath(info.getPath()).setEtag(info.getEtag()).build();
   }
 
+  /** If the manifest brings the bytes of the file, they are verified. */
   ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {
     ManifestRequest request =
         file.toBuilder()
@@ -122,11 +125,19 @@ record MetadataReads(RetryLoop loop) {
             .build();
     ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
     call.trace().saw(response.getStamp());
-    if (!response.getManifest().hasPacked()) {
+    Manifest manifest = response.getManifest();
+    if (manifest.hasPacked()) {
+      return response.toBuilder().setManifest(PackedChunkList.unpacked(manifest)).build();
+    }
+    ByteString data = manifest.getData();
+    if (data.isEmpty()) {
       return response;
     }
-    return response.toBuilder()
-        .setManifest(PackedChunkList.unpacked(response.getManifest()))
-        .build();
+    if (data.size() != manifest.getInfo().getLength()
+        || Crc32c.of(data.asReadOnlyByteBuffer()) != manifest.getChunks(0).getCrc32C()) {
+      return response.toBuilder().setManifest(manifest.toBuilder().clearData()).build();
+    }
+    call.trace().transferred(data.size(), List.of(new NodeId(response.getStamp().getNode())));
+    return response;
   }
 }

@@ -1,14 +1,17 @@
 package sandstore.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.chunk.PackedChunkList;
@@ -85,6 +88,17 @@ record MetadataUpdates(
       throws InterruptedException {
     ProposeResponse response = deliver(operation, call, history);
     OperationResult result = response.getResult();
+    if (response.hasWritten()) { // the leader has stored the bytes of the commit
+      List<ReplicaOutcome> replicas = response.getWritten().getReplicasList();
+      replicas.forEach(client.latencies()::recordWrite);
+      call.trace()
+          .transferred(
+              operation.getCommitFile().getLength(),
+              replicas.stream()
+                  .filter(ReplicaOutcome::getStored)
+                  .map(r -> new NodeId(r.getNode()))
+                  .toList());
+    }
     if (!result.hasFailure()) {
       return response;
     }

@@ -227,11 +227,6 @@ public final class ObjectChange {
     return new ObjectChange(Operation.newBuilder().setRemove(remove));
   }
 
-  /** The length of the file that it commits. */
-  long length() {
-    return operation.getCommitFile().getLength();
-  }
-
   ProposeResponse send(MetadataUpdates updates, CallContext call) throws InterruptedException {
     if (applied == null) {
       applied =

@@ -14,18 +14,13 @@ import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
-import sandstore.proto.ManifestResponse;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
-import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.NodeId;
-import sandstore.wire.checksum.Crc32c;
-import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -60,7 +55,7 @@ public final class ObjectClient {
 
   private CallContext call() {
     return new CallContext(
-        Optional.empty(), new Deadline(client.clock(), timeout, true), false, false, trace);
+        Optional.empty(), new Deadline(client.clock(), timeout, true), false, false, false, trace);
   }
 
   /** Returns the metadata and the attributes. */
@@ -84,10 +79,7 @@ public final class ObjectClient {
    * lab holds messages: the user then wants to see each step.
    */
   public boolean takesSmall(long length) {
-    return length > 0
-        && length <= ChunkRefs.SMALL_BYTES
-        && client.channels().sites().isEmpty()
-        && !client.channels().hasHolds();
+    return client.inlines(length);
   }
 
   /**
@@ -99,18 +91,7 @@ public final class ObjectClient {
             .setPath(name.path())
             .setBucketDepth(name.bucketDepth())
             .setWithData(takesSmall(1));
-    ManifestResponse answer = new MetadataReads(client.loop()).manifest(request.build(), call());
-    Manifest manifest = answer.getManifest();
-    ByteString data = manifest.getData();
-    if (data.isEmpty()) {
-      return manifest;
-    }
-    if (data.size() != manifest.getInfo().getLength()
-        || Crc32c.of(data.asReadOnlyByteBuffer()) != manifest.getChunks(0).getCrc32C()) {
-      return manifest.toBuilder().clearData().build();
-    }
-    trace.transferred(data.size(), List.of(new NodeId(answer.getStamp().getNode())));
-    return manifest;
+    return new MetadataReads(client.loop()).manifest(request.build(), call()).getManifest();
   }
 
   /** Like {@link #open(ObjectName)}, for the current or older version that has this etag. */
@@ -230,16 +211,7 @@ public final class ObjectClient {
   public FileInfo send(ObjectChange change) throws InterruptedException {
     ProposeResponse applied = change.send(updates, call());
     FileInfo file = applied.getResult().getFile();
-    if (applied.hasWritten()) {
-      List<ReplicaOutcome> replicas = applied.getWritten().getReplicasList();
-      replicas.forEach(client.latencies()::recordWrite);
-      trace.transferred(
-          change.length(),
-          replicas.stream()
-              .filter(ReplicaOutcome::getStored)
-              .map(r -> new NodeId(r.getNode()))
-              .toList());
-    }
+
     // After a retry, the reply has the index of the retry. The etag is that of the first entry.
     trace.committed(file.getEtag() == 0 ? applied.getIndex() : file.getEtag());
     return file;

@@ -35,6 +35,7 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
   private long invocation;
   private String uploadTarget = "";
   private int partBytes;
+  private boolean inline;
   private final List<String> partEtags = new ArrayList<>();
 
   /**
@@ -48,6 +49,12 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
     this.client = client;
     this.call = call;
     this.s3 = new PrivateS3(client);
+  }
+
+  /** Every second transfer lets a small file travel inline, as {@code put -r} does. */
+  private Call nextCall() {
+    inline = !inline;
+    return inline ? call.withInline() : call;
   }
 
   @Override
@@ -67,7 +74,7 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
               path,
               null,
               Policy.getDefaultInstance(),
-              call,
+              nextCall(),
               Progress.NONE);
       case APPEND ->
           client.append(new ByteArrayInputStream(bytes.toArray()), path, call, Progress.NONE);
@@ -231,7 +238,7 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
             Range.WHOLE,
             read,
             Optional.empty(),
-            call,
+            nextCall(),
             Progress.NONE);
     byte[] expected = bytes.toArray();
     return Arrays.equals(expected, read.toByteArray())

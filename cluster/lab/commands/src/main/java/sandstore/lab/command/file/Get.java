@@ -159,7 +159,7 @@ public final class Get implements LabCommand {
     Path to = Files.isDirectory(named) ? named.resolve(RemoteFiles.name(path)) : named;
     BatchDownload.Downloader downloader =
         (file, out, progress) -> {
-          Call call = options.call(context, file.getLength());
+          Call call = options.call(context, file.getLength()).withInline();
           context
               .client()
               .get(file.getPath(), out, source, hashed ? call.withHash() : call, progress);

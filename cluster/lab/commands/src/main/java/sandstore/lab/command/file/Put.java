@@ -149,7 +149,7 @@ public final class Put implements LabCommand {
             context,
             options.call(context),
             recursive,
-            (source, path, progress) -> upload(context, source, path, progress))
+            (source, path, progress) -> upload(context, source, path, progress, true))
         .run(LocalPatterns.expand(context, words), context.remote(to));
   }
 
@@ -174,11 +174,14 @@ public final class Put implements LabCommand {
   private void putFile(CommandContext context, LocalSource source, String path)
       throws InterruptedException, IOException {
     TransferReport report = new TransferReport(context, "put " + path);
-    report.uploaded("put", upload(context, source, path, report), source.remark());
+    report.uploaded("put", upload(context, source, path, report, false), source.remark());
   }
 
+  /**
+   * @param inline see {@link Call#inline}. A single file takes the way that the lessons show
+   */
   private FileInfo upload(
-      CommandContext context, LocalSource source, String path, Progress progress)
+      CommandContext context, LocalSource source, String path, Progress progress, boolean inline)
       throws InterruptedException, IOException {
     long length = source.length();
     Call call = options.call(context, length, false);
@@ -189,6 +192,7 @@ public final class Put implements LabCommand {
       var unused = client.stat(RemoteFiles.parent(path), call); // a typo must not change the format
       format.require(StoragePolicy.FORMAT);
     }
-    return client.putRepeatable(source::stream, length, path, ifEtag, changes, call, progress);
+    return client.putRepeatable(
+        source::stream, length, path, ifEtag, changes, inline ? call.withInline() : call, progress);
   }
 }
