@@ -4,14 +4,24 @@ package sandstore.shell.view.terminal;
 import com.google.common.primitives.Longs;
 
 /**
- * Sets the pauses between frames, so that drawing uses at most a twentieth of a processor over
- * time. Slow motion may use a third, because the cluster then needs little. Pure.
+ * Sets the pauses between frames. The picture of an idle cluster uses at most a twentieth of a
+ * processor over time, and that of an active one a quarter. Pure.
  */
 final class FramePacer {
   private static final long FRAME_MILLIS = 50;
   private static final long SLOWEST_MILLIS = 3_000;
   private static final int SHARE_DIVISOR = 20;
-  private static final int SLOW_MOTION_PAUSE_FACTOR = 2;
+
+  private static final long ACTIVE_FRAME_MILLIS = 15;
+  private static final int ACTIVE_PAUSE_FACTOR = 3;
+
+  /** More activity is likely for this time. */
+  private static final long STAYS_ACTIVE_MILLIS = 300;
+
+  /** So many events in one frame are a load, which needs the processors. */
+  private static final long LOAD_EVENTS = 100;
+
+  private static final long LOADED_FRAME_MILLIS = 55;
 
   /** After so many equal frames, the picture is drawn less often. */
   private static final int STILL_FRAMES = 4;
@@ -34,6 +44,8 @@ final class FramePacer {
 
   private int quick = QUICK_FRAMES;
   private int unchanged;
+  private long activeMillis;
+  private long activeFrameMillis;
 
   /** The user waits for an answer, so earlier frames no longer count. */
   void onInput() {
@@ -41,11 +53,10 @@ final class FramePacer {
     owedMillis = 0;
   }
 
-  /** The pause after a frame of slow motion, in which messages move without any event. */
-  long slowMotionPauseMillis(long processorNanos) {
-    return Math.min(
-        pauseMillis(processorNanos, true),
-        Math.max(FRAME_MILLIS, SLOW_MOTION_PAUSE_FACTOR * processorNanos / 1_000_000));
+  /** The last frame has shown more than heartbeats, with so many new events of any kind. */
+  void onActivity(long events) {
+    activeMillis = STAYS_ACTIVE_MILLIS;
+    activeFrameMillis = events < LOAD_EVENTS ? ACTIVE_FRAME_MILLIS : LOADED_FRAME_MILLIS;
   }
 
   /** The pause after a frame that has used so much processor time. */
@@ -54,6 +65,13 @@ final class FramePacer {
     if (quick > 0) {
       quick--;
       return QUICK_MILLIS;
+    }
+    if (activeMillis > 0) {
+      long pause =
+          Longs.constrainToRange(
+              ACTIVE_PAUSE_FACTOR * processorNanos / 1_000_000, activeFrameMillis, SLOWEST_MILLIS);
+      activeMillis -= pause;
+      return pause;
     }
     owedMillis += SHARE_DIVISOR * processorNanos / 1_000_000;
     long pause =

@@ -131,16 +131,21 @@ public final class Watch {
     ScreenPainter painter = new ScreenPainter(screen);
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     FramePacer pacer = new FramePacer();
+    long shown = 0;
     while (isOpen()) {
       long begun = threads.getCurrentThreadCpuTime();
       repaint |= screen.doResizeIfNecessary() != null || backed.resumed();
       Moment moment = session.advance();
       boolean changed = draw(screen.getTerminalSize(), moment, painter, drawn);
       long used = threads.getCurrentThreadCpuTime() - begun;
-      long pause =
-          moment.view().clock().isSlow() && !session.options().frozen()
-              ? pacer.slowMotionPauseMillis(used)
-              : pacer.pauseMillis(used, changed);
+      // In slow motion, messages move without any event.
+      if (!session.options().frozen()
+          && (moment.view().clock().isSlow()
+              || (moment.order() > shown && moment.timeline().hasActivityAfter(shown)))) {
+        pacer.onActivity(moment.order() - shown);
+      }
+      shown = moment.order();
+      long pause = pacer.pauseMillis(used, changed);
       for (var token = await(pause, pacer); token.isPresent(); token = await(1, pacer)) {
         TerminalInput next = KeyReader.read(token.get());
         if (is(next, KeyPress.Key.SUSPEND)) {

@@ -19,10 +19,22 @@ final class FramePacerTest {
   }
 
   @Test
-  void slowMotionKeepsItsFrames() {
+  void anActiveClusterKeepsItsFrames() {
     FramePacer pacer = new FramePacer();
-    assertThat(Stream.generate(() -> pacer.slowMotionPauseMillis(20_000_000)).limit(100))
-        .endsWith(50L);
+    assertThat(pausesWithActivity(pacer, 10, 5_000_000)).endsWith(15L);
+    assertThat(pausesWithActivity(pacer, 10, 20_000_000)).as("slow frames").endsWith(60L);
+    assertThat(pausesWithActivity(pacer, 1_000, 5_000_000)).as("a load").endsWith(55L);
+    assertThat(Stream.generate(() -> pacer.pauseMillis(0, false)).limit(10)).endsWith(150L);
+  }
+
+  private static List<Long> pausesWithActivity(FramePacer pacer, long events, long frameNanos) {
+    return Stream.generate(
+            () -> {
+              pacer.onActivity(events);
+              return pacer.pauseMillis(frameNanos, true);
+            })
+        .limit(100)
+        .toList();
   }
 
   @Test

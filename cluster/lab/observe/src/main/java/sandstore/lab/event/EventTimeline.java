@@ -6,6 +6,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
+import sandstore.wire.events.IdleEvents;
 
 /**
  * The ordered events of a running cluster or a recording, and the view after each. Any thread may
@@ -32,6 +33,15 @@ public interface EventTimeline {
    */
   default long originNanos() {
     return event(first()).map(LabEvent::receivedNanos).orElse(0L);
+  }
+
+  /** Whether an event that an idle cluster does not have has come after this one. */
+  default boolean hasActivityAfter(long order) {
+    return LongStream.rangeClosed(Math.max(first(), order + 1), last())
+        .mapToObj(this::event)
+        .flatMap(Optional::stream)
+        .map(LabEvent::event)
+        .anyMatch(event -> !IdleEvents.includes(event) && !event.hasContentsSurveyed());
   }
 
   /** The timeline that this one is a snapshot of; otherwise itself. */

@@ -40,10 +40,11 @@ final class EventSubscriber implements Closeable {
    */
   private static final long LOADED_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
-  /** So many applied changes or sampled calls in quick succession count as sustained load. */
-  private static final int LOAD_CHANGES = 20;
+  /** Changes or sampled calls that follow each other more quickly than this are a load. */
+  private static final long LOAD_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private static final long LOAD_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  /** A load is sustained once it is so far ahead of that rate. */
+  private static final long SUSTAINED_NANOS = 20 * LOAD_GAP_NANOS;
 
   private final EventPublisher publisher;
   private final EventOutput out;
@@ -61,8 +62,9 @@ final class EventSubscriber implements Closeable {
   private boolean lingering;
 
   private boolean deferrable;
-  private int recentChanges;
-  private long lastChangeNanos;
+
+  /** When the changes so far would end, with {@link #LOAD_GAP_NANOS} between them. */
+  private long loadEndsNanos = System.nanoTime();
 
   /** Idle events wait until this time, in {@link System#nanoTime}. */
   private long deferredUntil = System.nanoTime();
@@ -117,32 +119,29 @@ final class EventSubscriber implements Closeable {
    * An election ends the load at once, because the order of its events across the nodes matters.
    */
   private void trackLoad(Event event) {
-    if (event.getNanos() - lastChangeNanos > LOAD_GAP_NANOS) {
-      endLoad();
-    }
     switch (event.getKindCase()) {
-      case FILE_COMMITTED, REPLICAS_REPLACED -> countLoad(event);
-      case RPC_RECEIVED -> {
-        // Reads change nothing, but under load most of their calls get no event.
-        if (event.getRpcReceived().getLikeIt() > 1) {
-          countLoad(event);
-        }
-      }
+      case FILE_COMMITTED, REPLICAS_REPLACED -> countLoad(event, 1);
+      // Reads change nothing, but under load most of their calls get no event.
+      case RPC_RECEIVED -> countLoad(event, Math.max(0, event.getRpcReceived().getLikeIt() - 1));
       case PRE_VOTE_STARTED, TERM_ADVANCED, ROLE_CHANGED -> endLoad();
       default -> {}
     }
   }
 
-  private void countLoad(Event event) {
-    recentChanges = Math.min(LOAD_CHANGES, recentChanges + 1);
-    lastChangeNanos = event.getNanos();
+  private void countLoad(Event event, long changes) {
+    long ahead = Math.max(0, loadEndsNanos - event.getNanos()) + changes * LOAD_GAP_NANOS;
+    loadEndsNanos = event.getNanos() + Math.min(ahead, 3 * SUSTAINED_NANOS / 2);
+  }
+
+  private boolean isLoaded() {
+    return loadEndsNanos - System.nanoTime() >= SUSTAINED_NANOS;
   }
 
   private void endLoad() {
-    if (recentChanges == LOAD_CHANGES) {
+    if (isLoaded()) {
       notifyAll();
     }
-    recentChanges = 0;
+    loadEndsNanos = System.nanoTime();
   }
 
   /** Sends the queued events, and defers later idle events for this time. */
@@ -297,7 +296,7 @@ final class EventSubscriber implements Closeable {
   }
 
   private long lingerNanos() {
-    return recentChanges == LOAD_CHANGES ? LOADED_LINGER_NANOS : LINGER_NANOS;
+    return isLoaded() ? LOADED_LINGER_NANOS : LINGER_NANOS;
   }
 
   private synchronized @Nullable Event poll(long upto) {
