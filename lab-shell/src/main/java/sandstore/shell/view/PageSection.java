@@ -16,6 +16,12 @@ public interface PageSection {
    */
   default void add(PageState state, LabEvent event, boolean listed) {}
 
-  /** Writes what depends on the view or on the time. It is called before a frame is sent. */
+  /**
+   * Writes what depends on the view or on the time. It is called before a frame is sent, but only
+   * twice a second for frames that have nothing but heartbeats.
+   */
   default void update(PageState state, ClusterView view, long nanos) {}
+
+  /** Writes what heartbeats change. It is called before each frame. */
+  default void updateHeartbeats(PageState state, ClusterView view) {}
 }

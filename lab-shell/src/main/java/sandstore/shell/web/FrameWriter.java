@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventTimeline;
@@ -31,6 +32,7 @@ import sandstore.shell.view.network.WaitingSection;
 import sandstore.shell.view.storage.ChunkSection;
 import sandstore.shell.view.storage.LogSection;
 import sandstore.wire.NodeId;
+import sandstore.wire.events.IdleEvents;
 
 /**
  * Turns the events of one cluster into frames. Not thread-safe. A frame has these fields:
@@ -53,7 +55,10 @@ final class FrameWriter {
   /** Under load, a frame costs more credit, because the cluster needs the processors. */
   private static final double LOADED_COST = 6;
 
-  private static final long SHARED_MILLIS = 100;
+  /** The longest time for which events wait for a shared frame. */
+  static final long SHARED_MILLIS = 100;
+
+  private static final long IDLE_UPDATE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   final PageState state;
   final TimeMarks marks = new TimeMarks();
@@ -80,12 +85,16 @@ final class FrameWriter {
   private double credit = BURST;
   private boolean pending;
 
+  /** Until this time, the sections need no update, because only heartbeats have come. */
+  private long currentUntilNanos;
+
   /**
    * @param frames gets each frame as a patch
    */
   FrameWriter(long originNanos, FrameHistory history, Consumer<byte[]> frames) {
     state = new PageState(originNanos);
     nanos = originNanos;
+    currentUntilNanos = originNanos;
     this.history = history;
     this.frames = frames;
   }
@@ -163,6 +172,9 @@ final class FrameWriter {
     order = event.order();
     nanos = Math.max(nanos, event.receivedNanos());
     sections.forEach(section -> section.add(state, event, listed));
+    if (!IdleEvents.isHeartbeat(event.event())) {
+      currentUntilNanos = nanos;
+    }
   }
 
   void add(LabEvent event) {
@@ -216,6 +228,7 @@ final class FrameWriter {
   void writeAt(long nowNanos) {
     flush();
     nanos = Math.max(nanos, nowNanos);
+    currentUntilNanos = nanos;
     write(new LinkedHashMap<>());
   }
 
@@ -227,7 +240,11 @@ final class FrameWriter {
   }
 
   private void write(Map<String, Object> fields) {
-    sections.forEach(section -> section.update(state, view, nanos));
+    if (nanos - currentUntilNanos >= 0) {
+      sections.forEach(section -> section.update(state, view, nanos));
+      currentUntilNanos = nanos + IDLE_UPDATE_NANOS;
+    }
+    sections.forEach(section -> section.updateHeartbeats(state, view));
     pending = false;
     frameMillis = state.millis(nanos);
     fields.put("n", ++number);

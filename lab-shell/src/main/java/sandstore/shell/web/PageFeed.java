@@ -31,6 +31,11 @@ final class PageFeed implements AutoCloseable {
   private static final long HISTORY_BYTES = 32 << 20;
   private static final Duration POLL = Duration.ofMillis(200);
   private static final long BATCH_MILLIS = 20;
+
+  /** Heartbeats alone are sent so much later, so that those of one round share a frame. */
+  private static final Duration HEARTBEAT_WAIT =
+      Duration.ofMillis(FrameWriter.SHARED_MILLIS - BATCH_MILLIS);
+
   private static final long LOADED_BATCH_MILLIS = 120;
   private static final long MILLIS_A_VIEWER = 2;
   private static final long CLOCK_NANOS = 1_000_000_000;
@@ -72,7 +77,8 @@ final class PageFeed implements AutoCloseable {
                 ? POLL.toMillis()
                 : batchMillis(viewers.size(), writer.isUnderLoad()));
         if (watched.isPresent()) {
-          watched.get().await(view -> view.order() > writer.order(), POLL);
+          EventTimeline events = watched.get().events();
+          watched.get().await(view -> events.hasActivityAfter(writer.order()), HEARTBEAT_WAIT);
         }
       }
     } catch (InterruptedException closed) {

@@ -64,11 +64,15 @@ public final class ClusterSection implements PageSection {
         state.set("nodes", node.id().name(), node(node));
       }
     }
+    shown = view;
+    state.replace("cluster", cluster(view));
+  }
+
+  @Override
+  public void updateHeartbeats(PageState state, ClusterView view) {
     heardNanos.forEach(
         (node, at) -> state.set("heard", node, state.millis(view.clock().clusterNanos(at))));
     heardNanos.clear();
-    shown = view;
-    state.replace("cluster", cluster(view));
   }
 
   private static Map<String, Object> node(NodeView node) {

@@ -8,8 +8,13 @@ public final class IdleEvents {
 
   /** Whether the event is one of them. */
   public static boolean includes(EventOrBuilder event) {
+    return event.hasReplicationCounted() || isHeartbeat(event);
+  }
+
+  /** Whether the event is a step of a heartbeat that arrives, or the timer reset that it causes. */
+  public static boolean isHeartbeat(EventOrBuilder event) {
     return switch (event.getKindCase()) {
-      case ELECTION_TIMER_RESET, REPLICATION_COUNTED -> true;
+      case ELECTION_TIMER_RESET -> true;
       case RPC_SENT -> isHeartbeat(event.getRpcSent().getKind());
       case RPC_RECEIVED -> isHeartbeat(event.getRpcReceived().getKind());
       case RPC_ANSWERED -> isHeartbeat(event.getRpcAnswered().getKind());
