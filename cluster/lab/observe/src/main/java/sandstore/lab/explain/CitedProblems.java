@@ -50,7 +50,11 @@ final class CitedProblems {
       }
     }
     Map<LinkRule, LabEvent> newest = new HashMap<>();
-    story.all(Event::hasFaultSet).forEach(at -> newest.put(at.event().getFaultSet().getRule(), at));
+    if (!view.faults().isEmpty()) { // the search reads all events
+      story
+          .all(Event::hasFaultSet)
+          .forEach(at -> newest.put(at.event().getFaultSet().getRule(), at));
+    }
     story.citeSome(
         view.faults().stream().flatMap(rule -> Stream.ofNullable(newest.get(rule))),
         MAX_CITED_RULES);

@@ -37,8 +37,11 @@ public final class ProblemsQuestion extends Question {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
     List<String> lines = new ArrayList<>(CitedProblems.now(story));
+    ClusterView.Operations operations = story.view().operations();
     Optional<LabEvent> failure =
-        hasFault(story.view()) ? Optional.empty() : unexplainedFailure(story, timeline);
+        hasFault(story.view()) || operations.failed() + operations.unknown() == 0
+            ? Optional.empty()
+            : unexplainedFailure(story, timeline);
     if (failure.isPresent()) {
       story.cite(failure.get());
       lines.add(0, "a recent operation failed, and the lab sees no fault that explains it");
