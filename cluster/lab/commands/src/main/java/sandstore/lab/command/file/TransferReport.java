@@ -21,6 +21,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.explain.UploadTimeText;
+import sandstore.lab.health.Problems;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -56,6 +57,10 @@ final class TransferReport implements Progress {
   private final long lagAtStart;
   private final ClusterClock clock;
   private final long startedOnClock;
+
+  /** The first chunk makes each process load its code. That delay says nothing about the store. */
+  private final boolean first;
+
   private long reported;
   private long moved;
   private long chunkMicros;
@@ -89,6 +94,7 @@ final class TransferReport implements Progress {
     this.task = task;
     this.clock = context.clock();
     this.startedOnClock = clock.nanos();
+    this.first = context.view().operations().chain().isEmpty();
     this.lagAtStart = clock.lagNanos();
   }
 
@@ -160,7 +166,8 @@ final class TransferReport implements Progress {
     long micros = (clock.nanos() - startedOnClock) / 1000;
     if (!info.getShared()
         && !context.isInLesson()
-        && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
+        && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO
+        && !(first && Problems.of(context.view()).isEmpty())) {
       context.note("slow write: " + UploadTimeText.of(chunkMicros, micros));
     }
     if (!remark.isEmpty()) {
