@@ -19,12 +19,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.FsShell;
 
 /**
  * Starts an HDFS cluster, and runs commands from standard input as its client.
  *
  * <p>The commands are {@code put N BYTES}, {@code get N BYTES} and {@code remove N BYTES} (N files
- * at once), and {@code create N MILLIS} and {@code stat N MILLIS} (N clients for that time). Each
+ * at once), and {@code create N MILLIS} and {@code stat N MILLIS} (N clients for that time).
+ * {@code put-folder N FILES} and {@code get-folder N FILES} copy the local folder, which has so many
+ * files, as {@code hdfs dfs} does with N threads. Each command
  * gets one line on standard output:
  * {@code ok OPERATIONS NANOSECONDS} with the total time, or {@code failed WHY}.
  * The first line of output is {@code ready PID..}, with the processes of the cluster. The driver
@@ -32,7 +35,7 @@ import org.apache.hadoop.fs.FileSystem;
  */
 public final class HdfsDriver {
   private static final int BUFFER = 1 << 20;
-private static final String CODE = "RS-3-2-1024k";
+  private static final String CODE = "RS-3-2-1024k";
 
   /**
    * Files in one folder; a namenode takes 1,048,576 (dfs.namenode.fs-limits.max-directory-items).
@@ -43,32 +46,37 @@ private static final String CODE = "RS-3-2-1024k";
   private final byte[] randomBytes = new byte[BUFFER];
   private final ExecutorService workers = Executors.newCachedThreadPool();
   private final AtomicLong created = new AtomicLong();
+  private final String tree;
+  private int storedTrees;
+  private int fetchedTrees;
 
-  private HdfsDriver(FileSystem fs) {
+  private HdfsDriver(FileSystem fs, String tree) {
+    this.tree = tree;
     this.fs = fs;
     new SplittableRandom(1).nextBytes(randomBytes);
   }
 
   /**
- * The first argument is an empty folder, in which the cluster keeps everything. With {@code coded}
- * as the second, five datanodes store all files with Reed-Solomon 3+2.
- */
+   * The first argument is an empty folder, in which the cluster keeps everything. The second is the
+   * local folder to copy. With {@code coded} as the third, five datanodes store all files with
+   * Reed-Solomon 3+2.
+   */
   public static void main(String[] args) throws Exception {
     PrintStream out = System.out;
     System.setOut(System.err); // keeps the output of libraries out of the protocol
     boolean coded = List.of(args).contains("coded");
-try (HdfsCluster cluster = HdfsCluster.start(Path.of(args[0]), coded ? 5 : 3);
+    try (HdfsCluster cluster = HdfsCluster.start(Path.of(args[0]), coded ? 5 : 3);
         FileSystem fs = cluster.client();
         BufferedReader in =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       if (coded && fs instanceof DistributedFileSystem hdfs) {
-hdfs.enableErasureCodingPolicy(CODE);
-hdfs.mkdirs(path(""));
-hdfs.setErasureCodingPolicy(path(""), CODE);
-}
-out.println("ready " + cluster.pids());
+        hdfs.enableErasureCodingPolicy(CODE);
+        hdfs.mkdirs(path(""));
+        hdfs.setErasureCodingPolicy(path(""), CODE);
+      }
+      out.println("ready " + cluster.pids());
       out.flush();
-      HdfsDriver driver = new HdfsDriver(fs);
+      HdfsDriver driver = new HdfsDriver(fs, args[1]);
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         out.println(driver.answer(line));
         out.flush();
@@ -96,6 +104,9 @@ out.println("ready " + cluster.pids());
           fs.create(path("statted")).close();
           yield timed(clients, number -> repeatFor(amount, this::stat));
         }
+        case "put-folder" -> copy("-put", clients, amount, tree, storedTree(++storedTrees));
+        case "get-folder" ->
+            copy("-get", clients, amount, storedTree(storedTrees), tree + "-hdfs" + ++fetchedTrees);
         default -> "failed no such command";
       };
     } catch (ExecutionException | IOException | UncheckedIOException e) {
@@ -115,6 +126,24 @@ out.println("ready " + cluster.pids());
       operations += one.get();
     }
     return "ok " + operations + " " + (System.nanoTime() - started);
+  }
+
+  private String storedTree(int number) {
+    return fs.getUri() + "/tree" + number;
+  }
+
+  /** Runs the command of {@code hdfs dfs} in this JVM, whose start therefore does not count. */
+  private String copy(String command, int threads, long files, String from, String to) {
+    long started = System.nanoTime();
+    int status;
+    try {
+      status = new FsShell(fs.getConf()).run(new String[] {command, "-t", "" + threads, from, to});
+    } catch (Exception e) {
+      return "failed " + String.valueOf(e).replace('\n', ' ');
+    }
+    return status == 0
+        ? "ok " + files + " " + (System.nanoTime() - started)
+        : "failed with status " + status + "; see driver.log";
   }
 
   private interface Step {

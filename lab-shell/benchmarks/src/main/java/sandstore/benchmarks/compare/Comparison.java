@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import sandstore.benchmarks.figures.SmallFileTree;
 import sandstore.lab.LabSettings;
 
 /**
@@ -48,8 +49,9 @@ public record Comparison(
     Path folder = settings.home().resolve("hdfs-" + ProcessHandle.current().pid());
     progress.accept("starting HDFS and " + (coded ? "five" : "three") + " nodes");
     List<TaskResult> results;
-    try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder, coded);
-        StoreSide ours = SandstoreSide.start(settings, coded)) {
+    Path tree = SmallFileTree.write(folder.resolve("local"), SmallFileTree.FILES);
+    try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder, tree, coded);
+        StoreSide ours = SandstoreSide.start(settings, tree, coded)) {
       BareFiles files = new BareFiles(settings.home());
       List<BareTask> limits =
           List.of(new DiskAlone(files), new BareChain(files), new BareGet(files));

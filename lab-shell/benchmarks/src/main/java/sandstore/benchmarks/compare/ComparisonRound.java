@@ -1,5 +1,7 @@
 package sandstore.benchmarks.compare;
 
+import static sandstore.benchmarks.figures.SmallFileTree.FILES;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +40,9 @@ record ComparisonRound(
           new ComparisonTask("create empty, 1 client", OperationKind.CREATE, 1, MILLIS, 1.2),
           new ComparisonTask("create empty, 16 clients", OperationKind.CREATE, 16, MILLIS, 2.0),
           new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 3.0),
-          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.25));
+          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.25),
+          new ComparisonTask("put -r, 2,000 x 4 KiB", OperationKind.PUT, 8, FILES, 1.0, true),
+          new ComparisonTask("get -r, 2,000 x 4 KiB", OperationKind.GET, 8, FILES, 1.0, true));
 
   /** Compares stores with the code 3+2, first healthy and then without two nodes. */
   List<TaskResult> runCoded() throws IOException, InterruptedException {
@@ -58,7 +62,7 @@ record ComparisonRound(
 
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();
-    if (tasks.stream().anyMatch(task -> task.kind() != OperationKind.STAT)) {
+    if (tasks.stream().anyMatch(task -> task.kind() != OperationKind.STAT && !task.folder())) {
       progress.accept("warming up until the compilers are idle; --warm-up limits the time");
       warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), FIRST_WARM_UP_SECONDS);
       warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), FIRST_WARM_UP_SECONDS);
@@ -86,11 +90,11 @@ record ComparisonRound(
     List<Trial> ourTrials = new ArrayList<>();
     List<Trial> theirTrials = new ArrayList<>();
     for (int i = 0; i <= times; i++) {
-      if (task.kind() == OperationKind.PUT) {
+      if (task.overwrites()) {
         ours.removeFiles(task);
         theirs.removeFiles(task);
       }
-      if (i == 0 || task.kind() == OperationKind.PUT) {
+      if (i == 0 || task.overwrites()) {
         awaitDeletions();
       }
       Trial our = trial(ours, task);
@@ -157,7 +161,9 @@ record ComparisonRound(
   /** Writes the files that a task reads. */
   private void prepare(ComparisonTask task) throws IOException, InterruptedException {
     if (task.kind() == OperationKind.GET) {
-      ComparisonTask put = unmeasured(OperationKind.PUT, task.clients(), task.amount());
+      var put =
+          new ComparisonTask(
+              "", OperationKind.PUT, task.clients(), task.amount(), Double.NaN, task.folder());
       ours.run(put);
       theirs.run(put);
     }

@@ -36,8 +36,10 @@ final class HdfsSide implements StoreSide {
    *
    * @param built the driver's build folder, with {@code classes/} and {@code libraries}
    * @param folder an empty folder for its data
+   * @param tree the local folder that the driver stores; its copies are made beside it
    */
-  static HdfsSide start(Path java, Path built, Path folder, boolean coded) throws IOException {
+  static HdfsSide start(Path java, Path built, Path folder, Path tree, boolean coded)
+      throws IOException {
     Path libraries = built.resolve("libraries");
     if (!Files.isRegularFile(libraries)) {
       throw new UsageException(
@@ -53,6 +55,7 @@ final class HdfsSide implements StoreSide {
                 classPath,
                 DRIVER,
                 folder.toString(),
+                tree.toString(),
                 coded ? "coded" : "copies")
             .redirectError(folder.resolve("driver.log").toFile())
             .start();
@@ -93,7 +96,7 @@ final class HdfsSide implements StoreSide {
 
   @Override
   public TaskRun run(ComparisonTask task) throws IOException {
-    return send(task.kind().word(), task);
+    return send(task.kind().word() + (task.folder() ? "-folder" : ""), task);
   }
 
   @Override

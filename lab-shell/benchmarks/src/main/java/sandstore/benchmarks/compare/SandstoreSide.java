@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import sandstore.benchmarks.figures.TestBed;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
@@ -23,6 +25,7 @@ import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.bench.OperationKind;
 import sandstore.lab.bench.ResourceUsage;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StartMode;
@@ -30,7 +33,6 @@ import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.figures.RandomBytes;
-import sandstore.lab.reply.CommandResult;
 import sandstore.proto.Policy;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
@@ -47,20 +49,27 @@ final class SandstoreSide implements StoreSide {
 
   private final Lab lab;
   private final Cluster cluster;
+  private final Path tree;
   private final UnrecordedClient connection;
   private final ExecutorService clients =
       Executors.newCachedThreadPool(new DaemonThreads("compare"));
   private final AtomicLong created = new AtomicLong();
   private int folders;
+  private int storedTrees;
 
-  private SandstoreSide(Lab lab, Cluster cluster) {
+  private SandstoreSide(Lab lab, Cluster cluster, Path tree) {
+    this.tree = tree;
     this.lab = lab;
     this.cluster = cluster;
     this.connection = cluster.openClient("compare");
   }
 
-  /** Starts the cluster. The home must hold nothing else. */
-  static SandstoreSide start(LabSettings settings, boolean coded)
+  /**
+   * Starts the cluster. The home must hold nothing else.
+   *
+   * @param tree the local folder that {@code put -r} stores; its copies are made beside it
+   */
+  static SandstoreSide start(LabSettings settings, Path tree, boolean coded)
       throws IOException, InterruptedException {
     Lab lab = new LocalLab(settings);
     try {
@@ -82,7 +91,7 @@ final class SandstoreSide implements StoreSide {
             .policies()
             .set("/", Policy.newBuilder().setData(3).setParity(2).build(), CALL);
       }
-      return new SandstoreSide(lab, cluster);
+      return new SandstoreSide(lab, cluster, tree);
     } catch (Throwable e) {
       lab.close();
       throw e;
@@ -106,14 +115,10 @@ final class SandstoreSide implements StoreSide {
   }
 
   @Override
-  public void killTwoNodes() throws IOException {
+  public void killTwoNodes() {
     var followers =
         cluster.view().nodeIds(node -> !node.leads()).stream().limit(2).map(NodeId::name);
-    CommandResult killed =
-        lab.run("kill " + followers.collect(Collectors.joining(",")), reply -> {});
-    if (killed.status() != 0) {
-      throw new IOException(killed.message());
-    }
+    TestBed.run(lab, "kill " + followers.collect(Collectors.joining(",")));
   }
 
   private interface Work {
@@ -122,6 +127,18 @@ final class SandstoreSide implements StoreSide {
 
   @Override
   public TaskRun run(ComparisonTask task) throws InterruptedException {
+    if (task.folder()) {
+      String line =
+          task.kind() == OperationKind.PUT
+              ? "put -r \"%s\" /tree%s".formatted(tree, ++storedTrees)
+              : "get -r /tree%s \"%s-ours%s\"".formatted(storedTrees, tree, ++folders);
+      return timed(
+          1,
+          number -> {
+            TestBed.run(lab, line);
+            return task.amount();
+          });
+    }
     return switch (task.kind()) {
       case PUT -> timed(task.clients(), number -> put(number, task.amount()));
       case GET -> timed(task.clients(), number -> get(number, task.amount()));

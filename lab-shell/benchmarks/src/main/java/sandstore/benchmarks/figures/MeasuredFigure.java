@@ -33,7 +33,8 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
 
   record Spread(double min, double median, double p99, double max) {}
 
-  double median() {
+  /** The middle sample; NaN if there are none. */
+  public double median() {
     return quantile(0.5);
   }
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.figures.RandomBytes;
 import sandstore.lab.syntax.UsageException;
@@ -28,9 +27,6 @@ public final class OtherLabSuite extends BenchmarkSuite {
   static final String VARIABLE = "SANDSTORE_OTHER_LAB";
   private static final Duration SETTLE = Duration.ofSeconds(45);
   private static final Duration IDLE = Duration.ofSeconds(15);
-  private static final int TREE_FILES = 2_000;
-  private static final int FILES_PER_FOLDER = 20;
-  private static final int FILE_BYTES = 4_096;
 
   /** One of the two labs, and its samples by the name of their figure. */
   private record Side(Path launcher, Path home, ListMultimap<String, Double> samples) {
@@ -75,9 +71,8 @@ public final class OtherLabSuite extends BenchmarkSuite {
     Side own = new Side(ownLauncher, folder.resolve("own"));
     Side other = new Side(launcher, folder.resolve("other"));
     Path file = folder.resolve("first-put");
-    Path tree = Files.createTempDirectory(folder, "tree");
+    Path tree = SmallFileTree.write(folder, SmallFileTree.FILES);
     try {
-      writeTree(tree);
       Files.copy(new RandomBytes(FirstPutSuite.BYTES), file, StandardCopyOption.REPLACE_EXISTING);
       for (int round = 0; round < bed.times(); round++) {
         bed.progress().accept("two labs, round " + (round + 1) + " of " + bed.times());
@@ -110,6 +105,7 @@ public final class OtherLabSuite extends BenchmarkSuite {
   private static void measureStarts(Side side, Path file) throws IOException, InterruptedException {
     try (PromptProcess lab = side.start()) {
       side.samples().put("time of up, 5 nodes", lab.seconds("up raft --nodes 5"));
+      side.samples().put("time of a put right after up", lab.seconds("put --text hello /first"));
     }
     measurePut(side, "5 bytes", "put --text hello /first");
     measurePut(side, "50 MiB", "put \"" + file + "\" /first");
@@ -121,16 +117,6 @@ public final class OtherLabSuite extends BenchmarkSuite {
       side.samples().put("time of up, 3 nodes", lab.seconds("up raft"));
       Thread.sleep(FirstPutSuite.TYPING.toMillis());
       side.samples().put("time of a first put, " + size, lab.seconds(put));
-    }
-  }
-
-  private static void writeTree(Path tree) throws IOException {
-    byte[] bytes = new byte[FILE_BYTES];
-    for (int i = 0; i < TREE_FILES; i++) {
-      ThreadLocalRandom.current().nextBytes(bytes);
-      Files.write(
-          Files.createDirectories(tree.resolve("d" + i / FILES_PER_FOLDER)).resolve("f" + i),
-          bytes);
     }
   }
 

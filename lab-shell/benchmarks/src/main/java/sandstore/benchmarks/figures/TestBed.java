@@ -2,11 +2,14 @@ package sandstore.benchmarks.figures;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.collect.Iterables;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -105,19 +108,27 @@ public record TestBed(
     }
   }
 
+  /**
+   * Runs a line, and returns its last result.
+   *
+   * @throws IllegalStateException if the line fails
+   */
+  @CanIgnoreReturnValue
+  public static Reply.Result run(Lab lab, String line) {
+    List<Reply> replies = new CopyOnWriteArrayList<>();
+    CommandResult end = lab.run(line, replies::add);
+    checkState(end.status() == 0, "%s: %s", line, end.message());
+    return Objects.requireNonNull(Iterables.getLast(Iterables.filter(replies, Reply.Result.class)));
+  }
+
   /** Runs a line with {@code bench}, and returns the operations of its first kind in a second. */
   public static double rate(Lab lab, String line) {
-    List<BenchmarkResult.Fields> results = new ArrayList<>();
-    CommandResult end =
-        lab.run(
-            line,
-            reply -> {
-              if (reply instanceof Reply.Result result) {
-                result.as(BenchmarkResult.Fields.class).ifPresent(results::add);
-              }
-            });
-    checkState(end.status() == 0, "%s: %s", line, end.message());
-    return results.get(0).operations().get(0).perSecond();
+    return run(lab, line)
+        .as(BenchmarkResult.Fields.class)
+        .orElseThrow()
+        .operations()
+        .get(0)
+        .perSecond();
   }
 
   /** Processor time of this process and of all nodes, in seconds. */

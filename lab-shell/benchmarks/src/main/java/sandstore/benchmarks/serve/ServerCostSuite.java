@@ -123,7 +123,7 @@ public final class ServerCostSuite extends BenchmarkSuite {
         / (double) (1 << 20);
   }
 
-  private static void scrape(RunningServer server) throws IOException {
+  static void scrape(RunningServer server) throws IOException {
     var request =
         URI.create(server.names().address() + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
     request.setRequestProperty("authorization", "Bearer " + server.settings.token("metrics"));

@@ -2,7 +2,6 @@
 package sandstore.benchmarks.views;
 
 import com.google.auto.service.AutoService;
-import com.google.common.collect.Iterables;
 import com.google.common.io.ByteStreams;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +9,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import sandstore.benchmarks.figures.BenchmarkSuite;
@@ -19,8 +16,6 @@ import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.reply.CommandResult;
-import sandstore.lab.reply.Reply;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -89,20 +84,11 @@ public final class WebSuite extends BenchmarkSuite {
     return 100 * (TestBed.cpuSeconds(cluster) - before) / PERIOD.toSeconds();
   }
 
-  private static Reply.Result run(Lab lab, String line) throws IOException {
-    List<Reply> replies = new CopyOnWriteArrayList<>();
-    CommandResult result = lab.run(line, replies::add);
-    if (result.status() != 0) {
-      throw new IOException(line + ": " + result.message());
-    }
-    return Objects.requireNonNull(Iterables.getLast(Iterables.filter(replies, Reply.Result.class)));
-  }
-
   private static double watched(Lab lab, int viewers, TestBed.Action<Double> measurement)
       throws IOException, InterruptedException {
     URI page =
         URI.create(
-            run(lab, "serve web").text().stream()
+            TestBed.run(lab, "serve web").text().stream()
                 .filter(line -> line.startsWith("http"))
                 .findFirst()
                 .orElseThrow());
@@ -125,7 +111,7 @@ public final class WebSuite extends BenchmarkSuite {
       return measurement.run();
     } finally {
       readers.shutdown();
-      run(lab, "serve stop");
+      TestBed.run(lab, "serve stop");
     }
   }
 }
