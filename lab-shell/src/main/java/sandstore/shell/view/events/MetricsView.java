@@ -25,7 +25,7 @@ import sandstore.shell.view.events.PerSecondCounts.Second;
 public final class MetricsView implements View {
   private static final String STEPS = "▁▂▃▄▅▆▇█";
   private static final int LABEL = 25;
-  private static final int VALUE = 22;
+  private static final int VALUE = 26;
 
   private final EventMemory<PerSecondCounts> memory =
       new EventMemory<>(PerSecondCounts::new, PerSecondCounts::add);
