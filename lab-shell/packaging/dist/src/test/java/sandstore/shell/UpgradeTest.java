@@ -28,7 +28,7 @@ import sandstore.wire.settings.NodeSettings;
 @Isolated
 @OnProcesses
 final class UpgradeTest extends JoinedLab {
-  private static final String RELEASE = System.getProperty("released.commit", "1037146e");
+  private static final String RELEASE = System.getProperty("released.commit", "83c5c4fb");
   private static final int RELEASED_FORMAT = RELEASE.equals("393613fe") ? 6 : 7;
 
   /** Each mix of versions must answer so many operations. */
