@@ -15,7 +15,7 @@ public enum CompilerFlags {
    * --threads 16 --warm-up 150s} with and without {@code --lasting}. Such nodes also get a larger
    * young generation.
    */
-  BOTH(List.of("-XX:TieredStopAtLevel=4", "-XX:Tier3LoadFeedback=5", "-Xmn64m"));
+  BOTH(List.of("-XX:TieredStopAtLevel=4", "-Xmn64m"));
 
   /** From this size on, the processors limit the start, and a quarter of it would be compiling. */
   private static final int MANY_NODES = 10;

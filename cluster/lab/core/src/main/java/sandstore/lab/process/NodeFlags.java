@@ -15,9 +15,6 @@ public final class NodeFlags {
           // With the first compiler alone a start takes 7 % less time. After half a minute of
           // load, creates, stats and puts are 2, 2 and 1.1 times as fast.
           "-XX:TieredStopAtLevel=1",
-          // By default, the JVM compiles less when many methods wait for the compiler. A new node
-          // under load would then interpret them: its first 2,000 puts would take a fifth longer.
-          "-XX:Tier3LoadFeedback=100",
           // One thread is enough: pauses are short with such a small heap.
           "-XX:+UseSerialGC",
           // A million files take 150 MiB, and a collection needs as much again. A node with few
