@@ -94,7 +94,7 @@ record ComparisonRound(
         ours.removeFiles(task);
         theirs.removeFiles(task);
       }
-      if (i == 0 || task.overwrites()) {
+      if ((i == 0 && !task.folder()) || task.overwrites()) {
         awaitDeletions();
       }
       Trial our = trial(ours, task);
