@@ -258,7 +258,7 @@ public final class Node implements AutoCloseable {
             new ClusterEndpoint(settings, membership, journal),
             new MemberEndpoint(access, membership, scheduler),
             new FaultEndpoint(
-                sent -> operator.obey(faults, sent), journal, network.linkGate().holds(), clock),
+                sent -> operator.obey(faults, sent), journal, network.linkGate().holds(), channels),
             new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
             new AdminEndpoint(
                 new Metrics(

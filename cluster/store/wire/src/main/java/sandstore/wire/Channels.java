@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +119,10 @@ public final class Channels implements AutoCloseable {
       Channel gated,
       DataConnectionPool pool,
       RoutineTraffic routine) {
+    boolean isFailing() {
+      return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
     void close() {
       pool.close();
       channel.shutdownNow();
@@ -127,10 +132,21 @@ public final class Channels implements AutoCloseable {
   /** Uses these addresses from the next call on, and closes connections to old addresses. */
   public void follow(AddressBook newBook) {
     book = newBook;
+    closeIf((node, connection) -> !connection.address().equals(newBook.of(node)));
+  }
+
+  /**
+   * Makes the next call to each peer try to connect, also if the last attempt has just failed. Call
+   * it before a message that is sent only once.
+   */
+  public void forgetFailedConnects() {
+    closeIf((node, connection) -> connection.isFailing());
+  }
+
+  private void closeIf(BiPredicate<NodeId, Connection> outdated) {
     connections.forEach(
         (node, connection) -> {
-          if (!connection.address().equals(newBook.of(node))
-              && connections.remove(node, connection)) {
+          if (outdated.test(node, connection) && connections.remove(node, connection)) {
             connection.close();
           }
         });
@@ -415,7 +431,7 @@ public final class Channels implements AutoCloseable {
    */
   private void resetBackoff() {
     for (Connection c : connections.values()) {
-      if (c.channel().getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      if (c.isFailing()) {
         c.channel().resetConnectBackoff();
         backoffResets.wake();
       }

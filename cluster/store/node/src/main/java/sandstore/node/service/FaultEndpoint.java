@@ -12,8 +12,8 @@ import sandstore.proto.ReleaseRequest;
 import sandstore.proto.ReleaseResponse;
 import sandstore.proto.TimersListed;
 import sandstore.proto.TimersRequest;
+import sandstore.wire.Channels;
 import sandstore.wire.MessageHolds;
-import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.clock.NamedTimer;
 
 /** The gRPC service by which the lab sets faults, releases held messages and starts elections. */
@@ -21,12 +21,12 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
   private final ToLongFunction<Orders> faults;
   private final Journal journal;
   private final MessageHolds holds;
-  private final ClusterClock clock;
+  private final Channels channels;
 
   /** Creates it. {@code faults} applies a configuration, and returns the active version. */
   public FaultEndpoint(
-      ToLongFunction<Orders> faults, Journal journal, MessageHolds holds, ClusterClock clock) {
-    this.clock = clock;
+      ToLongFunction<Orders> faults, Journal journal, MessageHolds holds, Channels channels) {
+    this.channels = channels;
     this.faults = faults;
     this.journal = journal;
     this.holds = holds;
@@ -56,7 +56,7 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
 
   private TimersListed pendingTimers() {
     TimersListed.Builder list = TimersListed.newBuilder();
-    for (NamedTimer timer : clock.timers()) {
+    for (NamedTimer timer : channels.clock().timers()) {
       list.addTimersBuilder()
           .setKind(timer.kind().name())
           .setPeer(timer.peer())
@@ -72,6 +72,8 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
   }
 
   private ElectResponse campaign() {
+    // A peer that has just started would miss the vote request, and no timer may repeat it.
+    channels.forgetFailedConnects();
     String reason = journal.elect();
     return ElectResponse.newBuilder().setCampaigned(reason.isEmpty()).setReason(reason).build();
   }
