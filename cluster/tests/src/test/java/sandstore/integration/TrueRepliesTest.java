@@ -2,13 +2,16 @@
 package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
@@ -49,6 +52,37 @@ final class TrueRepliesTest {
           .startsWith("partly undid")
           .contains("node4 runs again; node5 has been wiped");
     }
+  }
+
+  @Test
+  void aSlowFirstWriteIsNotBlamedOnAHealthyCluster() throws InterruptedException {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; transfer node1");
+      // Like the loading of code, this delay is no problem that the lab knows of.
+      var delay = LinkRule.newBuilder().setFrom("client").setTo("node1").setDelayMillis(400);
+      lab.cluster().hiddenFaults().addLinkRules(List.of(delay.build()));
+
+      assertThat(notes(lab, "put --text a /a")).noneMatch(note -> note.startsWith("slow write"));
+      await().until(() -> !lab.view().operations().chain().isEmpty());
+      assertThat(notes(lab, "put --text b /b")).anyMatch(note -> note.startsWith("slow write"));
+    }
+  }
+
+  @Test
+  void aFirstWriteThatAFaultDelaysIsCalledSlow() {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; transfer node1; slow client -> node1 400ms");
+      assertThat(notes(lab, "put --text a /a")).anyMatch(note -> note.startsWith("slow write"));
+    }
+  }
+
+  private static List<String> notes(TestLab lab, String line) {
+    List<Reply> replies = new CopyOnWriteArrayList<>();
+    assertThat(lab.lab().run(line, replies::add).status()).isZero();
+    return replies.stream()
+        .filter(Reply.Note.class::isInstance)
+        .map(note -> ((Reply.Note) note).text())
+        .toList();
   }
 
   @Test

@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
+import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
 /** Patches, the history and the broadcast, without a browser. */
@@ -88,6 +90,31 @@ final class FramesTest {
     assertThat(frames).hasSizeLessThan(2000);
     assertThat(text(PageJson.line(writer.whole())))
         .contains("\"e\":30000", "\"1000\":[10000.0,", "leftOutAt");
+  }
+
+  @Test
+  void heartbeatsUpdateTheSectionsTwiceASecondAndOtherEventsAtOnce() throws IOException {
+    List<Long> updatedMillis = new ArrayList<>();
+    FrameWriter writer =
+        new FrameWriter(0, new FrameHistory(1 << 20), frame -> {})
+            .with(
+                new PageSection() {
+                  @Override
+                  public void update(PageState state, ClusterView view, long nanos) {
+                    updatedMillis.add(state.millis(nanos));
+                  }
+                });
+    Event heartbeat =
+        TextFormat.parse("node: 'node1' rpc_sent { to: 'node2' kind: 'Heartbeat' }", Event.class);
+    Event commit = TextFormat.parse("node: 'node1' commit_advanced { to: 1 }", Event.class);
+
+    for (int tenth = 0; tenth <= 12; tenth++) {
+      writer.add(new LabEvent(tenth + 1, tenth * 100_000_000L, tenth == 7 ? commit : heartbeat));
+      writer.flush();
+    }
+
+    assertThat(writer.number()).isEqualTo(13);
+    assertThat(updatedMillis).containsExactly(0L, 500L, 700L, 1200L);
   }
 
   @Test
