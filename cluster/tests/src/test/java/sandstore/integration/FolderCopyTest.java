@@ -2,19 +2,28 @@
 package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
+import sandstore.client.Progress;
+import sandstore.client.StoreClient;
 import sandstore.lab.reply.CommandResult;
+import sandstore.proto.Policy;
+import sandstore.wire.UnknownOutcome;
 
 /** {@code put -r} and {@code get -r} move several files at once, and say which have arrived. */
 @Tag("slow")
@@ -70,6 +79,34 @@ final class FolderCopyTest {
         .getManifest()
         .getChunks(0)
         .getReplicasList();
+  }
+
+  @Test
+  void settleSaysThatTheLeaderDidNotStoreASmallFile() {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; transfer node1; mkdir /two; policy /two --copies 2");
+      StoreClient client = lab.cluster().client();
+      Call inline = new Call(Optional.empty(), Duration.ofSeconds(3), false).withInline();
+      lab.ok("cut node1 -> client");
+      assertThatThrownBy(
+              () ->
+                  client.putRepeatable(
+                      () -> new ByteArrayInputStream(new byte[1]),
+                      1,
+                      "/two/f",
+                      null,
+                      Policy.getDefaultInstance(),
+                      inline,
+                      Progress.NONE))
+          .isInstanceOf(UnknownOutcome.class);
+
+      lab.ok("heal; settle");
+
+      assertThat(lab.result("settle").text())
+          .singleElement(STRING)
+          .endsWith("will not: the leader did not store the bytes of /two/f; put the file again");
+      assertThat(lab.run("stat /two/f").status()).isNotZero();
+    }
   }
 
   @Test

@@ -121,6 +121,20 @@ record FileUpload(
     }
   }
 
+  /**
+   * A leader that does not store inline bytes refuses the commit as BAD_REQUEST. If no upload
+   * follows, the caller must learn that the request was right, and that it can be repeated.
+   */
+  static DefiniteFailure explainInline(Operation operation, DefiniteFailure refusal) {
+    CommitFile commit = operation.getCommitFile();
+    return commit.getData().isEmpty() || refusal.code() != Failure.Code.BAD_REQUEST
+        ? refusal
+        : new DefiniteFailure(
+            Failure.Code.INSUFFICIENT_REPLICAS,
+            "the leader did not store the bytes of " + commit.getPath() + "; put the file again",
+            refusal);
+  }
+
   /** Returns null if the bytes must be sent. */
   private @Nullable Written share(
       RepeatableSource source, long length, @Nullable Long ifEtag, StoragePolicy form)

@@ -437,7 +437,7 @@ public final class StoreClient implements AutoCloseable {
             return result;
           } catch (DefiniteFailure e) {
             unknownOperations.remove(question); // a definite failure settles it too
-            throw e;
+            throw FileUpload.explainInline(question.operation(), e);
           }
         });
   }
