@@ -27,7 +27,8 @@ class ChannelsTest {
     InetSocketAddress at = freeAddress();
     try (var channels =
         new Channels(NodeId.CLIENT, Token.random(), new LinkGate(), new RpcTap() {})) {
-      var address = Address.newBuilder().setNode(NODE.name()).setHost(at.getHostString());
+      var address =
+          Address.newBuilder().setNode(NODE.name()).setHost(at.getAddress().getHostAddress());
       channels.follow(AddressBook.of(List.of(address.setPort(at.getPort()).build())));
       Server withoutServices = NettyServerBuilder.forAddress(at).build();
       try {
@@ -45,7 +46,7 @@ class ChannelsTest {
 
   private static InetSocketAddress freeAddress() throws IOException {
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new InetSocketAddress("127.0.0.1", socket.getLocalPort());
+      return new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
     }
   }
 
