@@ -25,7 +25,8 @@ import sandstore.wire.transport.DaemonThreads;
  * <p>After a pause, the first event is sent at once. Events of the next {@link #LINGER_NANOS} are
  * sent together, because each separate delivery wakes four threads here and in the subscriber.
  *
- * <p>The lab can ask to defer {@link IdleEvents}. They then wait in the queue, and wake no thread.
+ * <p>{@link IdleEvents} wait that long before they are sent, so that the steps of a heartbeat share
+ * one delivery. The lab can ask to defer them. They then wait in the queue, and wake no thread.
  */
 @RealTime("events must reach the lab during a stop")
 final class EventSubscriber implements Closeable {
@@ -61,6 +62,9 @@ final class EventSubscriber implements Closeable {
   /** The sending thread collects events; a new event need not wake it. */
   private boolean lingering;
 
+  /** The sending thread collects idle events; only another kind of event wakes it. */
+  private boolean collectingIdle;
+
   private boolean deferrable;
 
   /** When the changes so far would end, with {@link #LOAD_GAP_NANOS} between them. */
@@ -70,7 +74,7 @@ final class EventSubscriber implements Closeable {
   private long deferredUntil = System.nanoTime();
 
   // used only by the sending thread
-  private boolean sentSinceLinger;
+  private boolean sentSinceLinger; // an event that is not idle
   private long sentSequence; // the subscriber has all events up to this one
   private long stateSequence; // events up to this one may be in the last state that was sent
 
@@ -107,8 +111,10 @@ final class EventSubscriber implements Closeable {
       trackLoad(event);
       if (!IdleEvents.includes(event)) {
         deferredUntil = event.getNanos();
+        collectingIdle = false;
       }
-      if ((lingering || event.getNanos() - deferredUntil < 0) && queue.size() < limit / 2) {
+      boolean waits = lingering || collectingIdle || event.getNanos() - deferredUntil < 0;
+      if (waits && queue.size() < limit / 2) {
         return;
       }
     }
@@ -251,6 +257,7 @@ final class EventSubscriber implements Closeable {
   }
 
   private void deliver(Event event) throws InterruptedException {
+    sentSinceLinger |= !IdleEvents.includes(event);
     if (out.add(event)) {
       flush();
     }
@@ -259,7 +266,6 @@ final class EventSubscriber implements Closeable {
   private void flush() throws InterruptedException {
     if (!out.isEmpty() && awaitReady()) {
       out.flush();
-      sentSinceLinger = true;
     }
   }
 
@@ -279,7 +285,18 @@ final class EventSubscriber implements Closeable {
     while (!closed && !overflowed && queue.isEmpty() && !ending) {
       wait();
     }
+    collectIdleEvents();
     return !closed && (overflowed || !queue.isEmpty());
+  }
+
+  /** Waits for the next steps of a heartbeat that has just begun. Any other event ends the wait. */
+  private synchronized void collectIdleEvents() throws InterruptedException {
+    if (!queue.isEmpty() && !ending && queue.stream().allMatch(IdleEvents::includes)) {
+      collectingIdle = true;
+      long left = queue.getFirst().getNanos() + LINGER_NANOS - System.nanoTime();
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      collectingIdle = false;
+    }
   }
 
   /** Waits a moment after a delivery, so that the next events are sent together. */

@@ -1,5 +1,6 @@
 package sandstore.node.observe;
 
+import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.node.disk.RingFile;
 import sandstore.proto.CommitAdvanced;
+import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
 import sandstore.proto.EventBatch;
 import sandstore.proto.NodeState;
@@ -274,6 +276,32 @@ class EventPublisherTest {
     assertThat(reader.batches)
         .hasSizeBetween(2, 10)
         .allMatch(batch -> batch.getSerializedSize() < 2 * EventOutput.BATCH_BYTES);
+  }
+
+  /** The time of the idle events is in the future, so only the commit can end their wait. */
+  @Test
+  void idleEventsShareOneDeliveryAndDelayNoOtherEvent() {
+    Reader reader = new Reader();
+    try (var subscriber = new EventSubscriber(eventPublisher, reader.output(), this::describe, 8)) {
+      subscriber.start(FROM_NOW, 0);
+      await().until(() -> reader.batches.size() == 1);
+      Event.Builder idle = Event.newBuilder().setNanos(System.nanoTime() + HOURS.toNanos(1));
+      idle.setElectionTimerReset(ElectionTimerReset.getDefaultInstance());
+      subscriber.offer(idle.setSequence(1).build());
+      await().until(EventPublisherTest::aSenderWaitsForMore);
+      subscriber.offer(idle.setSequence(2).build());
+      Event.Builder commit =
+          Event.newBuilder().setCommitAdvanced(CommitAdvanced.getDefaultInstance());
+      subscriber.offer(eventPublisher.stamp(commit, 3));
+      await().until(() -> reader.upto == 3);
+    }
+    assertThat(reader.batches).extracting(EventBatch::getEventsCount).containsExactly(1, 3);
+  }
+
+  private static boolean aSenderWaitsForMore() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("events-to-reader"))
+        .anyMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING);
   }
 
   @Test
