@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +16,15 @@ import java.util.stream.Collectors;
  * that script and style.
  */
 public final class PageDocument {
+  /**
+   * Finds a comment, or a punctuation mark with its spaces. It also finds what must stay as it is:
+   * a string, or the rest of a line from a template or a slash on. The groups hold what is kept.
+   */
+  private static final Pattern NEEDLESS =
+      Pattern.compile(
+          " ?/\\*.*?\\*/| // .*| ?([=,:;?{}()\\[\\]&|<>]) ?(?:// .*)?"
+              + "|('(?:\\\\.|[^'\\\\])*+'|[\"`/].*)");
+
   private static final String COMMON =
       "dom json-lines frames player timeline keys clock flights marks flows site-layout overview logs messages chunks metrics ";
   private static final String CARDS = "card card-picture card-keys sketch ballot lesson main";
@@ -67,8 +77,8 @@ public final class PageDocument {
   }
 
   /**
-   * Joins scripts, without their comment lines and indentation. No string in them has several
-   * lines, and no line of code begins with an asterisk.
+   * Joins scripts, without their comments and needless spaces, because each replay contains them.
+   * No string in them has several lines, and no line of code begins with an asterisk.
    */
   private static String script(String names) {
     return Splitter.on(' ')
@@ -76,10 +86,16 @@ public final class PageDocument {
         .flatMap(name -> resource(name + ".js").lines())
         .map(String::strip)
         .filter(line -> !line.matches("|//.*|/\\*.*\\*/|/\\*\\*|\\*( .*|/)?"))
+        .map(PageDocument::shorten)
         .collect(Collectors.joining("\n", "'use strict';\n", ""));
   }
 
-  /** Without comments and needless spaces, because each replay contains a style. */
+  /** A line of JavaScript with the same meaning. */
+  static String shorten(String line) {
+    return NEEDLESS.matcher(line).replaceAll("$1$2");
+  }
+
+  /** Without comments and needless spaces, too. */
   private static String style(String name) {
     return resource(name)
         .replaceAll("/\\*.*?\\*/", "")
