@@ -113,7 +113,8 @@ final class WayBackTest {
 
   /**
    * The faults, and each entry with a path that any log has had. Most lessons let any node lead, so
-   * the names of nodes are left out.
+   * the names of nodes are left out. So are the random name of the folder of {@code bench}, and the
+   * files of {@code users}, whose load runs all the time.
    */
   private static List<String> traces(Lab lab) {
     lab.cluster().ifPresent(Cluster::settle);
@@ -122,7 +123,8 @@ final class WayBackTest {
         lab.timeline().stream()
             .flatMap(events -> events.available())
             .flatMap(at -> at.event().getEntriesAppended().getOperationsList().stream())
-            .filter(operation -> operation.contains(" /"))
+            .filter(operation -> operation.contains(" /") && !operation.contains(" /users/"))
+            .map(operation -> operation.replaceFirst("/bench-\\p{XDigit}+", "/bench"))
             .distinct();
     return Stream.concat(
             Stream.of(
