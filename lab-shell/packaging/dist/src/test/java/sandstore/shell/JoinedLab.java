@@ -63,8 +63,9 @@ abstract class JoinedLab {
                 shown.text().forEach(each -> text.add(Style.strip(each) + "\n"));
               }
             });
-    assertThat(result.status()).as("%s: %s", line, result.message()).isZero();
-    return String.join("", text);
+    String output = String.join("", text);
+    assertThat(result.status()).as("%s: %s%n%s", line, result.message(), output).isZero();
+    return output;
   }
 
   String refused(String line) {
