@@ -120,6 +120,13 @@ final class ArchitectureTest {
                   HasName.Predicates.nameMatching("scheduleWithFixedDelay|scheduleAtFixedRate")));
 
   @ArchTest
+  static final ArchRule NO_DESCENDANTS_OF_A_REUSED_PROCESS_ID =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("ProcessTree")
+          .should(callMethod(Process.class, "descendants"));
+
+  @ArchTest
   static final ArchRule NO_PACKAGE_CYCLES =
       slices().matching("sandstore.(**)").namingSlices("$1").should().beFreeOfCycles();
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
 import sandstore.RequiredTool;
+import sandstore.wire.ProcessTree;
 
 /**
  * The inspector and the client of the protocol's authors drive the real launcher, and {@code serve
@@ -107,7 +108,7 @@ final class OfficialClientsTest {
     try {
       return process.waitFor();
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      ProcessTree.descendants(process).forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }
   }

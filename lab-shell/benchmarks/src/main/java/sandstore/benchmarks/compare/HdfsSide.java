@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.ProcessTree;
 
 /**
  * Controls the driver in {@code lab-shell/benchmarks/hdfs} with lines of text. The driver is a
@@ -119,7 +120,7 @@ final class HdfsSide implements StoreSide {
   @Override
   public void close() throws IOException {
     to.close();
-    List<ProcessHandle> all = driver.descendants().toList();
+    List<ProcessHandle> all = ProcessTree.descendants(driver);
     try {
       if (!driver.waitFor(10, TimeUnit.SECONDS)) {
         driver.destroyForcibly();

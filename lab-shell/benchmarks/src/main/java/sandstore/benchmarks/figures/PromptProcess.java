@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import sandstore.wire.ProcessTree;
 
 /** Another lab at its prompt, started by the launcher. {@code script} provides its terminal. */
 final class PromptProcess implements AutoCloseable {
@@ -118,7 +119,7 @@ final class PromptProcess implements AutoCloseable {
 
   /** The lab and all processes that it has started. */
   List<Long> pids() {
-    return process.descendants().map(ProcessHandle::pid).toList();
+    return ProcessTree.descendants(process).stream().map(ProcessHandle::pid).toList();
   }
 
   private Matcher await(String regex) throws IOException {
@@ -138,8 +139,9 @@ final class PromptProcess implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    List<ProcessHandle> labs = process.children().toList();
-    labs.forEach(ProcessHandle::destroy);
+    if (process.isAlive()) {
+      process.children().forEach(ProcessHandle::destroy);
+    }
     process.getInputStream().transferTo(OutputStream.nullOutputStream()); // until the lab has ended
     process.destroy();
   }

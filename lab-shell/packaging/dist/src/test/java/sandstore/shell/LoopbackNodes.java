@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.process.LabHome;
 import sandstore.shell.warmup.OneJar;
+import sandstore.wire.ProcessTree;
 import sandstore.wire.standalone.ClusterFile;
 
 /** A deployment on loopback. The real launcher runs its nodes, as a platform would. */
@@ -221,9 +222,11 @@ final class LoopbackNodes implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Process process : processes) {
+    // The id of an ended process may be reused, and onExit would then wait for the new process.
+    for (Process process : processes.stream().filter(Process::isAlive).toList()) {
       List<ProcessHandle> all =
-          Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+          Stream.concat(Stream.of(process.toHandle()), ProcessTree.descendants(process).stream())
+              .toList();
       all.forEach(ProcessHandle::destroyForcibly);
       process.onExit().join();
       await()

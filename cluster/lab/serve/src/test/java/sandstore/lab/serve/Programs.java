@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import sandstore.RequiredTool;
+import sandstore.wire.ProcessTree;
 
 /** Runs installed programs with no settings of the user. */
 record Programs(Path folder) {
@@ -46,7 +47,7 @@ record Programs(Path folder) {
   }
 
   static void stop(Process process) throws InterruptedException {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.descendants(process).forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly().waitFor();
   }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import sandstore.wire.ProcessTree;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -152,7 +153,7 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
   /** Kills the program and its children. */
   @Override
   public void close() {
-    List<ProcessHandle> children = process.descendants().toList();
+    List<ProcessHandle> children = ProcessTree.descendants(process);
     process.toHandle().destroyForcibly();
     children.forEach(ProcessHandle::destroyForcibly);
     pipe.shutdownNow();

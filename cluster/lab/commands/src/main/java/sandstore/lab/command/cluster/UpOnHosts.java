@@ -28,6 +28,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.wire.NodeId;
+import sandstore.wire.ProcessTree;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.FoundingRecord;
@@ -182,7 +183,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
           ? new UsageException(problem)
           : new UnknownOutcome(Failure.Code.UNREACHABLE, problem);
     } finally {
-      process.descendants().forEach(ProcessHandle::destroy);
+      ProcessTree.descendants(process).forEach(ProcessHandle::destroy);
       process.toHandle().destroy();
     }
   }

@@ -14,6 +14,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.process.DetachedCommand;
+import sandstore.wire.ProcessTree;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -91,7 +92,7 @@ final class CommandProcess implements AutoCloseable {
   /** Kills it, if it still runs. */
   @Override
   public void close() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.descendants(process).forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
     try (output;
         errors) {
