@@ -33,7 +33,7 @@ class ReleasedFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1037146e, /logs/app", "83c5c4fb, /stepped"})
+  @CsvSource({"1037146e, /logs/app", "83c5c4fb, /stepped", "d3c3d761, /recorded"})
   void aLaterRecordingShowsItsFile(String release, String file) throws Exception {
     var answer = run("replay", RELEASED.resolve(release + "/run.rec").toString(), "all", "--once");
     assertThat(answer.status()).as(answer.err()).isZero();

@@ -245,6 +245,30 @@ class ReleasedHomesTest {
     assertThat(outputOf(List.of("lesson test chain.md"))).contains("outside-chain");
   }
 
+  @Test
+  void aHomeOfFourNodesIsWhole() throws Exception {
+    unpack("d3c3d761/files");
+    assertThat(outputOf(lines("d3c3d761/files.lab")).lines())
+        .containsSubsequence("first", "recorded", "beta");
+  }
+
+  @Test
+  @OnProcesses
+  void aLessonOfFormat5HasNoMistakesAndPassesItsTest() throws Exception {
+    Files.copy(resource("d3c3d761/own.lesson.md.txt"), folder.resolve("own.lesson.md"));
+    assertThat(outputOf(List.of("lesson lint own.lesson.md", "lesson test own.lesson.md")))
+        .contains("no mistakes", "own-sleeper");
+  }
+
+  @Test
+  @OnProcesses
+  void aScriptPlaysALessonOfFormat5AndSubmitsIt() throws Exception {
+    Files.copy(resource("d3c3d761/own.lesson.md.txt"), folder.resolve("own.lesson.md"));
+    List<String> script = new ArrayList<>(lines("d3c3d761/play.lab"));
+    script.add("lesson grade student.zip --lessons .");
+    assertThat(outputOf(script)).containsPattern(" 1 +2 of 2 +1 of 2 +1");
+  }
+
   private String outputOf(List<String> script) throws Exception {
     LabProcess.Answer answer = run(script);
     assertThat(answer.status()).as(answer.out() + answer.err()).isZero();

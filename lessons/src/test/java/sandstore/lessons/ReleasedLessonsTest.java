@@ -96,8 +96,35 @@ class ReleasedLessonsTest {
         .isEqualTo(Files.readAllLines(RELEASED.resolve("83c5c4fb/grades.csv")));
   }
 
+  @Test
+  void aSubmissionForATeachersLessonGetsTheSameReport() throws IOException {
+    Files.copy(RELEASED.resolve("d3c3d761/student.zip"), home.resolve("student.zip"));
+    Files.copy(RELEASED.resolve("d3c3d761/own.lesson.md.txt"), home.resolve("own.lesson.md"));
+    learner.types("lesson grade student.zip --lessons . --report grades.csv");
+    assertThat(Files.readAllLines(home.resolve("grades.csv")))
+        .isEqualTo(Files.readAllLines(RELEASED.resolve("d3c3d761/grades.csv")));
+  }
+
+  /**
+   * An address of the site has the id of a lesson and the number of a card. Each line of the file
+   * has an id, and the number of cards of each screen.
+   */
+  @Test
+  void eachPageAndCardOfTheSiteKeepsItsAddress() throws IOException {
+    assertThat(LessonCatalog.lessons())
+        .map(
+            lesson ->
+                lesson.id()
+                    + " "
+                    + lesson.screens().stream()
+                        .limit(lesson.guidedScreens())
+                        .map(screen -> screen.cards().size())
+                        .toList())
+        .containsAll(Files.readAllLines(RELEASED.resolve("d3c3d761/cards.txt")));
+  }
+
   @ParameterizedTest
-  @CsvSource({"a138d7e6, 43", "1037146e, 46", "83c5c4fb, 46"})
+  @CsvSource({"a138d7e6, 43", "1037146e, 46", "83c5c4fb, 46", "d3c3d761, 49"})
   void eachEditionOfALaterReleaseIsStillGraded(String release, int count) throws IOException {
     assertThat(Files.readAllLines(RELEASED.resolve("editions-" + release + ".txt")))
         .hasSize(count)

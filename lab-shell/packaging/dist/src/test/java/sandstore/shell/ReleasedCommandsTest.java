@@ -148,7 +148,7 @@ class ReleasedCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"393613fe", "1037146e", "83c5c4fb"})
+  @ValueSource(strings = {"393613fe", "1037146e", "83c5c4fb", "d3c3d761"})
   void everyCommandAndOptionInTheManualExists(String release) throws IOException {
     CommandCatalog catalog = CommandCatalog.load();
     int options = 0;
