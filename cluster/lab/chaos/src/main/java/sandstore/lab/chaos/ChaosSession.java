@@ -3,7 +3,6 @@ package sandstore.lab.chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
@@ -54,31 +53,20 @@ public final class ChaosSession implements AutoCloseable {
   }
 
   /**
-   * Starts a workload. A second run of the same workload gets a number: {@code registers-2}. On a
-   * joined cluster each run gets a random number.
+   * Starts a workload in a new folder. If {@code /registers} is taken, the run and its folder get a
+   * number: {@code registers-2}.
    *
    * @throws sandstore.wire.StoreException if its folder could not be made
    */
   public RunningWorkload start(Workload workload, RunningWorkload.Plan plan)
       throws InterruptedException {
     InvariantMonitor current = monitor();
-    var load =
-        new RunningWorkload(cluster, uniqueName(workload.name()), workload, plan, current::observe);
-    load.start();
+    var load = RunningWorkload.start(cluster, workload, plan, current::observe);
     synchronized (this) {
       loads.add(load);
     }
     current.setWriting(true);
     return load;
-  }
-
-  private synchronized String uniqueName(String workload) {
-    if (cluster.joined().isPresent()) { // other labs have used it, or use it now
-      return workload + "-" + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
-    }
-    long before =
-        loads.stream().filter(l -> l.name().replaceAll("-[0-9]+$", "").equals(workload)).count();
-    return before == 0 ? workload : workload + "-" + (before + 1);
   }
 
   /** All workloads since {@code up}, oldest first. */

@@ -32,9 +32,10 @@ import sandstore.wire.text.English;
     headerHeading = "Proving",
     description = "Runs clients against the store, and records their history.",
     footer = {
-      "A workload uses its own folder, /NAME, and runs until you stop it or the cluster goes",
-      "down. When it stops, it reads back what it wrote. The command check tests whether the",
-      "history is linearizable, and the command invariants reports on the other guarantees.",
+      "A workload makes a new folder: /NAME, or /NAME-2 if that exists, and so on. It runs until",
+      "you stop it or the cluster goes down. When it stops, it reads back what it wrote. The",
+      "command check tests whether the history is linearizable, and the command invariants reports",
+      "on the other guarantees.",
       "",
       "  workload list",
       "  workload start registers",
@@ -220,7 +221,10 @@ public final class WorkloadCommand implements LabCommand {
       show(context, session.loads()); // all have already stopped
       return;
     }
-    var chosen = running.stream().filter(l -> name == null || l.isCalled(name)).toList();
+    var chosen = running.stream().filter(l -> name == null || l.name().equals(name)).toList();
+    if (chosen.isEmpty()) { // a script cannot know the number that its run got
+      chosen = running.stream().filter(l -> l.kind().equals(name)).toList();
+    }
     if (chosen.isEmpty()) {
       List<String> names = running.stream().map(RunningWorkload::name).toList();
       throw new UsageException(

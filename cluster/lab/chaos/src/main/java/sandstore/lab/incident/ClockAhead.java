@@ -26,7 +26,7 @@ public final class ClockAhead extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     NodeRule skew = NodeRule.newBuilder().setNode(place).setSkewMillis(AHEAD_MILLIS).build();
     cluster.hiddenFaults().addNodeRule(skew);
   }

@@ -32,8 +32,8 @@ public final class CorruptChunk extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
-    var manifest = cluster.client().manifest(IncidentSession.FILE, Call.DEFAULT).getManifest();
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
+    var manifest = cluster.client().manifest(file, Call.DEFAULT).getManifest();
     var chunks = manifest.getChunksList().stream().map(c -> ChunkKey.of(c.getId())).toList();
     if (cluster.hiddenFaults().corrupt(new NodeId(place), DiskDamage.chunks(chunks)).isEmpty()) {
       throw new UsageException(place + " has no copy to damage", "try another --seed");

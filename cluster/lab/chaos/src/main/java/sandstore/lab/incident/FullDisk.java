@@ -18,7 +18,7 @@ public final class FullDisk extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     cluster
         .hiddenFaults()
         .addNodeRule(NodeRule.newBuilder().setNode(place).setDiskFull(true).build());

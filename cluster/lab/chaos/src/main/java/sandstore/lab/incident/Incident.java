@@ -41,8 +41,17 @@ public abstract class Incident extends CatalogEntry {
   /** Whether the event shows this fault at this place. Pure. */
   abstract boolean isShownBy(IncidentTrace trace, String place);
 
-  /** Injects the fault, hidden from the user. */
-  abstract void inject(Cluster cluster, String place) throws InterruptedException;
+  /** Whether all files survive the fault at this place. */
+  boolean losesNothing(Cluster cluster, String place) {
+    return true;
+  }
+
+  /**
+   * Injects the fault, hidden from the user.
+   *
+   * @param file a file of the incident's own
+   */
+  abstract void inject(Cluster cluster, String place, String file) throws InterruptedException;
 
   /** Stops any threads that {@link #inject} started. It does not heal the cluster. */
   void stop() throws InterruptedException {}

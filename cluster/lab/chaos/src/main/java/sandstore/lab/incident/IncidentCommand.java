@@ -41,6 +41,7 @@ import sandstore.wire.text.English;
       "find their ids with the command events, or in view 5.",
       "You start with 100 points. Each command costs 1 point, every 6 s cost 1, a hint costs 10,",
       "and a wrong answer costs 20. If no cluster is up, the command starts five nodes.",
+      "An incident writes only under new names, and wipes no node that a file needs.",
       "",
       "  up raft --nodes 5",
       "  incident list",
@@ -98,7 +99,6 @@ public final class IncidentCommand implements LabCommand {
     }
   }
 
-  private static final String LOAD = "workload start registers --rate 20";
   private static final int SEEDS = 1_000_000;
   private static final int MIN_NODES = 3;
 
@@ -193,9 +193,13 @@ public final class IncidentCommand implements LabCommand {
           "an incident is open already", "incident answer, or incident give-up");
     }
     long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
-    context.propagateFailure(context.run(LOAD, reply -> {}));
-    session.prepare();
-    session.begin(chosen);
+    try {
+      session.prepare();
+      session.begin(chosen);
+    } catch (InterruptedException | RuntimeException e) {
+      session.stopClients();
+      throw e;
+    }
     context.result(
         new State(true, chosen),
         Style.WARN.of("something is wrong") + " with this cluster now; clients are running",
@@ -268,7 +272,7 @@ public final class IncidentCommand implements LabCommand {
   private static void found(CommandContext context, IncidentSession session)
       throws InterruptedException {
     IncidentScore score = session.score();
-    IncidentSession.Open open = end(context, session);
+    IncidentSession.Open open = end(session);
     context.result(
         Score.of(score, false, open.seed()),
         Style.GOOD.of("found: " + open.incident().explain(open.place())),
@@ -279,7 +283,7 @@ public final class IncidentCommand implements LabCommand {
   private static void giveUp(CommandContext context) throws InterruptedException {
     IncidentSession session = IncidentSession.on(context.lab(), context.cluster());
     IncidentScore score = session.score();
-    IncidentSession.Open open = end(context, session);
+    IncidentSession.Open open = end(session);
     context.result(
         Score.of(score, false, open.seed()),
         "it was " + open.incident().name() + ": " + open.incident().explain(open.place()),
@@ -287,10 +291,9 @@ public final class IncidentCommand implements LabCommand {
         "  once more: incident start --seed " + open.seed());
   }
 
-  private static IncidentSession.Open end(CommandContext context, IncidentSession session)
-      throws InterruptedException {
+  private static IncidentSession.Open end(IncidentSession session) throws InterruptedException {
     IncidentSession.Open open = session.end();
-    context.run("workload stop", reply -> {}); // may fail if the user has stopped it
+    session.stopClients();
     return open;
   }
 

@@ -11,15 +11,21 @@ import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.Lab;
+import sandstore.lab.chaos.ChaosSession;
+import sandstore.lab.chaos.workload.RunningWorkload;
+import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.FileInfo;
+import sandstore.wire.DefiniteFailure;
 
 /** The open incident of one cluster, if there is one. Thread-safe. */
 final class IncidentSession implements AutoCloseable {
-  /** The file for incidents that need one. */
-  static final String FILE = "/on-call";
-
+  private static final String WANTED_PATH = "/on-call";
+  private static final String WORKLOAD = "registers";
+  private static final int RATE = 20;
   private static final int FILE_BYTES = 1 << 20;
 
   /**
@@ -40,6 +46,8 @@ final class IncidentSession implements AutoCloseable {
   private final Lab lab;
   private final Cluster cluster;
   private @Nullable Open open;
+  private volatile @Nullable FileInfo file;
+  private volatile @Nullable RunningWorkload load;
   private int wrong;
   private int hints;
   private @Nullable IncidentEvidence evidence;
@@ -58,26 +66,73 @@ final class IncidentSession implements AutoCloseable {
     return Optional.ofNullable(open);
   }
 
-  /** Stores {@link #FILE}. */
+  /** Starts the clients, and stores the file that some incidents need. */
   void prepare() throws InterruptedException {
+    Workload workload = Workload.CATALOG.named(WORKLOAD);
+    load =
+        ChaosSession.of(lab, cluster)
+            .start(workload, new RunningWorkload.Plan(workload.clients(), RATE, 1));
+    if (!replaceOwnFile()) {
+      StoreNames.of(cluster)
+          .claim(cluster.client(), WANTED_PATH, Call.DEFAULT, path -> store(path, 0));
+    }
+  }
+
+  /** False if no earlier incident has left a file, or if the user has changed it. */
+  private boolean replaceOwnFile() throws InterruptedException {
+    FileInfo earlier = file;
+    if (earlier == null) {
+      return false;
+    }
+    try {
+      store(earlier.getPath(), earlier.getEtag());
+      return true;
+    } catch (DefiniteFailure e) {
+      if (!StoreNames.meansTaken(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void store(String path, long ifEtag) throws InterruptedException {
     byte[] content = new byte[FILE_BYTES];
     new Random(1).nextBytes(content);
     var in = new ByteArrayInputStream(content);
-    cluster.client().put(in, FILE_BYTES, FILE, null, Call.DEFAULT, Progress.NONE);
+    file = cluster.client().put(in, FILE_BYTES, path, ifEtag, Call.DEFAULT, Progress.NONE);
+  }
+
+  /** The path of the file that {@link #prepare} has stored. */
+  String path() {
+    return Objects.requireNonNull(file).getPath();
+  }
+
+  /** Stops the clients of the incident. The user's workloads continue. */
+  void stopClients() throws InterruptedException {
+    RunningWorkload own = load;
+    if (own != null && own.running()) {
+      ChaosSession.of(lab, cluster).stop(List.of(own));
+    }
+  }
+
+  private List<String> places(Incident incident) {
+    return incident.places(cluster.view()).stream()
+        .filter(place -> incident.losesNothing(cluster, place))
+        .toList();
   }
 
   /** Draws an incident and a place, and injects the fault. */
   synchronized void begin(long seed) throws InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     List<Incident> possible = new ArrayList<>(Incident.CATALOG.all());
-    possible.removeIf(t -> t.places(cluster.view()).isEmpty());
+    possible.removeIf(t -> places(t).isEmpty());
     Incident incident = possible.get(random.nextInt(possible.size()));
     begin(incident, seed, random);
   }
 
   synchronized void begin(Incident incident, long seed, SplittableRandom random)
       throws InterruptedException {
-    List<String> places = incident.places(cluster.view());
+    List<String> places = places(incident);
     if (places.isEmpty()) {
       throw new UsageException("no node is suitable for this incident now", "wait leader != ''");
     }
@@ -86,7 +141,7 @@ final class IncidentSession implements AutoCloseable {
     evidence = found;
     listener = lab.listen((event, view) -> found.observe(event));
     try {
-      incident.inject(cluster, place);
+      incident.inject(cluster, place, path());
     } catch (InterruptedException | RuntimeException | Error e) {
       listener.close();
       cluster.hiddenFaults().reveal(); // a partly injected fault must not stay hidden

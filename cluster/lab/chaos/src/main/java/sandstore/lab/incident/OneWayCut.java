@@ -46,7 +46,7 @@ public final class OneWayCut extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     var cut = LinkRule.newBuilder().setFrom(end(place, 0)).setTo(end(place, 1)).setCut(true);
     cluster.hiddenFaults().addLinkRules(List.of(cut.build()));
   }

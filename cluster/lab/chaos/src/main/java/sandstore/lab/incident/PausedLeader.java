@@ -31,7 +31,7 @@ public final class PausedLeader extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     cluster.hiddenFaults().pause(new NodeId(place));
   }
 

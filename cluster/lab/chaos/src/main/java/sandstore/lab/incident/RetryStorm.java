@@ -48,11 +48,12 @@ public final class RetryStorm extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) {
+  void inject(Cluster cluster, String place, String file) {
     UnrecordedClient connection = cluster.openClient(PLACE);
     sharedClient = connection;
     for (int i = 0; i < CLIENTS; i++) {
-      threads.add(new DaemonThreads("retrying-client-" + i).newThread(() -> storm(connection)));
+      threads.add(
+          new DaemonThreads("retrying-client-" + i).newThread(() -> storm(connection, file)));
     }
     threads.forEach(Thread::start);
   }
@@ -68,10 +69,10 @@ public final class RetryStorm extends Incident {
     }
   }
 
-  private static void storm(UnrecordedClient connection) {
+  private static void storm(UnrecordedClient connection, String file) {
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        connection.client().stat(IncidentSession.FILE, SHORT_CALL);
+        connection.client().stat(file, SHORT_CALL);
       } catch (StoreException e) {
         continue; // no backoff, on purpose
       } catch (InterruptedException e) {

@@ -25,7 +25,7 @@ public final class SlowDisk extends Incident {
   }
 
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     NodeRule slow = NodeRule.newBuilder().setNode(place).setDiskSlowMillis(SLOW_MILLIS).build();
     cluster.hiddenFaults().addNodeRule(slow);
   }

@@ -1,9 +1,12 @@
 package sandstore.lab.incident;
 
 import com.google.auto.service.AutoService;
+import sandstore.lab.chaos.nemesis.WipeCheck;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.view.Survival;
 import sandstore.proto.MemberAdmitted;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.FaultTolerance;
 
 /** A node loses its disk, and is started again with an empty one. */
 @AutoService(Incident.class)
@@ -22,8 +25,15 @@ public final class WipedFollower extends Incident {
         || (trace.reportedBy(place) && trace.event().hasSnapshotInstalled());
   }
 
+  /** The new member also needs a majority to admit it. */
   @Override
-  void inject(Cluster cluster, String place) throws InterruptedException {
+  boolean losesNothing(Cluster cluster, String place) {
+    return Survival.now(FaultTolerance.NOTHING_TO_LOSE, cluster.view()).metadata().nodes() > 0
+        && WipeCheck.losesNoFile(cluster, new NodeId(place));
+  }
+
+  @Override
+  void inject(Cluster cluster, String place, String file) throws InterruptedException {
     NodeId node = new NodeId(place);
     cluster.processes().kill(node);
     cluster.disks().wipe(node);

@@ -114,7 +114,7 @@ class IncidentTest {
     Incident half =
         new Incident("half", "", "") {
           @Override
-          void inject(Cluster cluster, String place) throws InterruptedException {
+          void inject(Cluster cluster, String place, String file) throws InterruptedException {
             NodeRule slow = NodeRule.newBuilder().setNode("node2").setDiskSlowMillis(5).build();
             cluster.hiddenFaults().addNodeRule(slow);
             throw new InterruptedException();
@@ -131,6 +131,8 @@ class IncidentTest {
           }
         };
     IncidentSession session = IncidentSession.on(lab, lab.cluster().orElseThrow());
+    session.prepare();
+    session.stopClients();
     assertThatThrownBy(() -> session.begin(half, 1, new SplittableRandom(1)))
         .isInstanceOf(InterruptedException.class);
     assertThat(session.open()).isEmpty();
@@ -146,7 +148,6 @@ class IncidentTest {
     ok(lab, "wait underReplicated == 0 within 60s"); // each node has something that can rot
     long before = cluster.events().last();
     Map<Path, String> logsBefore = logs();
-    ok(lab, "workload start registers --rate 20");
     session.begin(incident, 1, new SplittableRandom(1));
     String place = session.open().orElseThrow().place();
     if (incident.name().equals("corrupt-chunk")) {

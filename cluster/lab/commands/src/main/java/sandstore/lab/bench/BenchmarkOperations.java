@@ -16,7 +16,7 @@ final class BenchmarkOperations {
   /** The number of files to read, or one for each thread if there are fewer threads. */
   private static final int FILES = 4;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A slower transfer times out. */
   private static final long MIN_BYTES_PER_SECOND = 4 << 20;
@@ -42,9 +42,8 @@ final class BenchmarkOperations {
     this.files = Math.min(FILES, load.threads());
   }
 
-  /** Creates the folders, and the files that the benchmark reads. */
+  /** Creates the subfolders, and the files that the benchmark reads. */
   void prepare() throws InterruptedException {
-    client.makeFolder(folder, false, call);
     for (int i = 0; i < load.threads(); i++) {
       client.makeFolder(folder + "/" + i, false, call);
     }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyMeasured;
@@ -18,6 +21,9 @@ import sandstore.wire.StoreException;
  * @param source the stored file that all gets read; empty for new files
  */
 public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Watcher watcher) {
+  private static final Call MAKE_FOLDER =
+      new Call(Optional.empty(), BenchmarkOperations.TIMEOUT, false);
+
   /** Receives the progress. */
   public interface Watcher {
     /**
@@ -39,9 +45,10 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
    * @throws InterruptedException after all its threads have ended
    */
   public BenchmarkResult run() throws InterruptedException, IOException {
-    String folder =
+    String wanted =
         "/bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong() >>> 1 | 1L << 62);
     try (UnrecordedClient connection = cluster.openClient("bench")) {
+      String folder = StoreNames.of(cluster).claimFolder(connection.client(), wanted, MAKE_FOLDER);
       BenchmarkOperations operations =
           new BenchmarkOperations(connection.client(), folder, load, source);
       boolean done = false;

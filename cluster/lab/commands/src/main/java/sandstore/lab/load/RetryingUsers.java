@@ -19,6 +19,7 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
@@ -32,7 +33,7 @@ import sandstore.wire.transport.DaemonThreads;
  */
 final class RetryingUsers implements AutoCloseable {
   static final int COUNT = 24;
-  static final String FOLDER = "/users";
+  private static final String WANTED_FOLDER = "/users";
 
   private static final long MEAN_PAUSE_MILLIS = 5_000;
   private static final long FIRST_BACKOFF_MILLIS = 2_000;
@@ -47,6 +48,7 @@ final class RetryingUsers implements AutoCloseable {
   private final AtomicInteger attempts = new AtomicInteger();
   private final AtomicInteger succeeded = new AtomicInteger();
   private final Set<String> retrying = ConcurrentHashMap.newKeySet();
+  private String folder = WANTED_FOLDER;
   private @Nullable Runnable stop;
 
   RetryingUsers(Cluster cluster) {
@@ -57,12 +59,17 @@ final class RetryingUsers implements AutoCloseable {
     return stop != null;
   }
 
+  /** The folder of the latest start. */
+  synchronized String folder() {
+    return folder;
+  }
+
   /** Does nothing if the users already run. */
   void start() throws InterruptedException {
     if (!running()) {
       // Outside the lock, because a stopped clock delays this request.
-      cluster.client().makeFolder(FOLDER, true, Call.DEFAULT);
-      startThreads();
+      startThreads(
+          StoreNames.of(cluster).claimFolder(cluster.client(), WANTED_FOLDER, Call.DEFAULT));
     }
   }
 
@@ -70,10 +77,11 @@ final class RetryingUsers implements AutoCloseable {
     cluster.clock().sleep(Duration.ofMillis(millis));
   }
 
-  private synchronized void startThreads() {
+  private synchronized void startThreads(String newFolder) {
     if (running()) {
       return;
     }
+    folder = newFolder;
     retrying.clear();
     attempts.set(0);
     succeeded.set(0);
@@ -86,12 +94,13 @@ final class RetryingUsers implements AutoCloseable {
         };
     threads.execute(this::measure);
     IntStream.rangeClosed(1, COUNT)
-        .forEach(user -> threads.execute(() -> work(connection.client(), user, threads)));
+        .forEach(
+            user -> threads.execute(() -> work(connection.client(), newFolder, user, threads)));
   }
 
-  private void work(StoreClient client, int user, ExecutorService threads) {
+  private void work(StoreClient client, String in, int user, ExecutorService threads) {
     Random random = new Random(user);
-    String path = FOLDER + "/user" + user;
+    String path = in + "/user" + user;
     try {
       sleep(MEAN_PAUSE_MILLIS * (user - 1) / COUNT);
       while (!threads.isShutdown()) {

@@ -31,7 +31,7 @@ import sandstore.proto.LoadMeasured;
       "Each of 24 users overwrites its own file, /users/userN, about every 5 s. An attempt times",
       "out after 1 s, and the user retries after a random pause of up to 2, 4, then 8 s. After",
       "unsafe backoff off, the users retry immediately. These writes are not recorded in the",
-      "history for the command check.",
+      "history for the command check. Each start makes a new folder: /users-2 if /users exists.",
       "",
       "  users start",
       "  disk all limit 2; users",
@@ -91,7 +91,7 @@ public final class UsersCommand implements LabCommand {
     List<String> text = new ArrayList<>();
     text.add(
         users.running()
-            ? "%s users save files in %s".formatted(RetryingUsers.COUNT, RetryingUsers.FOLDER)
+            ? "%s users save files in %s".formatted(RetryingUsers.COUNT, users.folder())
             : "no users run; users start starts them");
     if (!seconds.isEmpty()) {
       text.add(Style.DIM.of("s ago  attempts  ok  retrying  (# ok, . other attempts)"));

@@ -18,6 +18,11 @@ public final class Figure7 extends Scene {
   }
 
   @Override
+  List<String> folders(long index) {
+    return List.of("/fig7-f", "/fig7-ff", "/fig7-b", "/fig7-a", "/fig7-d");
+  }
+
+  @Override
   List<SceneStep> acts() {
     return List.of(
         new SceneStep(
@@ -42,9 +47,10 @@ public final class Figure7 extends Scene {
   private static void f(SceneContext at, ActScript act) {
     act.run("hold AppendEntries node5 -> node1,node2,node3,node4");
     act.elect("node5");
-    act.run("! mkdir /fig7-f --at node5" + TIMEOUT, "kill node5", "start node5");
+    act.run(
+        "! mkdir " + at.folder("/fig7-f") + " --at node5" + TIMEOUT, "kill node5", "start node5");
     act.elect("node5");
-    act.run("! mkdir /fig7-ff --at node5" + TIMEOUT, "kill node5");
+    act.run("! mkdir " + at.folder("/fig7-ff") + " --at node5" + TIMEOUT, "kill node5");
     act.expect(
         "node5 has entries of terms " + (at.term() + 1) + " and " + (at.term() + 2),
         logs -> node5HasItsOwnEntries(logs, at));
@@ -61,7 +67,7 @@ public final class Figure7 extends Scene {
     long term = at.term() + 3;
     act.run("hold AppendEntries node1 -> node3 where index >= " + (first + 1));
     act.elect("node1");
-    act.run("mkdir -p /fig7-b --timeout 20s");
+    act.run("mkdir " + at.folder("/fig7-b") + " --timeout 20s");
     act.expectLeader(1, term);
     act.expect(
         "what it wrote is committed: node2 and node4 have it",
@@ -75,7 +81,7 @@ public final class Figure7 extends Scene {
     long entry = at.before().last(1) + 1;
     long term = at.term() + 3;
     act.run("hold AppendEntries node1 -> node2 where index >= " + entry);
-    act.run("! mkdir /fig7-a --at node1" + TIMEOUT);
+    act.run("! mkdir " + at.folder("/fig7-a") + " --at node1" + TIMEOUT);
     act.expect(
         "node1 and node4 have entry " + entry + ", node2 ends before it",
         logs -> logs.has(1, entry, term) && logs.has(4, entry, term) && logs.last(2) == entry - 1);
@@ -86,7 +92,7 @@ public final class Figure7 extends Scene {
     long last = at.before().last(1);
     act.run("hold AppendEntries node4 -> node1,node2,node3,node5");
     act.elect("node4");
-    act.run("! mkdir /fig7-d --at node4" + TIMEOUT, "kill node4");
+    act.run("! mkdir " + at.folder("/fig7-d") + " --at node4" + TIMEOUT, "kill node4");
     act.expect(
         "node4 has all that node1 has, and then entries of term " + (at.term() + 4),
         logs -> logs.has(4, last + 1, at.term() + 4));

@@ -3,11 +3,16 @@ package sandstore.lab.scene;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.client.Call;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.eventtext.LogPicture;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -28,6 +33,7 @@ final class RunningScene implements AutoCloseable {
   private static final int WIDTH = 100;
 
   private final List<String> played = new ArrayList<>();
+  private final Map<String, String> folders = new HashMap<>();
   private String current = "";
   private long baseIndex;
   private long baseTerm;
@@ -122,6 +128,12 @@ final class RunningScene implements AutoCloseable {
     NodeView leader = context.view().leader().orElseThrow();
     baseIndex = leader.lastIndex();
     baseTerm = leader.term();
+    folders.clear();
+    Cluster cluster = context.cluster();
+    Call atLeader = new Call(Optional.of(leader.id()), TIMEOUT, true);
+    for (String wanted : scene.folders(baseIndex)) {
+      folders.put(wanted, StoreNames.free(cluster.observer(), wanted, atLeader));
+    }
     current = scene.name();
   }
 
@@ -161,7 +173,8 @@ final class RunningScene implements AutoCloseable {
   private void play(CommandContext context, Scene scene, SceneStep step)
       throws InterruptedException {
     ActScript act = new ActScript();
-    step.script().accept(new SceneContext(baseIndex, baseTerm, new NodeLogs(context.view())), act);
+    step.script()
+        .accept(new SceneContext(baseIndex, baseTerm, new NodeLogs(context.view()), folders), act);
     context.note(Style.STRONG.of("(" + step.name() + ")") + " " + step.description());
     run(context, act.lines.toArray(String[]::new));
     List<String> text = new ArrayList<>();

@@ -26,6 +26,13 @@ public abstract class Scene extends CatalogEntry {
   /** The acts, in the order in which {@code next} plays them. */
   abstract List<SceneStep> acts();
 
+  /**
+   * The names that it wants for its folders.
+   *
+   * @param index the last entry before the scene
+   */
+  abstract List<String> folders(long index);
+
   final List<String> actNames() {
     return acts().stream().map(SceneStep::name).toList();
   }

@@ -14,6 +14,8 @@ import sandstore.wire.settings.TopologyKind;
  */
 @AutoService(Nemesis.class)
 public final class MetadataDamage extends Nemesis {
+  static final String NAME = "damages";
+
   /**
    * Damage that a node must refuse. Two cases are harmless. A truncated file of term and vote still
    * has one complete copy. A deleted snapshot is not needed while the log is complete.
@@ -44,7 +46,7 @@ public final class MetadataDamage extends Nemesis {
   }
 
   public MetadataDamage() {
-    super("damages", Target.NODES, "damages log, term and vote, or snapshot; the node must refuse");
+    super(NAME, Target.NODES, "damages log, term and vote, or snapshot; the node must refuse");
   }
 
   @Override

@@ -16,6 +16,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.MarkedLine;
 import sandstore.proto.Event;
+import sandstore.wire.NodeId;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -258,6 +259,9 @@ public final class SchedulePlayer implements AutoCloseable {
 
   private void end(ActiveFault fault) throws InterruptedException {
     for (MarkedLine line : MarkedLine.all(fault.step.end())) {
+      if (line.runs("wipe") && mustKeepChunks(fault)) {
+        continue;
+      }
       CommandResult result = player.play(line);
       for (int i = 1; i < TRIES && result.status() != 0 && result.status() != USAGE_ERROR; i++) {
         TimeUnit.SECONDS.sleep(1);
@@ -274,6 +278,13 @@ public final class SchedulePlayer implements AutoCloseable {
       played.add(ended);
     }
     listener.accept(ended);
+  }
+
+  /** A wipe keeps the chunks of a damaged node only if the node has quarantined itself. */
+  private boolean mustKeepChunks(ActiveFault fault) {
+    return fault.step.nemesis().equals(MetadataDamage.NAME)
+        && !fault.seen
+        && !WipeCheck.losesNoFile(cluster, new NodeId(fault.step.word(1)));
   }
 
   public Schedule schedule() {

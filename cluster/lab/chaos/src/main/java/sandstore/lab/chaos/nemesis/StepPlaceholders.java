@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
@@ -101,12 +102,18 @@ record StepPlaceholders(Cluster cluster, Random random) {
 
   /**
    * Chooses a file in or just below a top-level folder, and a running node that has its first
-   * chunk.
+   * chunk. If workloads have made folders, it chooses none of the user's.
    */
   private ChosenChunk chooseChunk() throws InterruptedException, NoValueException {
     try (UnrecordedClient connection = cluster.openClient("nemesis")) {
       StoreClient client = connection.client();
-      List<FileInfo> folders = client.list("/", "", 0, CALL).getEntriesList();
+      List<FileInfo> all = client.list("/", "", 0, CALL).getEntriesList();
+      StoreNames names = StoreNames.of(cluster);
+      List<FileInfo> own =
+          all.stream()
+              .filter(entry -> entry.getFolder() && names.isClaimed(entry.getPath()))
+              .toList();
+      List<FileInfo> folders = own.isEmpty() ? all : own;
       for (int tries = 0; tries < 10 && !folders.isEmpty(); tries++) {
         FileInfo folder = folders.get(random.nextInt(folders.size()));
         if (!folder.getFolder()) {

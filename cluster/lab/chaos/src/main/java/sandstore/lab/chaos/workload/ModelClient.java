@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.LoggerFactory;
+import sandstore.client.StoreClient;
 import sandstore.lab.chaos.model.ClusterTarget;
 import sandstore.lab.chaos.model.ModelBytes;
 import sandstore.lab.chaos.model.ModelDifferenceException;
@@ -18,6 +19,7 @@ import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.chaos.model.ModelRun;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.proto.Failure;
 import sandstore.proto.Policy;
@@ -51,6 +53,7 @@ final class ModelClient implements AutoCloseable {
   }
 
   private final ClientActions actions;
+  private final StoreNames names;
   private final int chunkSize;
   private final ModelFeatures features;
   private final ClusterTarget store;
@@ -58,21 +61,35 @@ final class ModelClient implements AutoCloseable {
 
   /** One seed in a new bucket. */
   private final class Sequence {
-    final int seed = actions.random().nextInt(Integer.MAX_VALUE);
-    final String bucket =
-        actions.folder().path() + "-" + UUID.randomUUID().toString().substring(0, 8);
-    final RandomSteps random = new RandomSteps(seed, bucket, features);
-    final ModelRun run = new ModelRun(store, bucket, chunkSize);
-    final List<ModelStep> steps = new ArrayList<>(List.of(random.next()));
+    final int seed;
+    final String bucket;
+    final RandomSteps random;
+    final ModelRun run;
+    final List<ModelStep> steps;
     Phase phase = Phase.MAKE_BUCKET;
+
+    Sequence() {
+      this(
+          actions.random().nextInt(Integer.MAX_VALUE),
+          actions.folder().path() + "-" + UUID.randomUUID().toString().substring(0, 8));
+    }
+
+    Sequence(int seed, String bucket) {
+      this.seed = seed;
+      this.bucket = bucket;
+      random = new RandomSteps(seed, bucket, features);
+      run = new ModelRun(store, bucket, chunkSize);
+      steps = new ArrayList<>(List.of(random.next()));
+    }
 
     ModelStep last() {
       return steps.get(steps.size() - 1);
     }
   }
 
-  ModelClient(ClientActions actions, int chunkSize, ModelFeatures features) {
+  ModelClient(ClientActions actions, StoreNames names, int chunkSize, ModelFeatures features) {
     this.actions = actions;
+    this.names = names;
     this.chunkSize = chunkSize;
     this.features = features;
     try {
@@ -91,8 +108,8 @@ final class ModelClient implements AutoCloseable {
   private void runPhase() throws InterruptedException {
     switch (sequence.phase) {
       case MAKE_BUCKET -> {
+        sequence = new Sequence(sequence.seed, claimBucket());
         actions.lane().leaveOut(sequence.bucket); // the model judges it
-        changeBucket(ModelStep.Kind.MKDIR);
         sequence.phase = Phase.RUN;
       }
       case RUN -> {
@@ -115,15 +132,27 @@ final class ModelClient implements AutoCloseable {
         actions.folder().recordOutcome(Outcome.OK);
       }
       case REMOVE_BUCKET -> {
-        changeBucket(ModelStep.Kind.PURGE);
+        removeBucket();
         sequence = new Sequence();
       }
     }
   }
 
-  private void changeBucket(ModelStep.Kind kind) throws InterruptedException {
+  /** An attempt with an unknown outcome is settled first, so that no empty bucket is left. */
+  private String claimBucket() throws InterruptedException {
+    StoreClient client = actions.client();
+    for (StoreClient.OpenQuestion earlier : client.openQuestions()) {
+      String made = client.settle(earlier, ClientActions.CALL).getFile().getPath();
+      if (made.startsWith(sequence.bucket)) {
+        return made;
+      }
+    }
+    return names.claimFolder(client, sequence.bucket, ClientActions.CALL);
+  }
+
+  private void removeBucket() throws InterruptedException {
     store.run(
-        new ModelStep(kind, sequence.bucket, "", 0, Policy.getDefaultInstance()),
+        new ModelStep(ModelStep.Kind.PURGE, sequence.bucket, "", 0, Policy.getDefaultInstance()),
         ModelBytes.EMPTY,
         0);
   }

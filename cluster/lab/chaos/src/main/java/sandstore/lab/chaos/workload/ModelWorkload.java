@@ -3,10 +3,13 @@ package sandstore.lab.chaos.workload;
 
 import com.google.auto.service.AutoService;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.wire.object.ObjectKeys;
 
 /** Runs the sequences of the reference model on the cluster. Each client has its own bucket. */
@@ -18,6 +21,7 @@ public final class ModelWorkload extends Workload {
   private final Map<Integer, ModelClient> clients = new ConcurrentHashMap<>();
   private int chunkSize;
   private ModelFeatures features = ModelFeatures.PLAIN;
+  private @Nullable StoreNames names;
   private boolean closed;
 
   public ModelWorkload() {
@@ -28,6 +32,7 @@ public final class ModelWorkload extends Workload {
   void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {
     chunkSize = cluster.spec().chunkSize();
     features = ModelFeatures.of(cluster);
+    names = StoreNames.of(cluster);
     cluster.format().require(ObjectKeys.BUCKET_FORMAT);
   }
 
@@ -41,7 +46,8 @@ public final class ModelWorkload extends Workload {
       throw new InterruptedException();
     }
     return clients.computeIfAbsent(
-        actions.number(), number -> new ModelClient(actions, chunkSize, features));
+        actions.number(),
+        number -> new ModelClient(actions, Objects.requireNonNull(names), chunkSize, features));
   }
 
   @Override

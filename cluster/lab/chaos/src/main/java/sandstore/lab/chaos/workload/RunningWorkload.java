@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.wire.error.ErrorText;
@@ -68,7 +69,7 @@ public final class RunningWorkload implements AutoCloseable {
       long unknown) {}
 
   /** Connects the clients. The workload's folder is {@code /name}. */
-  public RunningWorkload(
+  private RunningWorkload(
       Cluster cluster,
       String name,
       Workload workload,
@@ -95,14 +96,26 @@ public final class RunningWorkload implements AutoCloseable {
   }
 
   /**
-   * Creates the folder, and starts the clients.
+   * Makes a new folder, and starts the clients in it.
    *
-   * @throws sandstore.wire.StoreException if the folder could not be created; the workload is
-   *     closed then
+   * @throws sandstore.wire.StoreException if the folder could not be prepared
    */
-  public void start() throws InterruptedException {
+  public static RunningWorkload start(
+      Cluster cluster, Workload workload, Plan plan, Consumer<ClientObservation> observer)
+      throws InterruptedException {
+    String path;
+    try (UnrecordedClient connection = cluster.openClient(workload.name())) {
+      path =
+          StoreNames.of(cluster)
+              .claimFolder(connection.client(), "/" + workload.name(), MAKE_FOLDER);
+    }
+    var load = new RunningWorkload(cluster, path.substring(1), workload, plan, observer);
+    load.startClients();
+    return load;
+  }
+
+  private void startClients() throws InterruptedException {
     try {
-      finalReader.client().makeFolder(folder.path(), true, MAKE_FOLDER);
       workload.prepare(cluster, finalReader, MAKE_FOLDER);
     } catch (InterruptedException | RuntimeException | Error e) {
       close();
@@ -151,9 +164,9 @@ public final class RunningWorkload implements AutoCloseable {
     return name;
   }
 
-  /** Whether a user means it by this word, which may lack the random number on a joined cluster. */
-  public boolean isCalled(String word) {
-    return name.equals(word) || name.replaceFirst("-[0-9]{6}$", "").equals(word);
+  /** Its {@link #name} without the number. */
+  public String kind() {
+    return workload.name();
   }
 
   public boolean running() {
