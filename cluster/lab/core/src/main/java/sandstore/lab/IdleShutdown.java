@@ -1,11 +1,14 @@
 package sandstore.lab;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.text.English;
@@ -25,14 +28,17 @@ public final class IdleShutdown implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("idle-guard"));
 
+  private final ClientRequestCounts requests = new ClientRequestCounts();
+  private final LongSupplier nanos;
+  private long usedNanos;
+
   /**
    * Starts to watch the lab.
    *
-   * @param limit the longest time without a command; zero for no limit
+   * @param limit the longest time without a command or a client's request; zero for no limit
    */
   public IdleShutdown(Lab lab, Duration limit) {
-    this.lab = lab;
-    this.limit = limit;
+    this(lab, limit, System::nanoTime);
     if (!limit.isZero()) {
       long every = Math.max(1, limit.toMillis() / POLLS_PER_LIMIT);
       var unused =
@@ -40,12 +46,27 @@ public final class IdleShutdown implements AutoCloseable {
     }
   }
 
-  private void poll() {
+  /** Without the timer: the caller calls {@link #poll}. */
+  public IdleShutdown(Lab lab, Duration limit, LongSupplier nanos) {
+    this.lab = lab;
+    this.limit = limit;
+    this.nanos = nanos;
+    this.usedNanos = nanos.getAsLong();
+  }
+
+  /** Stops the cluster if it has been idle for too long. Not thread-safe. */
+  public void poll() {
     try {
-      if (lab.idleTime().compareTo(limit) < 0
-          || lab.cluster().isEmpty()
-          || lab.jobs().running()
-          || lab.lifecycle().joined().isPresent()) {
+      Optional<Cluster> cluster = lab.cluster();
+      if (cluster.isEmpty() || lab.lifecycle().joined().isPresent()) {
+        return;
+      }
+      if (requests.haveChanged(cluster.get())) {
+        usedNanos = nanos.getAsLong();
+      }
+      if (nanos.getAsLong() - usedNanos < limit.toNanos()
+          || lab.idleTime().compareTo(limit) < 0
+          || lab.jobs().running()) {
         return;
       }
       String resume =
@@ -54,8 +75,11 @@ public final class IdleShutdown implements AutoCloseable {
               .flatMap(SessionExtension::beforeIdleShutdown)
               .orElseGet(lab.lifecycle()::howToStart);
       lab.lifecycle().down();
-      String note = "no command ran for %s: the nodes are down, and the data stays; %s";
+      String note =
+          "no command ran and no client sent a request for %s: the nodes are down, and the data stays; %s";
       lab.broadcast(new Reply.Note(note.formatted(format(limit), resume)));
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
     } catch (UsageException alreadyDown) {
       // Another thread stopped the cluster first.
     } catch (RuntimeException e) {

@@ -16,11 +16,18 @@ import java.util.concurrent.atomic.LongAdder;
 import sandstore.proto.DataFrame;
 import sandstore.proto.WriteFrame;
 import sandstore.wire.clock.RealTime;
+import sandstore.wire.server.CallerId;
 
 /** Counts the calls that this node serves, by method. */
 @RealTime("metrics measure the machine")
 public final class CallMeter implements ServerInterceptor {
   private final Map<String, CallCounts> byMethod = new ConcurrentHashMap<>();
+  private final LongAdder clientRequests = new LongAdder();
+
+  /** The requests so far that show {@link ClientUse}. */
+  long clientRequests() {
+    return clientRequests.sum();
+  }
 
   Collection<CallCounts> counts() {
     return byMethod.values();
@@ -48,11 +55,17 @@ public final class CallMeter implements ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     CallCounts counts = of(call.getMethodDescriptor());
     counts.begun.increment();
+    boolean ofClient =
+        ClientUse.isClientCall(
+            String.valueOf(call.getMethodDescriptor().getServiceName()), CallerId.current());
     CountedCall<Q, A> countedCall = new CountedCall<>(call, counts);
     return new SimpleForwardingServerCallListener<>(next.startCall(countedCall, headers)) {
       @Override
       public void onMessage(Q message) {
         add(counts.bytesIn, message);
+        if (ofClient && !ClientUse.isBackground(message)) {
+          clientRequests.increment();
+        }
         super.onMessage(message);
       }
 

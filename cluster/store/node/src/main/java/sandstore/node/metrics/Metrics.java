@@ -41,6 +41,7 @@ public record Metrics(
     }
     health.replication().ifPresent(response::setReplication);
     return response
+        .setClientRequests(meter.clientRequests())
         .setDiskFull(health.isDiskFull())
         .setNanos(System.nanoTime())
         .addAllMetrics(metrics)
