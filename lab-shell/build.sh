@@ -290,13 +290,13 @@ build() {
 # --- the archives of loaded classes ------------------------------------------------------------
 
 # An archive holds classes as a JVM has them in memory after loading; starting from it saves half of
-# the time. It fits one version of Java and this very jar. It is made when a training run, in which
+# the time. It fits one version of Java, and this jar at this path. It is made when a training run, in which
 # the lab loads what a shell and what a node load, ends well. Nothing depends on it.
 # The arguments are a command that runs Java, such as nice. Fails if an archive is missing afterwards.
 train() {
   why=${why:-preparing the lab for Java $version (once)}
   if [ "$major" -ge 25 ]; then dump=-XX:AOTCacheOutput; else dump=-XX:ArchiveClassesAtExit; fi
-  rm -f "$nodes.new"
+  rm -f "$archive" "$nodes" "$nodes.new"
   # shellcheck disable=SC2086 # the options are words
   if run_in_background show_training_progress "$@" "$java" $options "$dump=$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
     -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp nothing-else.jar "$main" --train &&
@@ -310,10 +310,13 @@ train() {
   fi
 }
 
+# There is no further training run for this jar, however this one went.
+note_attempt() { printf '%s\n' "$jar" >"$archive.tried"; }
+
 make_archives_now() {
   take_lock
-  [ -e "$archive.tried" ] || train
-  : >"$archive.tried" # not again for this build, however it went
+  archives_were_tried || train
+  note_attempt
 }
 
 # Runs in a subshell that can outlive the lab. A busy machine can starve the first attempt, because
@@ -324,7 +327,7 @@ make_archives_later() {
   trap stop_building EXIT
   cd "$home" || exit
   take_lock
-  [ ! -e "$archive.tried" ] || exit
+  ! archives_were_tried || exit
   # The first cluster of the lab starts first: wait 20 s, or until the lab has ended.
   ticks=0
   while [ "$ticks" -lt 100 ] && kill -0 $$; do
@@ -333,7 +336,7 @@ make_archives_later() {
   done
   : "${LAB_TRAINING_TICKS:=1500}"
   train nice -n 19 || train
-  : >"$archive.tried"
+  note_attempt
 }
 
 # A training run has four JVMs. In a container with less than 2 GB, they may not fit beside a cluster.

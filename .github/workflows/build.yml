@@ -56,10 +56,7 @@ jobs:
   with-java:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: all-checks
-    strategy:
-      matrix:
-        os: [ubuntu-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -73,7 +70,7 @@ jobs:
       - run: .ci/check-archive "$(lab-shell/packaging/with-java sandstore-lab-*.zip)"
       - uses: actions/upload-artifact@v6
         with:
-          name: with-java-${{ matrix.os }}
+          name: with-java
           path: sandstore-lab-*.tar.gz
 
   site:
@@ -82,7 +79,7 @@ jobs:
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [fast-tests, all-checks, with-java, site]
+    needs: [all-checks, with-java, site]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -98,3 +95,24 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+
+  # macOS is untested, so no release waits for it. Its archive joins the release if it passes its check.
+  with-java-macos:
+    needs: release
+    runs-on: macos-latest
+    timeout-minutes: 30
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/download-artifact@v7
+        with:
+          name: zip
+      - run: .ci/check-archive "$(lab-shell/packaging/with-java sandstore-lab-*.zip)"
+      - run: gh release upload "$GITHUB_REF_NAME" sandstore-lab-*.tar.gz
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -4,7 +4,7 @@ name: pages
 on:
   push:
     branches: [main]
-    paths: ['lessons/src/main/**', 'lab-shell/src/main/**']
+    paths: ['**/src/main/**', '**/pom.xml', '.github/workflows/pages.yml', '.github/workflows/site.yml']
   workflow_dispatch:
 
 permissions:
@@ -32,8 +32,8 @@ jobs:
         with:
           name: site
       - run: unzip -q sandstore-site.zip
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: sandstore-site
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

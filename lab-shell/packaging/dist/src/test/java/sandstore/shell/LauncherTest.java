@@ -68,7 +68,9 @@ class LauncherTest {
     Files.copy(Path.of("../../lab"), scratch.resolve("lab"), REPLACE_EXISTING, COPY_ATTRIBUTES);
     Files.writeString(scratch.resolve("lab.jar"), "");
     Files.createDirectories(scratch.resolve("archives/builds"));
-    Files.writeString(scratch.resolve("archives/java-17.jsa.tried"), "");
+    Files.writeString(
+        scratch.resolve("archives/java-17.jsa.tried"),
+        scratch.toRealPath().resolve("lab.jar") + "\n");
     ProcessBuilder builder = new ProcessBuilder(scratch.resolve("lab").toString(), "status");
     builder.environment().keySet().removeIf(name -> name.matches("LANG.*|LC_.*"));
     builder.environment().putAll(Map.of("JAVA_HOME", scratch.toString(), category, value));
@@ -111,6 +113,59 @@ class LauncherTest {
 
     assertThat(zip.resolve("archives").toFile().list((folder, name) -> name.endsWith(".aot.tried")))
         .hasSize(2);
+  }
+
+  @Test
+  void aMovedLabMakesItsArchivesAgain() throws Exception {
+    pretendToBeJava("17", "case $* in *--train) echo run >>" + scratch + "/trainings ;; esac");
+    Path zip = unpacked();
+    launchCopy(zip);
+    launchCopy(zip);
+    assertThat(scratch.resolve("trainings")).hasContent("run");
+
+    Path moved = Files.move(zip, scratch.resolve("moved"));
+    launchCopy(moved);
+    launchCopy(moved);
+    assertThat(scratch.resolve("trainings")).hasContent("run\nrun");
+  }
+
+  @Test
+  void programsOfTheLabGetItsJavaAndLabRunGetsTheCallers() throws Exception {
+    pretendToBeJava("17", "echo other; command -v java");
+    ProcessBuilder launcher = withOwnJava("#!/bin/sh\necho own; command -v java\n");
+    Path own = scratch.toRealPath().resolve("unpacked/runtime/bin/java");
+    Path other = scratch.resolve("bin/java");
+    assertThat(answer(launcher).said().lines()).containsExactly("own", own.toString());
+
+    launcher.command().set(1, "run");
+    assertThat(answer(launcher).said().lines()).containsExactly("own", other.toString());
+
+    launcher.command().set(1, "status");
+    launcher.environment().put("PATH", own.getParent() + ":" + System.getenv("PATH"));
+    launcher.environment().put("LAB_JAVA_HOME", scratch.toString());
+    assertThat(answer(launcher).said().lines()).containsExactly("other", other.toString());
+  }
+
+  @Test
+  void aJavaForAnotherProcessorIsExplained() throws Exception {
+    Answer answer = answer(withOwnJava("\177ELF\0\0\0\0"));
+
+    assertThat(answer.said())
+        .hasLineCount(1)
+        .contains("does not run on this machine", "LAB_JAVA_HOME");
+    assertThat(answer.status()).isEqualTo(2);
+  }
+
+  /** The launcher of a download whose {@code java} has this content. */
+  private ProcessBuilder withOwnJava(String content) throws IOException {
+    Path zip = unpacked();
+    Path java = Files.createDirectories(zip.resolve("runtime/bin")).resolve("java");
+    Files.writeString(java, content);
+    Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.writeString(zip.resolve("runtime/release"), "JAVA_VERSION=\"17\"\n");
+    ProcessBuilder launcher = launcherOf(zip);
+    launcher.environment().put("LAB_ARCHIVES", "never");
+    return launcher;
   }
 
   /** A lab as it comes out of the zip, with an empty jar. */
@@ -196,7 +251,8 @@ class LauncherTest {
     Path home = Files.createDirectories(checkout.resolve("lab-shell/target/lab"));
     Path build = Files.createDirectories(home.resolve("builds/first"));
     Files.writeString(build.resolve("lab.jar"), "");
-    Files.writeString(build.resolve("java-17.jsa.tried"), "");
+    Files.writeString(
+        build.resolve("java-17.jsa.tried"), build.toRealPath().resolve("lab.jar") + "\n");
     Files.writeString(home.resolve("current"), "first\n");
     Files.setLastModifiedTime(home.resolve("current"), FileTime.from(BUILT));
 

@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import sandstore.lab.process.JavaOptions;
+import sandstore.lab.process.NodeFlags;
 import sandstore.wire.ProcFiles;
 
 /** Finds what is unusual about the way in which the lab starts, and says what the lab does then. */
@@ -32,7 +34,7 @@ final class LaunchChecks {
   }
 
   /** Empty if the launcher has not started this lab. */
-  static Optional<CheckFinding> archive(Properties system) {
+  static Optional<CheckFinding> archive(Properties system) throws InterruptedException {
     if (system.getProperty("lab.root") == null) {
       return Optional.empty();
     }
@@ -53,9 +55,29 @@ final class LaunchChecks {
               "the launcher makes it in the background; if it is still missing in a few minutes, read "
                   + log));
     }
+    if (!fits(system, archive)) {
+      return Optional.of(
+          CheckFinding.warn(
+              "classes",
+              "the archive of loaded classes does not fit this Java or this jar, so a start takes twice as long",
+              "if the launcher has not replaced it in a few minutes, delete the files *.tried in "
+                  + Path.of(archive).getParent()));
+    }
     String madeFor = archive.endsWith(".aot") ? "this Java and this processor" : "this Java";
     return Optional.of(
         CheckFinding.ok("classes", Path.of(archive).getFileName() + ", made for " + madeFor));
+  }
+
+  /** A JVM ignores an archive that does not fit, unless it has {@code -Xshare:on}. */
+  private static boolean fits(Properties system, String archive) throws InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(
+        NodeFlags.of(Runtime.version().feature(), system.getProperty("lab.jar", ""), archive));
+    command.addAll(List.of("-Xshare:on", "-cp", "nothing-else.jar", "-version"));
+    ProcessBuilder java = new ProcessBuilder(command);
+    JavaOptions.removeIgnored(java.environment());
+    return succeeds(java);
   }
 
   static CheckFinding temporaryFolder(TemporaryFolder folder) {
@@ -72,7 +94,7 @@ final class LaunchChecks {
 
   /** Empty if {@code ps -p} works. */
   static Optional<CheckFinding> processList() throws InterruptedException {
-    if (psSelectsProcesses()) {
+    if (succeeds(new ProcessBuilder("ps", "-p", Long.toString(ProcessHandle.current().pid())))) {
       return Optional.empty();
     }
     String found = "there is no ps that takes -p, as with BusyBox";
@@ -83,15 +105,11 @@ final class LaunchChecks {
                 "processes", found, "install procps, or paused nodes can outlive a killed lab"));
   }
 
-  private static boolean psSelectsProcesses() throws InterruptedException {
+  private static boolean succeeds(ProcessBuilder program) throws InterruptedException {
     try {
-      return new ProcessBuilder("ps", "-p", Long.toString(ProcessHandle.current().pid()))
-              .redirectErrorStream(true)
-              .redirectOutput(Redirect.DISCARD)
-              .start()
-              .waitFor()
+      return program.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start().waitFor()
           == 0;
-    } catch (IOException noPs) {
+    } catch (IOException missing) {
       return false;
     }
   }

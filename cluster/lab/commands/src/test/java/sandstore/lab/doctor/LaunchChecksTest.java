@@ -3,12 +3,16 @@ package sandstore.lab.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import com.google.common.io.Resources;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.doctor.CheckFinding.Level;
@@ -33,7 +37,7 @@ class LaunchChecksTest {
   }
 
   @Test
-  void aMissingArchiveNamesTheLog(@TempDir Path folder) throws IOException {
+  void aMissingArchiveNamesTheLog(@TempDir Path folder) throws Exception {
     Properties system = new Properties();
     system.putAll(Map.of("lab.root", "/lab", "lab.build.log", "/lab/build.log"));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::remedy))
@@ -42,8 +46,45 @@ class LaunchChecksTest {
     system.put("lab.nodes", archive.toString());
     assertThat(LaunchChecks.archive(system).orElseThrow().remedy()).contains("in the background");
     Files.createFile(archive);
+    assertThat(LaunchChecks.archive(system).orElseThrow().found()).contains("does not fit");
+  }
+
+  @Test
+  void anArchiveIsOkOnlyWhileItFitsTheJar(@TempDir Path folder) throws Exception {
+    Path jar = folder.resolve("lab.jar");
+    String entry = Empty.class.getName().replace('.', '/') + ".class";
+    try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new JarEntry(entry));
+      Resources.copy(Resources.getResource(entry), out);
+    }
+    Path archive = folder.resolve("nodes.jsa");
+    Process training =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:ArchiveClassesAtExit=" + archive,
+                "-Xbootclasspath/a:" + jar,
+                "-cp",
+                "nothing-else.jar",
+                Empty.class.getName())
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.DISCARD)
+            .start();
+    assertThat(training.waitFor()).isZero();
+    Properties system = new Properties();
+    system.putAll(
+        Map.of("lab.root", "/lab", "lab.jar", jar.toString(), "lab.nodes", archive.toString()));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::found))
-        .hasValue("nodes-25-123.aot, made for this Java and this processor");
+        .hasValue("nodes.jsa, made for this Java");
+
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+    assertThat(LaunchChecks.archive(system).orElseThrow().found()).contains("does not fit");
+  }
+
+  /** A program for a training run. */
+  public static final class Empty {
+    private Empty() {}
+
+    public static void main(String[] arguments) {}
   }
 
   @Test

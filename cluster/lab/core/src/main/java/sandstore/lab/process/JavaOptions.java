@@ -36,7 +36,7 @@ public final class JavaOptions {
   }
 
   /** Removes the {@linkplain #ignored ignored} options from the environment of a node. */
-  static void removeIgnored(Map<String, String> environment) {
+  public static void removeIgnored(Map<String, String> environment) {
     for (String name : VARIABLES) {
       String options = environment.remove(name);
       String rest = options == null ? "" : MEMORY_OPTION.matcher(options).replaceAll("").strip();
