@@ -27,7 +27,7 @@ class SceneTest {
       assertThat(lab.run("scene fig8").hint()).contains("up raft --nodes 5 --pace manual");
       lab.ok("down; reset; up raft --nodes 5 --pace manual");
       mistakesChangeNothing(lab);
-      lab.ok("put --text mine /fig7-b; mkdir /fig7-f"); // names that a scene wants
+      lab.ok("heal; put --text mine /fig7-b; mkdir /fig7-f"); // names that a scene wants
       aMajorityHasItAndItIsNotCommitted(lab);
       whatANewLeaderMayFind(lab);
     }
