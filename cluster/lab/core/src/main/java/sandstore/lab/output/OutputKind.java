@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.output;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises the earlier output of a command, which the command may replace without {@code
+ * --force}. The content decides, never the name. A kind also recognises what released builds wrote.
+ * In doubt, the file is the user's.
+ */
+@FunctionalInterface
+public interface OutputKind {
+  /** For a file that the user goes on to edit, or that cannot be made again. */
+  OutputKind NONE = file -> false;
+
+  /** Replaces each file, as {@code cp} does. */
+  OutputKind ANY = file -> true;
+
+  /** {@link #beginning} reads this much of a file. */
+  int BEGINNING_BYTES = 1 << 16;
+
+  /**
+   * @param file a regular file that is not empty
+   */
+  boolean recognises(Path file) throws IOException;
+
+  /** Text whose beginning matches the regular expression. */
+  static OutputKind beginning(String regex) {
+    return file -> {
+      try (InputStream in = Files.newInputStream(file)) {
+        String text = new String(in.readNBytes(BEGINNING_BYTES), UTF_8);
+        return Pattern.compile(regex).matcher(text).lookingAt();
+      }
+    };
+  }
+
+  /** The same kind without the files that the command reads, under any of their names. */
+  default OutputKind except(Collection<Path> inputs) {
+    return file -> {
+      for (Path input : inputs) {
+        if (Files.exists(input) && Files.isSameFile(input, file)) {
+          return false;
+        }
+      }
+      return recognises(file);
+    };
+  }
+
+  /** Each file if the user gave {@code --force}, otherwise this kind. */
+  default OutputKind orAnyIf(boolean force) {
+    return force ? ANY : this;
+  }
+}
