@@ -99,7 +99,8 @@ final class DeployMode implements MachineMode {
   @Option(
       names = "--force",
       description =
-          "Allow fewer nodes (drain and remove them first), and allow nodes to change hosts.")
+          "Allow fewer nodes (drain and remove them first), allow nodes to change hosts, and"
+              + " replace unrelated files.")
   private boolean force;
 
   @Option(

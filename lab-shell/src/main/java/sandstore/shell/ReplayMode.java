@@ -3,7 +3,9 @@ package sandstore.shell;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jline.terminal.Terminal;
+import sandstore.lab.output.LocalPaths;
 import sandstore.shell.view.command.ReplayCommand;
 
 /** {@code lab replay}: plays, prints or exports a recording. */
@@ -19,7 +21,10 @@ record ReplayMode(ProgramCall call, Path home) {
     if (arguments().export != null) {
       replay.export(
           call.out(),
-          call.workingFolder().resolve(arguments().export),
+          new ReplayCommand.Target(
+              call.workingFolder().resolve(arguments().export),
+              false,
+              new LocalPaths(List.of(home), List.of(call.workingFolder()))),
           arguments().size,
           arguments().theme);
     } else if (arguments().why != null) {

@@ -16,10 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.OnProcesses;
+import sandstore.lab.chaos.soak.SoakFolder;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFolder;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -169,7 +172,14 @@ final class ChaosTest {
   private TrialResult run(TestLab lab, TrialPlan plan) throws Exception {
     Clock clock = new Clock();
     TrialResult result =
-        new SoakTrial(lab.lab(), plan, folder.resolve("trials"), clock::does).run();
+        new SoakTrial(
+                lab.lab(),
+                plan,
+                new SoakFolder(
+                    new OutputFolder(
+                        folder.resolve("trials"), false, new LocalPaths(List.of(), List.of()))),
+                clock::does)
+            .run();
     clock.does("");
     System.out.printf(
         "%s %s: %s; %s%n",

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.soak.OperatorTrial;
+import sandstore.lab.chaos.soak.SoakFolder;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.CommandResult;
 
 /** No command of an operator leaves a file less safe than it must be, on real nodes. */
@@ -94,7 +97,13 @@ final class OperatorTest {
   void aSeedOfTheModelRunsOnProcesses() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       OperatorTrial.Finding finding =
-          new OperatorTrial(lab.lab(), Long.getLong("seed", 3), folder.resolve("soak")).run();
+          new OperatorTrial(
+                  lab.lab(),
+                  Long.getLong("seed", 3),
+                  new SoakFolder(
+                      new OutputFolder(
+                          folder.resolve("soak"), false, new LocalPaths(List.of(), List.of()))))
+              .run();
       assertThat(finding.violation()).isEmpty();
       assertThat(finding.judged()).isPositive();
     }

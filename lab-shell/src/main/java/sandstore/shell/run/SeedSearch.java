@@ -2,13 +2,15 @@
 package sandstore.shell.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.Statement;
+import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.text.English;
 
@@ -90,9 +92,9 @@ public final class SeedSearch {
 
   private void save(List<String> lines, Path file, long seed) {
     try {
-      Files.write(file, lines);
+      OutputFile.of(file, OutputKind.NONE).write(lines);
       report.accept("to repeat it, use the options --script " + file + " --seed " + seed);
-    } catch (IOException e) {
+    } catch (IOException | UsageException e) {
       report.accept("the script cannot be saved: " + ErrorText.of(e));
     }
   }

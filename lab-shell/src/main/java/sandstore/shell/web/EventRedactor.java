@@ -1,35 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
+import static sandstore.lab.output.LocalPaths.REMOVED;
+
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
 import sandstore.proto.ClockChanged;
-import sandstore.proto.Event;
 import sandstore.proto.FileRenamed;
 import sandstore.wire.ProcFiles;
 
 /**
- * Removes from events what must not leave this machine: keys, local paths, addresses, and the names
- * of user and host.
+ * Removes from events what must not leave this machine, besides local paths: keys, addresses, and
+ * the names of user and host.
  */
 public final class EventRedactor {
-  private static final String REMOVED = "(removed)";
-
-  /** Fields that may quote the operating system or a library. */
-  private static final Set<String> DIAGNOSTICS =
-      Set.of("cause", "reason", "problem", "problems", "message", "file", "quarantined");
 
   /** Fields with texts of the user. All other fields have names that the lab has made. */
   private static final Set<String> TYPED =
@@ -38,8 +33,8 @@ public final class EventRedactor {
   private static final String ADDRESS =
       "[\\w.-]{0,253}/?\\b\\d{1,3}(?:\\.\\d{1,3}){3}\\b(?::\\d+)?|\\[[0-9a-f]*:[0-9a-f:]+\\](?::\\d+)?";
   private static final String KEY = "\\b[0-9a-f]{32,}\\b|SAND[0-9A-F]{16}";
-  private static final Pattern PATH = Pattern.compile("(?<![\\w)])/[^\\s:;,']+");
 
+  private final LocalPaths paths;
   private final Pattern secrets;
   private final boolean contents;
 
@@ -47,20 +42,16 @@ public final class EventRedactor {
   private final Map<String, Integer> numbers = new HashMap<>();
 
   /**
-   * @param folders local folders that the user may have typed
    * @param contents whether the contents of short files stay
    */
-  public EventRedactor(List<Path> folders, boolean contents) {
-    this(folders, List.of(System.getProperty("user.name"), hostName()), contents);
+  public EventRedactor(LocalPaths paths, boolean contents) {
+    this(paths, List.of(System.getProperty("user.name"), hostName()), contents);
   }
 
-  EventRedactor(List<Path> folders, List<String> names, boolean contents) {
+  EventRedactor(LocalPaths paths, List<String> names, boolean contents) {
+    this.paths = paths;
     StringJoiner all = new StringJoiner("|").add(KEY).add("(?<![\\w.-])" + ADDRESS);
-    Stream.concat(folders.stream(), Stream.of(Path.of(System.getProperty("user.home"))))
-        .filter(folder -> folder.getNameCount() > 0)
-        .map(Path::toString)
-        .sorted(Comparator.reverseOrder())
-        .forEach(folder -> all.add(Pattern.quote(folder) + "(?!\\w)\\S*"));
+
     // These words are in each replay, so they show nothing about this machine.
     names.stream()
         .filter(name -> !name.matches("|lab|client|node\\d*"))
@@ -81,9 +72,13 @@ public final class EventRedactor {
     }
   }
 
-  LabEvent redact(LabEvent at) {
-    Event event = at.event();
-    String stored = event.getOperationFailed().getPath() + event.getOperationUnknown().getPath();
+  LocalPaths paths() {
+    return paths;
+  }
+
+  LabEvent redact(LabEvent original) {
+    LabEvent at = paths.removeFrom(original);
+    String stored = LocalPaths.storedPath(at.event());
     return EventTexts.map(at, (field, text) -> redact(field, text, stored));
   }
 
@@ -96,8 +91,8 @@ public final class EventRedactor {
     if (!contents && (name.equals("shown") || name.equals("sentence"))) {
       return name.equals("shown") ? "" : REMOVED; // a verdict can quote contents
     }
-    if (DIAGNOSTICS.contains(name)) {
-      return secrets.matcher(beforeLocalPath(text, stored)).replaceAll(REMOVED);
+    if (LocalPaths.isDiagnostic(field)) {
+      return secrets.matcher(LocalPaths.beforeLocalPath(text, stored)).replaceAll(REMOVED);
     }
     boolean typed =
         TYPED.contains(name) || field.getContainingType().equals(FileRenamed.getDescriptor());
@@ -106,24 +101,11 @@ public final class EventRedactor {
 
   synchronized String withoutSecrets(String text) {
     return secrets
-        .matcher(text)
+        .matcher(paths.removeFrom(text))
         .replaceAll(
             found ->
                 "(removed "
                     + numbers.computeIfAbsent(found.group(), secret -> numbers.size() + 1)
                     + ")");
-  }
-
-  /**
-   * Cuts a text at its first path, unless that is the operation's path in the store. A path can
-   * have spaces, so its end is unknown.
-   */
-  private static String beforeLocalPath(String text, String stored) {
-    return PATH.matcher(text)
-        .results()
-        .filter(path -> !stored.startsWith(path.group()))
-        .findFirst()
-        .map(path -> text.substring(0, path.start()) + REMOVED)
-        .orElse(text);
   }
 }

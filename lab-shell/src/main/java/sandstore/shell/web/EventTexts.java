@@ -3,13 +3,12 @@ package sandstore.shell.web;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BiFunction;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.MessageTexts;
 import sandstore.proto.Event;
 
 /** Changes the texts in the fields of an event. */
@@ -19,7 +18,7 @@ final class EventTexts {
   /** Returns the event with each text changed, also in nested messages and lists. */
   static LabEvent map(LabEvent at, BiFunction<FieldDescriptor, String, String> change) {
     return hasFreeText(at.event())
-        ? new LabEvent(at.order(), at.receivedNanos(), (Event) map(at.event(), change))
+        ? new LabEvent(at.order(), at.receivedNanos(), (Event) MessageTexts.map(at.event(), change))
         : at;
   }
 
@@ -35,24 +34,5 @@ final class EventTexts {
   /** False for most events. */
   private static boolean hasFreeText(Event event) {
     return !event.hasRpcSent() && !event.hasRpcReceived() && !event.hasRpcAnswered();
-  }
-
-  private static Message map(Message message, BiFunction<FieldDescriptor, String, String> change) {
-    Message.Builder copy = message.toBuilder();
-    message
-        .getAllFields()
-        .forEach((field, value) -> copy.setField(field, map(field, value, change)));
-    return copy.build();
-  }
-
-  private static Object map(
-      FieldDescriptor field, Object value, BiFunction<FieldDescriptor, String, String> change) {
-    if (value instanceof List<?> list) {
-      return list.stream().map(item -> map(field, item, change)).toList();
-    }
-    if (value instanceof String text) {
-      return change.apply(field, text);
-    }
-    return value instanceof Message inner ? map(inner, change) : value;
   }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
@@ -142,13 +141,15 @@ final class FrameWriter {
    * Passes the names in the first view through the same filter as the events. Call it after the
    * first {@link #next}.
    */
-  void redactStart(UnaryOperator<LabEvent> redactor) {
+  void redactStart(EventRedactor redactor) {
+    view = redactor.paths().removeFrom(view);
     LabEvent survey =
         new LabEvent(
             order,
             nanos,
             Event.newBuilder().setContentsSurveyed(view.contents().toProto()).build());
-    view = view.with(StoreContents.NONE.plus(redactor.apply(survey).event().getContentsSurveyed()));
+    view =
+        view.with(StoreContents.NONE.plus(redactor.redact(survey).event().getContentsSurveyed()));
     ClockView clock = view.clock();
     if (!clock.changes().isEmpty()) {
       for (Event.Builder repeated :
@@ -157,7 +158,7 @@ final class FrameWriter {
               Event.newBuilder()
                   .setClockStepped(ClockStepped.newBuilder().setSentence(clock.sentence())))) {
         LabEvent event = new LabEvent(order, nanos, repeated.setNode(NodeId.LAB.name()).build());
-        view = EventFold.fold(view, redactor.apply(event).event());
+        view = EventFold.fold(view, redactor.redact(event).event());
       }
     }
   }

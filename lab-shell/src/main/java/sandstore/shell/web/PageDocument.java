@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import sandstore.lab.output.OutputKind;
 
 /**
  * Joins the page, its style and its scripts into one HTML document. Its security policy allows only
@@ -43,6 +44,13 @@ public final class PageDocument {
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY =
       policy(LIVE_SCRIPT, LIVE_STYLE) + "; connect-src 'self'; worker-src 'self'";
+
+  /** Recognises a replay or a page of the site. */
+  static final OutputKind PAGE =
+      OutputKind.beginning(
+          "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+              + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'.*\n"
+              + ".*\n<title>Sandstore Lab(: the course)?</title>");
 
   private PageDocument() {}
 

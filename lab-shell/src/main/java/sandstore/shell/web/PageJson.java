@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
+import sandstore.lab.output.LocalPaths;
 
 /** Writes the JSON of the page. */
 final class PageJson {
@@ -38,5 +39,11 @@ final class PageJson {
   /** The compressed line in Base64, so that no text in it can end an element of HTML. */
   static String packed(Object value) {
     return Base64.getEncoder().encodeToString(gzip(line(value)));
+  }
+
+  /** The same without local paths. */
+  static String packed(Object value, LocalPaths paths) {
+    String json = paths.removeFrom(new String(line(value), StandardCharsets.UTF_8));
+    return Base64.getEncoder().encodeToString(gzip(json.getBytes(StandardCharsets.UTF_8)));
   }
 }

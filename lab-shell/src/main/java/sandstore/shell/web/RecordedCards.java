@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.output.LocalPaths;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
@@ -62,10 +63,10 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   private final AtomicBoolean awaitsAnswer = new AtomicBoolean();
 
   /** With the id of a task, the record begins when that task is open. */
-  RecordedCards(Lab lab, String firstTask) {
+  RecordedCards(Lab lab, String firstTask, LocalPaths paths) {
     this.lab = lab;
     this.firstTask = firstTask;
-    redactor = new EventRedactor(List.of(lab.settings().workingFolder(), lab.home()), true);
+    redactor = new EventRedactor(paths.andHome(lab.home()), true);
     frames = new RecordedFrames(lab, redactor);
     lab.columns(() -> Card.COLUMNS);
     var unused = lab.addReplyListener(this::receive);

@@ -74,7 +74,7 @@ final class RecordedFrames implements AutoCloseable {
     for (long last = cluster.events().last(); writer.order() < last; ) {
       writer
           .next(cluster.events())
-          .map(event -> redactor.redact(EventTexts.relativeTo(lab.home(), event)))
+          .map(redactor::redact)
           .ifPresent(writes ? writer::add : writer::skip);
     }
   }

@@ -2,7 +2,6 @@
 package sandstore.shell.web;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -10,12 +9,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.file.DurableFiles;
 
 /**
  * Writes the page and a part of a timeline as one HTML file. A cut keeps the times of the whole
@@ -49,6 +48,9 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     }
   }
 
+  /** Recognises an earlier replay. */
+  public static final OutputKind REPLAY = PageDocument.PAGE;
+
   /** Whether the name asks for a replay. */
   public static boolean isNameOf(Path file) {
     return file.toString().matches("(?is).*\\.html?");
@@ -57,15 +59,14 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
   /**
    * Writes the whole file, or nothing.
    *
-   * @throws UsageException if the file cannot be written, or the timeline has no such part
+   * @throws UsageException if the timeline has no such part
    */
-  public Written write(Path file) throws IOException {
-    LocalFiles.requireWritable(file);
+  public Written write(OutputFile file) throws IOException {
     FrameHistory history = new FrameHistory(Long.MAX_VALUE);
     FrameWriter writer = new FrameWriter(timeline.originNanos(), history, frame -> {});
     long last = timeline.last();
     long oldest = writer.next(timeline).map(e -> writer.state.millis(e.receivedNanos())).orElse(0L);
-    writer.redactStart(redactor::redact);
+    writer.redactStart(redactor);
     long newest = timeline.event(last).map(e -> writer.state.millis(e.receivedNanos())).orElse(0L);
     long begin = Math.max(from, oldest);
     long end = Math.min(to, newest);
@@ -76,13 +77,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     }
     addEvents(writer, begin, end, last);
     byte[] html = PageDocument.replay(data(writer, history));
-    Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-    try {
-      Files.write(unfinished, html);
-      DurableFiles.rename(unfinished, file);
-    } finally {
-      Files.deleteIfExists(unfinished);
-    }
+    file.write(out -> out.write(html));
     return new Written(begin / 1e3, end / 1e3, html.length, from < oldest);
   }
 

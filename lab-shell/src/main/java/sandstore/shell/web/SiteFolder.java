@@ -4,7 +4,6 @@ package sandstore.shell.web;
 import com.google.auto.service.AutoService;
 import com.google.common.base.Throwables;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.command.LessonSite;
 import sandstore.lessons.engine.trial.LearnerScreen;
@@ -49,7 +49,7 @@ public final class SiteFolder implements LessonSite {
       LabSettings like,
       List<Lesson> lessons,
       int atOnce,
-      Path folder,
+      OutputFolder folder,
       Consumer<LessonTrial.Result> each)
       throws IOException, InterruptedException {
     LessonTrial trial = new LessonTrial(like, USUAL_NODES * atOnce);
@@ -60,9 +60,14 @@ public final class SiteFolder implements LessonSite {
       for (Lesson lesson : lessons) {
         jobs.add(
             () -> {
-              Optional<SiteLesson.Recording> recording = record(trial, lesson, each);
+              Optional<SiteLesson.Recording> recording =
+                  record(trial, lesson, folder.paths(), each);
               if (recording.isPresent()) {
-                add(lesson, SiteLesson.data(lesson, recording.get()), lessons, folder);
+                add(
+                    lesson,
+                    SiteLesson.data(lesson, recording.get(), folder.paths()),
+                    lessons,
+                    folder);
               }
               return null;
             });
@@ -80,8 +85,10 @@ public final class SiteFolder implements LessonSite {
   }
 
   private Optional<SiteLesson.Recording> record(
-      LessonTrial trial, Lesson lesson, Consumer<LessonTrial.Result> each) throws Exception {
-    Optional<RecordedCards> solutions = play("", screen -> trial.cards(lesson, screen), each);
+      LessonTrial trial, Lesson lesson, LocalPaths paths, Consumer<LessonTrial.Result> each)
+      throws Exception {
+    Optional<RecordedCards> solutions =
+        play("", paths, screen -> trial.cards(lesson, screen), each);
     if (solutions.isEmpty()) {
       return Optional.empty();
     }
@@ -90,7 +97,7 @@ public final class SiteFolder implements LessonSite {
     Map<Lesson.Way, RecordedCards> wrongPaths = new LinkedHashMap<>();
     for (Lesson.Way way : lesson.ways()) {
       if (!way.right() && tasks.contains(way.of())) {
-        play(way.of(), screen -> trial.cards(lesson, way, screen), each)
+        play(way.of(), paths, screen -> trial.cards(lesson, way, screen), each)
             .ifPresent(cards -> wrongPaths.put(way, cards));
       }
     }
@@ -99,6 +106,7 @@ public final class SiteFolder implements LessonSite {
 
   private Optional<RecordedCards> play(
       String firstTask,
+      LocalPaths paths,
       Function<Function<Lab, LearnerScreen>, LessonTrial.Walk> walk,
       Consumer<LessonTrial.Result> each)
       throws Exception {
@@ -109,7 +117,7 @@ public final class SiteFolder implements LessonSite {
         result =
             walk.apply(
                     lab -> {
-                      made.add(new RecordedCards(lab, firstTask));
+                      made.add(new RecordedCards(lab, firstTask, paths));
                       return made.get(0);
                     })
                 .play()
@@ -134,9 +142,11 @@ public final class SiteFolder implements LessonSite {
     }
   }
 
-  private synchronized void add(Lesson lesson, String data, List<Lesson> all, Path folder)
+  private synchronized void add(Lesson lesson, String data, List<Lesson> all, OutputFolder folder)
       throws IOException {
-    LabHome.replace(folder.resolve(fileOf(lesson)), PageDocument.lesson(data));
+    folder
+        .file(fileOf(lesson), PageDocument.PAGE)
+        .write(out -> out.write(PageDocument.lesson(data)));
     written.add(lesson.id());
     List<Object> sections = new ArrayList<>();
     for (CoursePath path : CoursePath.of(all)) {
@@ -150,7 +160,8 @@ public final class SiteFolder implements LessonSite {
             Map.of("title", path.title().isEmpty() ? "Lessons" : path.title(), "items", items));
       }
     }
-    LabHome.replace(folder.resolve("index.html"), PageDocument.map(PageJson.packed(sections)));
+    byte[] map = PageDocument.map(PageJson.packed(sections));
+    folder.file("index.html", PageDocument.PAGE).write(out -> out.write(map));
   }
 
   private static Map<String, Object> item(Lesson lesson) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
+import sandstore.lab.output.LocalPaths;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 
@@ -43,7 +44,7 @@ final class SiteLesson {
   }
 
   /** Lines of Base64: first the cards, and then each run after an exclamation mark. */
-  static String data(Lesson lesson, Recording recording) {
+  static String data(Lesson lesson, Recording recording, LocalPaths paths) {
     SiteLesson site = new SiteLesson(lesson);
     Map<String, Object> index =
         Map.of(
@@ -55,7 +56,7 @@ final class SiteLesson {
             lesson.edition(),
             "cards",
             site.cards(recording));
-    return Stream.concat(Stream.of(PageJson.packed(index)), site.runs.stream())
+    return Stream.concat(Stream.of(PageJson.packed(index, paths)), site.runs.stream())
         .collect(Collectors.joining("\n!"));
   }
 

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.shell.view.command.ReplayCommand;
@@ -61,8 +63,10 @@ final class ReplayFileTest {
             from,
             to,
             new EventRedactor(
-                List.of(Path.of("/srv/my lab")), List.of("student7", "laptop-3"), true))
-        .write(file);
+                new LocalPaths(List.of(), List.of(Path.of("/srv/my lab"))),
+                List.of("student7", "laptop-3"),
+                true))
+        .write(OutputFile.of(file, ReplayFile.REPLAY));
     return data(file);
   }
 
@@ -78,7 +82,7 @@ final class ReplayFileTest {
         .contains(
             "cannot open (removed)",
             "/a is no folder; (removed) is silent",
-            "(removed 1) on (removed 2) keeps (removed 3) in (removed 4)\"")
+            "(removed 1) on (removed 2) keeps (removed 3) in (working folder)/keys\"")
         .doesNotContain("tax", "return", "10.1", "laptop");
   }
 
@@ -87,7 +91,11 @@ final class ReplayFileTest {
     var printed = new ByteArrayOutputStream();
     Path file = folder.resolve("old.html");
     new ReplayCommand(Path.of("src/test/resources/released/run.rec"), "", "")
-        .export(new PrintStream(printed, true, StandardCharsets.UTF_8), file, "", "");
+        .export(
+            new PrintStream(printed, true, StandardCharsets.UTF_8),
+            new ReplayCommand.Target(file, false, new LocalPaths(List.of(), List.of())),
+            "",
+            "");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("wrote", "contents of files");
     assertThat(data(file)).contains("node1");
   }

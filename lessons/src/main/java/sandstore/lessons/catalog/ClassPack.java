@@ -1,10 +1,8 @@
 package sandstore.lessons.catalog;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -15,14 +13,9 @@ import sandstore.lessons.script.Lesson;
 public final class ClassPack {
   private ClassPack() {}
 
-  /**
-   * Writes the file.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if the file exists
-   */
-  public static void write(List<Lesson> lessons, Path file) throws IOException {
-    try (var zip =
-        new ZipOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))) {
+  /** Writes the zip file to the stream, and closes it. */
+  public static void write(List<Lesson> lessons, OutputStream out) throws IOException {
+    try (var zip = new ZipOutputStream(out)) {
       for (Lesson lesson : lessons) {
         zip.putNextEntry(new ZipEntry(lesson.file()));
         zip.write(LearnersText.withExhibits(lesson).getBytes(StandardCharsets.UTF_8));

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
@@ -70,7 +70,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   record Totals(int lessons, long passed, int paths, long seconds) {}
 
   /** Writes a small complete lesson, for the author to change. */
-  static void skeleton(CommandContext context, String kind, String id) throws IOException {
+  static void skeleton(LessonOutput output, String kind, String id) throws IOException {
     if (!id.matches("[a-z0-9][a-z0-9-]{0,39}")) {
       throw new UsageException(
           "a " + kind + "'s id has only small letters, digits and -", kind + " new my-" + kind);
@@ -81,12 +81,15 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
                 AuthorActions.class,
                 "/sandstore/lessons/" + (kind.equals("puzzle") ? "puzzle.md" : "skeleton.md")),
             UTF_8);
-    Path file = context.local(id + ".md");
-    Files.writeString(file, text.replace("my-" + kind, id), StandardOpenOption.CREATE_NEW);
-    context.result(
-        new Skeleton(file),
-        "wrote " + id + ".md, a small complete " + kind + ": change it",
-        "  %1$s start %2$s.md   plays it; %1$s lint and %1$s test check it".formatted(kind, id));
+    OutputFile file = output.newFile(id + ".md", ".md", "");
+    file.write(text.replace("my-" + kind, id));
+    output
+        .context()
+        .result(
+            new Skeleton(file.path()),
+            "wrote " + id + ".md, a small complete " + kind + ": change it",
+            "  %1$s start %2$s.md   plays it; %1$s lint and %1$s test check it"
+                .formatted(kind, id));
   }
 
   /** Names the first error of a file. */
@@ -181,7 +184,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       OptionalLong detourSeed,
       Duration thinking) {}
 
-  void test(List<String> words, TestOptions options)
+  void test(List<String> words, TestOptions options, LessonOutput output)
       throws InterruptedException, IOException, LessonException {
     int times = options.times();
     requireAtOnce(options.atOnce());
@@ -193,21 +196,22 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       lessons.add(checked(word, true));
     }
     String report = options.report();
-    Path file = report == null ? null : TeacherActions.report(context, report);
+    OutputFile file = report == null ? null : output.tests(report);
     String transcript = options.transcript();
-    Optional<Path> transcripts =
+    TranscriptFiles transcripts =
         transcript == null
-            ? Optional.empty()
-            : Optional.of(TeacherActions.folder(context, transcript));
+            ? null
+            : TranscriptFiles.of(
+                output.folder(transcript), lessons, times, context.lab().settings());
     List<LessonTrial.Result> results = new ArrayList<>();
     Instant started = Instant.now();
     long startNanos = System.nanoTime();
-    try {
+    try (transcripts) {
       Consumer<LessonTrial.Result> print = this::print;
       new LessonTrials(
               context.lab().settings(),
               options.wrongPaths(),
-              transcripts,
+              Optional.ofNullable(transcripts).map(TranscriptFiles::drafts),
               options.detourSeed(),
               options.thinking())
           .play(lessons, times, options.atOnce(), print.andThen(results::add));
@@ -229,7 +233,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   }
 
   /** {@code lesson site}. */
-  void site(String named, List<String> words, int atOnce)
+  void site(String named, List<String> words, int atOnce, LessonOutput output)
       throws InterruptedException, IOException, LessonException {
     requireAtOnce(atOnce);
     Map<String, Lesson> lessons = new LinkedHashMap<>();
@@ -246,7 +250,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       }
       lessons.put(lesson.id(), lesson);
     }
-    Path folder = TeacherActions.siteFolder(context, named);
+    OutputFolder folder = output.site(named);
     context.note(
         "playing "
             + English.count(lessons.size(), "lesson")
@@ -266,7 +270,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
             });
     long written = results.stream().filter(r -> r.passed() && r.path().equals("cards")).count();
     if (written > 0) {
-      Path first = folder.resolve("index.html");
+      Path first = folder.path().resolve("index.html");
       context.result(
           "site",
           new TeacherActions.Written(first, (int) written),

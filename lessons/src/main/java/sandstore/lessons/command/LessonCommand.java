@@ -2,7 +2,6 @@ package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
@@ -20,6 +19,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
@@ -211,6 +211,11 @@ public final class LessonCommand implements ImmediateCommand {
       description = "use the lessons in this folder or zip file")
   private @Nullable String source;
 
+  @Option(
+      names = "--force",
+      description = "replace an unrelated file with the one that the action writes")
+  private boolean force;
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     try {
@@ -225,25 +230,26 @@ public final class LessonCommand implements ImmediateCommand {
     if (context.isRemote()) {
       requireOnlyPlays();
     }
+    LessonOutput output = new LessonOutput(context, force);
     switch (action) {
       case "list" -> list(context);
       case "start" -> start(context);
       case "check" -> LessonSession.in(context.lab()).check(context);
       case "reset" -> LessonSession.in(context.lab()).reset(context);
       case "quit" -> LessonSession.in(context.lab()).quit(context);
-      case "export" -> export(context);
-      case "submit" -> SubmissionActions.submit(context, lessons);
+      case "export" -> export(context, output);
+      case "submit" -> SubmissionActions.submit(output, lessons);
       case "grade" ->
           SubmissionActions.grade(
-              context,
+              output,
               new Grading(source == null ? LessonCatalog.graded() : catalog(context).all()),
               lessons,
               report);
       case "handout" ->
-          TeacherActions.handout(context, catalog(context), one("lesson handout class.md"));
-      case "pack" -> TeacherActions.pack(context, catalog(context), one("lesson pack class.zip"));
-      case "site" -> site(context);
-      case "new" -> AuthorActions.skeleton(context, "lesson", one("lesson new my-lesson"));
+          TeacherActions.handout(output, catalog(context), one("lesson handout class.md"));
+      case "pack" -> TeacherActions.pack(output, catalog(context), one("lesson pack class.zip"));
+      case "site" -> site(context, output);
+      case "new" -> AuthorActions.skeleton(output, "lesson", one("lesson new my-lesson"));
       case "lint" -> author(context).lint(words(context));
       case "preview" -> author(context).preview(one("lesson preview my-lesson.md"));
       case "test" -> {
@@ -261,7 +267,7 @@ public final class LessonCommand implements ImmediateCommand {
                 transcript,
                 detours ? OptionalLong.of(seed) : OptionalLong.empty(),
                 thinking);
-        author(context).test(words(context), options);
+        author(context).test(words(context), options, output);
       }
       default ->
           throw new UsageException(
@@ -323,24 +329,20 @@ public final class LessonCommand implements ImmediateCommand {
     LessonSession.start(context, lesson, again, present, Optional.ofNullable(leader));
   }
 
-  private void export(CommandContext context) throws IOException, LessonException {
+  private void export(CommandContext context, LessonOutput output)
+      throws IOException, LessonException {
     List<String> page =
         CourseTranscript.lines(catalog(context).all(), LearnerProgress.in(context.lab().home()));
     if (lessons.isEmpty()) {
       context.result(new Exported(null, page), page);
       return;
     }
-    String named = one("lesson export course.md");
-    Path file = context.local(named);
-    if (!named.endsWith(".md")) {
-      throw new UsageException(
-          "the page is Markdown: name a file that ends in .md", "lesson export course.md");
-    }
-    Files.write(file, page);
-    context.result(new Exported(file, null), "wrote " + file);
+    OutputFile file = output.course(one("lesson export course.md"));
+    file.write(page);
+    context.result(new Exported(file.path(), null), "wrote " + file.path());
   }
 
-  private void site(CommandContext context)
+  private void site(CommandContext context, LessonOutput output)
       throws InterruptedException, IOException, LessonException {
     if (lessons.isEmpty()) {
       throw new UsageException("name a folder for the site", "lesson site course");
@@ -349,7 +351,7 @@ public final class LessonCommand implements ImmediateCommand {
         lessons.size() == 1
             ? catalog(context).all().stream().map(Lesson::id).toList()
             : LocalPatterns.expand(context, lessons.subList(1, lessons.size()));
-    author(context).site(lessons.get(0), named, atOnce);
+    author(context).site(lessons.get(0), named, atOnce, output);
   }
 
   private String one(String example) {

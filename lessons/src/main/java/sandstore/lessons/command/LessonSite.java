@@ -2,10 +2,10 @@
 package sandstore.lessons.command;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import sandstore.lab.LabSettings;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lessons.engine.trial.LessonTrial;
 import sandstore.lessons.script.Lesson;
 
@@ -25,7 +25,7 @@ public interface LessonSite {
       LabSettings like,
       List<Lesson> lessons,
       int atOnce,
-      Path folder,
+      OutputFolder folder,
       Consumer<LessonTrial.Result> each)
       throws IOException, InterruptedException;
 }

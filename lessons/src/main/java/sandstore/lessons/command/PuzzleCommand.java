@@ -123,6 +123,11 @@ public final class PuzzleCommand implements ImmediateCommand {
       description = "use the puzzles in this folder or zip file")
   private @Nullable String source;
 
+  @Option(
+      names = "--force",
+      description = "replace an unrelated file with the one that the action writes")
+  private boolean force;
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     if (context.isRemote()
@@ -147,6 +152,7 @@ public final class PuzzleCommand implements ImmediateCommand {
       throws InterruptedException, IOException, LessonException {
     AuthorActions author = new AuthorActions(context, catalog);
     LearnerProgress progress = LearnerProgress.in(context.lab().home());
+    LessonOutput output = new LessonOutput(context, force);
     switch (action) {
       case "list" ->
           context.result(
@@ -161,18 +167,19 @@ public final class PuzzleCommand implements ImmediateCommand {
       case "check" -> session(context).check(context);
       case "reset" -> session(context).reset(context);
       case "quit" -> session(context).quit(context);
-      case "new" -> AuthorActions.skeleton(context, "puzzle", one("my-puzzle"));
+      case "new" -> AuthorActions.skeleton(output, "puzzle", one("my-puzzle"));
       case "lint" -> author.lint(namedOrAll(context, catalog));
       case "test" ->
           author.test(
               namedOrAll(context, catalog),
               new AuthorActions.TestOptions(
-                  times, 2, !solutions, report, null, OptionalLong.empty(), Duration.ZERO));
-      case "pack" -> TeacherActions.pack(context, catalog, one("class.zip"));
-      case "submit" -> SubmissionActions.submit(context, names);
+                  times, 2, !solutions, report, null, OptionalLong.empty(), Duration.ZERO),
+              output);
+      case "pack" -> TeacherActions.pack(output, catalog, one("class.zip"));
+      case "submit" -> SubmissionActions.submit(output, names);
       case "grade" ->
           SubmissionActions.grade(
-              context,
+              output,
               new Grading(source == null ? LessonCatalog.graded() : catalog.all()),
               names,
               report);

@@ -1,7 +1,6 @@
 package sandstore.lessons.command;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.LocalPatterns;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -45,11 +46,13 @@ public final class SubmissionActions {
   private SubmissionActions() {}
 
   /** Packs the saved work of these lessons, or of all, into a file. */
-  static void submit(CommandContext context, List<String> words) throws IOException {
+  static void submit(LessonOutput output, List<String> words) throws IOException {
+    CommandContext context = output.context();
     if (words.isEmpty()) {
       throw new UsageException("name the file to write", SUBMIT);
     }
-    Path file = TeacherActions.newFile(context, words.get(0), ".zip", SUBMIT);
+    OutputFile zip = output.newFile(words.get(0), ".zip", SUBMIT);
+    Path file = zip.path();
     Path home = context.lab().home();
     StoredPasses passes = StoredPasses.in(home);
     List<String> wanted = words.subList(1, words.size());
@@ -64,13 +67,19 @@ public final class SubmissionActions {
     if (lessons.isEmpty()) {
       throw new UsageException("nothing has been played yet", "lesson start elections");
     }
-    Map<String, Integer> screens =
-        Submission.write(file, passes, lessons, LearnerProgress.in(home)::hints);
+    Map<String, Integer> screens;
+    long bytes;
+    try (OutputDraft draft = zip.open()) {
+      screens =
+          Submission.write(
+              draft.stream(), output.paths(), passes, lessons, LearnerProgress.in(home)::hints);
+      bytes = draft.commit();
+    }
     if (LessonSession.isUnfinished(context.lab())) {
       context.note("the current screen is not included yet");
     }
     List<String> lines = new ArrayList<>();
-    lines.add("wrote " + file + " (" + ByteSizes.of(Files.size(file)) + ")");
+    lines.add("wrote " + file + " (" + ByteSizes.of(bytes) + ")");
     screens.forEach((id, n) -> lines.add("  " + id + ": " + English.count(n, "screen")));
     lines.add(
         Style.DIM.of(
@@ -93,12 +102,13 @@ public final class SubmissionActions {
 
   /** Grades all submissions in these files. */
   static void grade(
-      CommandContext context, Grading grading, List<String> words, @Nullable String report)
+      LessonOutput output, Grading grading, List<String> words, @Nullable String report)
       throws IOException, InterruptedException {
+    CommandContext context = output.context();
     if (words.isEmpty()) {
       throw new UsageException("name the files to grade", GRADE);
     }
-    Path to = reportFile(context, report);
+    OutputFile to = output.grades(report);
     List<Path> files = new ArrayList<>();
     for (String word : words) {
       files.addAll(named(context, word));
@@ -108,30 +118,22 @@ public final class SubmissionActions {
     report(context, grades, to);
   }
 
-  /**
-   * The file for a report; null if none is named. Throws a usage error if it cannot be written
-   * there.
-   */
-  public static @Nullable Path reportFile(CommandContext context, @Nullable String named) {
-    return named == null ? null : TeacherActions.grades(context, named);
-  }
-
   /** Shows the grades, or writes them to a file. Fails afterwards if a submission has remarks. */
-  public static void report(CommandContext context, ClassReport grades, @Nullable Path to)
+  public static void report(CommandContext context, ClassReport grades, @Nullable OutputFile to)
       throws IOException {
     List<String> lines = grades.lines();
     if (to == null) {
       String page = String.join("\n", lines);
       context.result(grades.fields(), MarkdownText.lines(page, context.lab().columns()));
     } else {
-      Files.writeString(
-          to, TeacherActions.isCsv(to.toString()) ? grades.csv() : String.join("\n", lines) + "\n");
-      context.result(new Written(to), "wrote " + to);
+      boolean csv = LessonOutput.isCsv(to.path().toString());
+      to.write(csv ? grades.csv() : String.join("\n", lines) + "\n");
+      context.result(new Written(to.path()), "wrote " + to.path());
     }
     if (grades.withRemarks() > 0) {
       throw new ExpectationFailedException(
           "%s of %s submissions have remarks%s"
-              .formatted(grades.withRemarks(), grades.size(), to == null ? "" : ": " + to));
+              .formatted(grades.withRemarks(), grades.size(), to == null ? "" : ": " + to.path()));
     }
   }
 }

@@ -7,7 +7,6 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -234,12 +233,7 @@ public final class ExerciseCommand implements ImmediateCommand {
     }
     Exercise exercise = Exercise.CATALOG.named(name);
     Path file = file(context, exercise);
-    if (Files.exists(file)) {
-      throw new UsageException(
-          exercise.fileName() + " already exists, and was not changed",
-          "exercise run " + exercise.name() + " tests it; delete the file to start again");
-    }
-    Files.writeString(file, exercise.withMistake(), StandardOpenOption.CREATE_NEW);
+    raftOptions.skeleton(file, exercise.name()).write(exercise.withMistake());
     context.result(
         new ExerciseFields.Started(file),
         Style.STRONG.of(exercise.description()),

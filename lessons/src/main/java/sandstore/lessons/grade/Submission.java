@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
+import sandstore.lab.output.LocalPaths;
 import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.ScreenPass;
@@ -50,14 +51,17 @@ public record Submission(FileTree tree, String folder, Map<String, Integer> hint
   private static final int MOST_RECORDINGS = 50;
 
   /**
-   * Packs the saved passes of these lessons.
+   * Packs the saved passes of these lessons, without local paths.
    *
    * @param hints taken in a lesson; negative if the lesson is not finished
    * @return the number of screens of each lesson
-   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   public static Map<String, Integer> write(
-      Path file, StoredPasses passes, List<String> lessons, ToIntFunction<String> hints)
+      OutputStream to,
+      LocalPaths paths,
+      StoredPasses passes,
+      List<String> lessons,
+      ToIntFunction<String> hints)
       throws IOException {
     Map<String, Integer> screens = new LinkedHashMap<>();
     lessons.forEach(lesson -> screens.put(lesson, passes.passFile(lesson).size()));
@@ -66,24 +70,31 @@ public record Submission(FileTree tree, String folder, Map<String, Integer> hint
     screens.keySet().stream()
         .filter(lesson -> hints.applyAsInt(lesson) >= 0)
         .forEach(lesson -> text.add("hints " + lesson + " " + hints.applyAsInt(lesson)));
-    try (var out =
-        new ZipOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))) {
+    try (var out = new ZipOutputStream(to)) {
       out.putNextEntry(new ZipEntry(NAME));
       out.write((String.join("\n", text) + "\n").getBytes(UTF_8));
       for (String lesson : screens.keySet()) {
         for (Path pass : passes.passFile(lesson)) {
-          pack(out, lesson + "/" + pass.getFileName(), pass);
+          pack(out, lesson + "/" + pass.getFileName(), pass, paths);
         }
       }
     }
     return screens;
   }
 
-  private static void pack(ZipOutputStream out, String place, Path pass) throws IOException {
+  private static boolean isOfPass(Path file) {
+    return file.endsWith(ScreenPass.MARKS) || file.toString().endsWith(".rec");
+  }
+
+  private static void pack(ZipOutputStream out, String place, Path pass, LocalPaths paths)
+      throws IOException {
     try (Stream<Path> files = Files.list(pass)) {
-      for (Path file : files.sorted().toList()) {
+      for (Path file : files.filter(Submission::isOfPass).sorted().toList()) {
         out.putNextEntry(new ZipEntry(place + "/" + file.getFileName()));
-        Files.copy(file, out);
+        out.write(
+            file.endsWith(ScreenPass.MARKS)
+                ? paths.removeFrom(Files.readString(file)).getBytes(UTF_8)
+                : Recording.read(file).without(paths));
       }
     }
   }

@@ -4,7 +4,6 @@ package sandstore.lessons.ownraft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,12 +113,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
   private void start() throws IOException {
     ProgramLanguage language = options.language().orElse(ProgramLanguage.PYTHON);
     Path file = folder().file(language);
-    if (Files.exists(file)) {
-      throw new UsageException(
-          language.fileName() + " already exists, and was not changed",
-          "exercise run raft tests it; delete the file to start again");
-    }
-    Files.writeString(file, RaftTexts.skeleton(language), StandardOpenOption.CREATE_NEW);
+    options.skeleton(file, NAME).write(RaftTexts.skeleton(language));
     context.result(
         new ExerciseFields.Started(file),
         "wrote " + file,

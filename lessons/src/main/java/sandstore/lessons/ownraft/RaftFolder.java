@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
+import sandstore.lab.record.Recording;
 import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
@@ -32,6 +32,13 @@ public record RaftFolder(Path path) {
   static final String SCRIPT = "raft-failure.txt";
   static final String RECORDING = "raft-failure.rec";
   private static final int MAX_SCRIPT_BYTES = 64 << 20;
+
+  private static final OutputKind SAVED_SCRIPT =
+      OutputKind.beginning("(?s).*?(?m:^)stage \\w+ on \\d+ nodes\n");
+
+  /** A run in memory begins at the time 0, and that of a cluster does not. */
+  private static final OutputKind SAVED_RECORDING =
+      RecordingWriter.RECORDING.and(file -> Recording.read(file).nanos(0) == 0);
 
   /** The language of the skeleton that the learner saved last. */
   private Optional<ProgramLanguage> newest() {
@@ -101,15 +108,21 @@ public record RaftFolder(Path path) {
         .toList();
   }
 
+  /** Refuses unrelated files that have the names of the saved failure. */
+  void requireSavable(OutputFolder output) throws IOException {
+    output.check(SCRIPT, SAVED_SCRIPT);
+    output.check(RECORDING, SAVED_RECORDING);
+  }
+
   /** Replaces the saved failure. */
-  void save(FailedRun failure) throws IOException {
+  void save(FailedRun failure, OutputFolder output) throws IOException {
     FailureText text = new FailureText(failure);
-    LabHome.replace(
-        path.resolve(SCRIPT), (String.join("\n", text.script()) + "\n").getBytes(UTF_8));
+    output.file(SCRIPT, SAVED_SCRIPT).write(text.script());
     try (RecordingWriter writer =
-        new RecordingWriter(path.resolve(RECORDING), ClusterView.EMPTY, 0, 0)) {
+        new RecordingWriter(output.file(RECORDING, SAVED_RECORDING), ClusterView.EMPTY, 0, 0)) {
       for (Event event : text.events()) {
-        writer.add(new LabEvent(writer.events() + 1, event.getNanos(), event));
+        writer.add(
+            output.paths().removeFrom(new LabEvent(writer.events() + 1, event.getNanos(), event)));
       }
     }
   }

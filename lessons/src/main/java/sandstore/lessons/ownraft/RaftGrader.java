@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.TrialFolder;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.ProgramSubmissions;
 import sandstore.lessons.grade.SubmittedProgram;
@@ -45,7 +47,7 @@ record RaftGrader(CommandContext context, RaftOptions options) {
           WARNING + "; nothing was run",
           "use a container or a spare account, and add --run-programs");
     }
-    Path report = SubmissionActions.reportFile(context, options.report);
+    OutputFile report = new LessonOutput(context, options.force).grades(options.report);
     List<String> stages = options.stages().stream().map(String::valueOf).toList();
     ProgramSubmissions found = ProgramSubmissions.in(context.local(submissions));
     context.note(WARNING);

@@ -2,6 +2,8 @@
 package sandstore.lessons.ownraft;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.ownraft.contract.ProgramLanguage;
@@ -84,6 +88,21 @@ public final class RaftOptions {
       names = "--run-programs",
       description = "grade: accept that the submissions run with your permissions")
   boolean runPrograms;
+
+  @Option(
+      names = "--force",
+      description = "replace an unrelated file with the one that the action writes")
+  boolean force;
+
+  /** A file that the learner edits. It replaces an existing one only with {@code --force}. */
+  public OutputFile skeleton(Path file, String exercise) throws IOException {
+    if (Files.exists(file) && !force) {
+      throw new UsageException(
+          file.getFileName() + " already exists, and was not changed",
+          "exercise run " + exercise + " tests it; --force starts again");
+    }
+    return OutputFile.of(file, OutputKind.NONE.orAnyIf(force));
+  }
 
   /** Whether the line has one of these options. */
   public boolean isUsed() {

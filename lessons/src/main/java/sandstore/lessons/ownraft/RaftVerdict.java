@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.command.shared.CallerPaths;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
@@ -37,6 +39,8 @@ import sandstore.ownraft.search.Simulation;
 record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folder, String command) {
   /** Returns why the program has not passed; empty if it has. */
   Optional<String> judge() throws IOException, InterruptedException {
+    OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
+    folder.requireSavable(output);
     List<RaftStage> stages = options.stages();
     Optional<RunScript> saved =
         folder.savedFailure().filter(script -> stages.contains(script.stage()));
@@ -65,7 +69,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         RaftExercise.showTask(context, stage);
       }
       report(failure.get());
-      folder.save(failure.get());
+      folder.save(failure.get(), output);
       if (isNew && failure.get().hasNoFaults()) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
       }

@@ -11,13 +11,15 @@ import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.util.List;
 import java.util.Locale;
 import javax.imageio.ImageIO;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
@@ -51,21 +53,14 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
 
   /**
    * @param at the moment of a picture; a film shows the whole timeline
-   * @throws UsageException if the file name has another extension
    */
-  void write(Path file, long at) throws IOException {
-    String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-    if (name.endsWith(".cast")) {
-      writeCast(file);
-    } else if (name.endsWith(".png")) {
-      png(file, frame(at));
-    } else if (name.endsWith(".svg")) {
-      Files.writeString(file, svg(frame(at), options.theme()), UTF_8);
-    } else if (name.endsWith(".txt")) {
-      Files.write(file, frame(at).lines(), UTF_8);
-    } else {
-      throw new UsageException(
-          file.getFileName() + " has no known extension", "use .png, .svg, .txt, .cast or .html");
+  void write(OutputFile file, long at) throws IOException {
+    switch (ExportFormat.of(file.path())) {
+      case CAST -> file.write(this::writeCast);
+      case PNG -> file.write(out -> png(out, frame(at)));
+      case SVG -> file.write(svg(frame(at), options.theme()));
+      case TXT -> file.write(frame(at).lines());
+      case HTML -> throw new IllegalArgumentException("a replay is no picture");
     }
   }
 
@@ -78,8 +73,8 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   /**
    * Asciicast, version 2: a header, then one line for each frame that differs from the one before.
    */
-  private void writeCast(Path file) throws IOException {
-    try (BufferedWriter out = Files.newBufferedWriter(file, UTF_8)) {
+  private void writeCast(OutputStream file) throws IOException {
+    try (BufferedWriter out = new BufferedWriter(new OutputStreamWriter(file, UTF_8))) {
       out.write(
           "{\"version\": 2, \"width\": %s, \"height\": %s, \"title\": \"Sandstore Lab: %s\"}\n"
               .formatted(size.columns(), size.rows(), options.view()));
@@ -105,7 +100,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     }
   }
 
-  private void png(Path file, Canvas canvas) throws IOException {
+  private void png(OutputStream file, Canvas canvas) throws IOException {
     if (ModuleLayer.boot().findModule("java.desktop").isEmpty()) { // as in the container image
       throw new UsageException("this Java cannot draw a .png", "use .svg");
     }
@@ -145,7 +140,9 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       }
     }
     g.dispose();
-    ImageIO.write(image, "png", file.toFile());
+    try (var out = new MemoryCacheImageOutputStream(file)) {
+      ImageIO.write(image, "png", out);
+    }
   }
 
   /** Draws the dots of a braille character, because few fonts have them. */

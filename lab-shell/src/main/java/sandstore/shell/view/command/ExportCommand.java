@@ -2,9 +2,7 @@ package sandstore.shell.view.command;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,6 +10,8 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.CallerPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.ViewOptions;
@@ -77,6 +77,9 @@ public final class ExportCommand implements LabCommand {
       description = "do not include the contents of short files in a replay")
   private boolean noContents;
 
+  @Option(names = "--force", description = "replace a file that is no earlier export")
+  private boolean force;
+
   /** A picture. */
   @ResultKind("export")
   record Picture(Path file, String view) {}
@@ -94,33 +97,32 @@ public final class ExportCommand implements LabCommand {
   public void run(CommandContext context) throws IOException {
     Path path = context.local(file);
     ViewOptions options = ViewSettings.options(view, theme);
+    OutputFile output = ExportFormat.file(path, force);
     context.lab().cluster().ifPresent(cluster -> cluster.survey().refresh());
     if (ReplayFile.isNameOf(path)) {
-      writeReplay(context, path);
+      writeReplay(context, output);
       return;
     }
     if (from != null || to != null || noContents) {
       throw new UsageException(
           "--from, --to and --no-contents are for a replay", "export run.html");
     }
-    try {
-      new Export(context.events().snapshot(), FrameSize.of(size), options)
-          .write(path, System.nanoTime());
-    } catch (NoSuchFileException e) {
-      throw new UsageException("cannot write " + path + ": there is no such folder", "");
-    }
+    new Export(
+            CallerPaths.of(context).removeFrom(context.events().snapshot()),
+            FrameSize.of(size),
+            options)
+        .write(output, System.nanoTime());
     context.result(new Picture(path, view), "wrote " + path);
   }
 
-  private void writeReplay(CommandContext context, Path path) throws IOException {
+  private void writeReplay(CommandContext context, OutputFile output) throws IOException {
+    Path path = output.path();
     long begin = from == null ? 0 : TypedMoment.millis(from, "--from");
     long end = to == null ? Long.MAX_VALUE : TypedMoment.millis(to, "--to");
-    var redactor =
-        new EventRedactor(
-            List.of(context.lab().home(), context.lab().settings().workingFolder()), !noContents);
+    var redactor = new EventRedactor(CallerPaths.of(context), !noContents);
     context.cluster().settle();
     ReplayFile.Written written =
-        new ReplayFile(context.events().snapshot(), begin, end, redactor).write(path);
+        new ReplayFile(context.events().snapshot(), begin, end, redactor).write(output);
     if (written.earlierGone()) {
       context.note("the lab no longer has the events before " + written.from() + " s");
     }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.jline.terminal.Terminal;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Questions;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
@@ -79,17 +81,31 @@ public final class ReplayCommand {
     explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
   }
 
+  /**
+   * The file of an export.
+   *
+   * @param force whether it may replace an unrelated file
+   * @param paths what it must not contain
+   */
+  public record Target(Path file, boolean force, LocalPaths paths) {}
+
   /** Writes a picture, a film or a web page. For a page, it prints what is in it. */
-  public void export(PrintStream out, Path to, String size, String theme) throws IOException {
+  public void export(PrintStream out, Target target, String size, String theme) throws IOException {
+    Path to = target.file();
+    OutputFile file = ExportFormat.file(to, target.force());
     if (ReplayFile.isNameOf(to)) {
-      var redactor = new EventRedactor(List.of(Path.of("").toAbsolutePath()), true);
+      var redactor = new EventRedactor(target.paths(), true);
       new ReplayFile(recording, 0, Long.MAX_VALUE, redactor)
-          .write(to)
+          .write(file)
           .describe(to, true)
           .forEach(out::println);
       return;
     }
-    new Export(recording, FrameSize.of(size), ViewSettings.options(view, theme)).write(to, place());
+    new Export(
+            target.paths().removeFrom(recording),
+            FrameSize.of(size),
+            ViewSettings.options(view, theme))
+        .write(file, place());
   }
 
   /** Plays it on the terminal until the user leaves. */

@@ -20,6 +20,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.ClockFaults;
 import sandstore.lab.chaos.nemesis.Nemesis;
+import sandstore.lab.chaos.nemesis.SavedSchedules;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
@@ -27,6 +28,7 @@ import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -126,6 +128,9 @@ public final class NemesisCommand implements LabCommand {
   @Option(names = "--save", paramLabel = "FILE", description = "write the schedule to this file")
   private @Nullable String save;
 
+  @Option(names = "--force", description = "let --save replace an unrelated file")
+  private boolean force;
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     switch (verb) {
@@ -207,7 +212,9 @@ public final class NemesisCommand implements LabCommand {
     ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
     session.requireNoNemesis(); // before the file is written
     if (save != null) {
-      Files.writeString(context.local(save), schedule.json());
+      List<Path> inputs = verb == Verb.REPLAY ? List.of(context.local(names.get(0))) : List.of();
+      OutputFile.of(context.local(save), SavedSchedules.KIND.except(inputs).orAnyIf(force))
+          .write(schedule.json());
     }
     session.play(schedule, result -> context.lab().broadcast(new Reply.Note(describe(result))));
     int faults = schedule.steps().size();

@@ -44,6 +44,8 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.process.LabHome;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
@@ -100,34 +102,60 @@ public final class CertificateAuthority {
             pair.getPublic(),
             AUTHORITY_VALIDITY,
             CertificateAuthority::addAuthorityExtensions);
-    PemFiles.write(TlsCredentials.authorityKey(folder), pair.getPrivate());
-    PemFiles.write(TlsCredentials.authority(folder), own);
+    PemFiles.write(
+        OutputFile.of(TlsCredentials.authorityKey(folder), OutputKind.NONE), pair.getPrivate());
+    PemFiles.write(OutputFile.of(TlsCredentials.authority(folder), OutputKind.NONE), own);
     return new CertificateAuthority(folder, own, pair.getPrivate());
   }
 
-  /** Whether there is a certificate for this name already. */
+  /** Whether there is a certificate of this authority for this name already. */
   public boolean has(NodeId name) {
-    return Files.exists(TlsCredentials.in(folder, name).certificate());
+    return hasIssued(TlsCredentials.in(folder, name).certificate());
+  }
+
+  private boolean hasIssued(Path file) {
+    try {
+      return Files.isRegularFile(file)
+          && PemFiles.certificate(file)
+              .getIssuerX500Principal()
+              .equals(certificate.getSubjectX500Principal());
+    } catch (IOException noCertificate) {
+      return false;
+    }
+  }
+
+  /**
+   * Checks that no file of the user has the name of a new key or certificate. A key of the lab
+   * without a certificate is left from an interrupted attempt.
+   *
+   * @throws UsageException if one has
+   */
+  public static void requireFree(Path folder, NodeId name) throws IOException {
+    TlsCredentials files = TlsCredentials.in(folder, name);
+    if (Files.isDirectory(folder)) {
+      var unusedKey =
+          OutputFile.of(files.key(), exists(folder) ? PemFiles.OWN_KEY : OutputKind.NONE);
+      var unusedCertificate = OutputFile.of(files.certificate(), OutputKind.NONE);
+    }
   }
 
   /**
    * Creates a key and a certificate. Nodes may act as server and client, other names only as
-   * client.
+   * client. It replaces existing files; see {@link #requireFree}.
    */
   public void issue(NodeId name, Duration validity) throws IOException {
     KeyPair pair = pair();
     X509Certificate issued = signPeer(name, pair.getPublic(), validity);
     TlsCredentials credentials = TlsCredentials.in(folder, name);
-    Files.deleteIfExists(credentials.key()); // left by an interrupted attempt
-    PemFiles.write(credentials.key(), pair.getPrivate());
-    PemFiles.write(credentials.certificate(), issued);
+    PemFiles.write(OutputFile.replacing(credentials.key()), pair.getPrivate());
+    PemFiles.write(OutputFile.replacing(credentials.certificate()), issued);
   }
 
-  /** The names that have a certificate, in alphabetical order. */
+  /** The names that have a certificate of this authority, in alphabetical order. */
   public List<NodeId> owners() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> !file.equals(TlsCredentials.authority(folder)))
+          .filter(file -> !file.equals(TlsCredentials.authority(folder)) && hasIssued(file))
           .map(file -> CERTIFICATE_FILE.matcher(String.valueOf(file.getFileName())))
           .filter(Matcher::matches)
           .map(name -> name.group(1))
@@ -151,7 +179,7 @@ public final class CertificateAuthority {
       renewed.put(file, signPeer(name, PemFiles.certificate(file).getPublicKey(), validity));
     }
     for (var each : renewed.entrySet()) {
-      PemFiles.replace(each.getKey(), each.getValue());
+      PemFiles.write(OutputFile.replacing(each.getKey()), each.getValue());
     }
   }
 
@@ -205,15 +233,15 @@ public final class CertificateAuthority {
   public void issueServer(TlsCredentials files, List<String> hosts, Duration validity)
       throws IOException {
     PublicKey own;
+    OutputFile certificateFile = OutputFile.of(files.certificate(), this::hasIssued);
     if (Files.exists(files.certificate())) {
       own = PemFiles.certificate(files.certificate()).getPublicKey();
     } else {
       KeyPair pair = pair();
-      Files.deleteIfExists(files.key()); // left by an interrupted attempt
-      PemFiles.write(files.key(), pair.getPrivate());
+      PemFiles.write(OutputFile.of(files.key(), PemFiles.OWN_KEY), pair.getPrivate());
       own = pair.getPublic();
     }
-    PemFiles.replace(files.certificate(), signServer(own, hosts, validity));
+    PemFiles.write(certificateFile, signServer(own, hosts, validity));
   }
 
   private X509Certificate signServer(PublicKey own, List<String> hosts, Duration validity)

@@ -12,30 +12,32 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 
-/** Keys and certificates as files (RFC 7468). A key is never overwritten. */
+/** Keys and certificates as files (RFC 7468). */
 final class PemFiles {
   private static final int LINE = 64;
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
 
+  /**
+   * Recognises a key that Java has made: a key on the curve P-256 without its public half. OpenSSL
+   * and other tools include that half.
+   */
+  static final OutputKind OWN_KEY =
+      OutputKind.beginning(
+          "-----BEGIN PRIVATE KEY-----\nMEECAQAwEwYHKoZIzj0CAQYIKoZIzj0DAQcEJzAlAgEBBC");
+
   private PemFiles() {}
 
   /** Only the owner can read the file, from the moment it is created. */
-  static void write(Path file, PrivateKey key) throws IOException {
-    Files.createFile(file, LabHome.permissions("rw-------"));
-    Files.writeString(file, text(KEY, key.getEncoded()));
+  static void write(OutputFile file, PrivateKey key) throws IOException {
+    file.withPermissions("rw-------").write(text(KEY, key.getEncoded()));
   }
 
-  static void write(Path file, X509Certificate certificate) throws IOException {
-    String text = text(certificate);
-    Files.writeString(Files.createFile(file), text);
-  }
-
-  /** Replaces a certificate atomically. */
-  static void replace(Path file, X509Certificate certificate) throws IOException {
-    LabHome.replace(file, text(certificate).getBytes(StandardCharsets.US_ASCII));
+  static void write(OutputFile file, X509Certificate certificate) throws IOException {
+    file.write(text(certificate));
   }
 
   private static String text(X509Certificate certificate) throws IOException {

@@ -48,6 +48,11 @@ public final class ComposePlatform implements Platform {
   }
 
   @Override
+  public List<String> generatedFiles() {
+    return List.of("compose.yaml");
+  }
+
+  @Override
   public void write(ClusterFile file, DeployOptions options) throws IOException {
     Path folder = file.file().resolveSibling("");
     String inside = DeployFiles.inside(file, NodeId::name, options.port()).text();
@@ -92,8 +97,10 @@ public final class ComposePlatform implements Platform {
                   options.port() + node.number())));
     }
     DeployFiles.write(folder.resolve("compose.yaml"), text.toString());
-    DeployFiles.write(
-        folder.resolve(".env"), "COMPOSE_PROJECT_NAME=sandstore-" + file.cluster() + "\n");
+    if (!Files.exists(folder.resolve(".env"))) { // the user may have added variables
+      DeployFiles.write(
+          folder.resolve(".env"), "COMPOSE_PROJECT_NAME=sandstore-" + file.cluster() + "\n");
+    }
   }
 
   @Override

@@ -13,15 +13,19 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.proto.Address;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
-import sandstore.wire.file.DurableFiles;
 import sandstore.wire.standalone.ClusterFile;
 
 /** What the platforms have in common. */
 final class DeployFiles {
+  /** Recognises a file for a platform, by the comment at its top. */
+  static final OutputKind GENERATED =
+      OutputKind.beginning("(#.*\n)?#.*lab deploy writes this file again each time");
+
   private DeployFiles() {}
 
   /** Replaces a file atomically. Only its owner can read it. */
@@ -32,10 +36,7 @@ final class DeployFiles {
   /** Replaces a file atomically, with a mode such as {@code rwx------}. */
   static void write(Path file, byte[] bytes, String mode) throws IOException {
     Files.createDirectories(file.resolveSibling(""));
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.deleteIfExists(next);
-    Files.write(Files.createFile(next, LabHome.permissions(mode)), bytes);
-    DurableFiles.rename(next, file);
+    OutputFile.replacing(file).withPermissions(mode).write(out -> out.write(bytes));
   }
 
   /** A template of this package, with each {@code @NAME@} replaced. */

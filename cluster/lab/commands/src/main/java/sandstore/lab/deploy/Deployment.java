@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.certificates.CertificateAuthority;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -50,7 +51,8 @@ public record Deployment(
    * Checks a request, and changes nothing.
    *
    * @param given values by the names of their options
-   * @param force whether the cluster may lose nodes, and nodes may move
+   * @param force whether the cluster may lose nodes, nodes may move, and unrelated files may be
+   *     replaced
    * @throws UsageException if it makes no sense
    */
   public static Deployment plan(
@@ -94,6 +96,7 @@ public record Deployment(
     }
     if (!force) {
       requireSamePlace(before.get(), last, options, started);
+      requireOwnFiles(platform, before.get(), options);
     }
     ClusterFile file =
         given.containsKey("replicas") ? withReplicas(before.get(), options) : before.get();
@@ -102,6 +105,23 @@ public record Deployment(
         root,
         options,
         Optional.of(options.port() == last.port() ? file : withoutPorts(file)));
+  }
+
+  private static void requireOwnFiles(Platform platform, ClusterFile file, DeployOptions options)
+      throws IOException {
+    for (String name : platform.generatedFiles()) {
+      var unused = OutputFile.of(file.file().resolveSibling(name), DeployFiles.GENERATED);
+    }
+    CertificateAuthority authority = CertificateAuthority.open(file.keys());
+    for (NodeId owner : ownersOfKeys(options)) {
+      if (!authority.has(owner)) {
+        CertificateAuthority.requireFree(file.keys(), owner);
+      }
+    }
+  }
+
+  private static Iterable<NodeId> ownersOfKeys(DeployOptions options) {
+    return Iterables.concat(options.nodeIds(), List.of(NodeId.LAB, NodeId.CLIENT, GATEWAY));
   }
 
   private static void requireNodesFor(DeployOptions options) {
@@ -280,17 +300,15 @@ public record Deployment(
         before.isPresent() || CertificateAuthority.exists(keys)
             ? CertificateAuthority.open(keys)
             : CertificateAuthority.create(keys);
-    for (NodeId owner :
-        Iterables.concat(options.nodeIds(), List.of(NodeId.LAB, NodeId.CLIENT, GATEWAY))) {
-      if (owner.isNode() && before.isPresent() && before.get().entry(owner).isEmpty()) {
-        Files.deleteIfExists(file.credentials(owner).certificate()); // see MemberKey
-      }
-      if (!authority.has(owner)) {
+    for (NodeId owner : ownersOfKeys(options)) {
+      // A node that joins gets a new key; see MemberKey.
+      boolean joins = owner.isNode() && before.isPresent() && before.get().entry(owner).isEmpty();
+      if (joins || !authority.has(owner)) {
         authority.issue(owner, VALIDITY);
       }
     }
     if (!Files.exists(file.tokenFile())) {
-      LabHome.replaceSecret(file.tokenFile(), Token.random().hex());
+      DeployFiles.write(file.tokenFile(), Token.random().hex() + "\n");
     }
     GatewaySecrets.createIfMissing(keys);
     List<String> hosts =

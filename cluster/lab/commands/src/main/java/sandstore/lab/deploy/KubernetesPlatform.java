@@ -64,6 +64,11 @@ public final class KubernetesPlatform implements Platform {
   }
 
   @Override
+  public List<String> generatedFiles() {
+    return List.of(MANIFESTS);
+  }
+
+  @Override
   public void write(ClusterFile file, DeployOptions options) throws IOException {
     String inside = DeployFiles.inside(file, node -> pod(node) + ".node", options.port()).text();
     Map<String, Object> values = new HashMap<>();

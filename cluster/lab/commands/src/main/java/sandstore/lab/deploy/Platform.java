@@ -27,6 +27,11 @@ public interface Platform {
     return List.of();
   }
 
+  /** Its files beside the cluster file, for which a user may have put a file of her own. */
+  default List<String> generatedFiles() {
+    return List.of();
+  }
+
   /** Writes its files beside the cluster file. The keys exist. */
   void write(ClusterFile file, DeployOptions options) throws IOException;
 

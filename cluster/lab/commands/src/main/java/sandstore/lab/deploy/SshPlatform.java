@@ -72,6 +72,11 @@ public class SshPlatform implements Platform {
   }
 
   @Override
+  public List<String> generatedFiles() {
+    return List.of(SCRIPT);
+  }
+
+  @Override
   public void write(ClusterFile file, DeployOptions options) throws IOException {
     String jar = System.getProperty("lab.jar", "");
     Path scripts = Path.of(System.getProperty("lab.root", "")).resolve("lab-shell");

@@ -2,9 +2,6 @@ package sandstore.lab.record;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,12 +9,14 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
-import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
@@ -52,38 +51,34 @@ public final class RecordCommand implements LabCommand {
   public void run(CommandContext context) throws IOException {
     EventLog log = context.events();
     Path path = context.local(file);
-    if (Files.exists(path) && !force) {
-      throw new UsageException(path + " exists", "another name, or --force replaces it");
-    }
-    LocalFiles.requireWritable(path);
+    // A run cannot be repeated, so an earlier recording is not replaced unasked.
+    OutputFile output = OutputFile.of(path, OutputKind.NONE.orAnyIf(force));
+    LocalPaths paths = CallerPaths.of(context);
     context.cluster().survey().refresh();
-    long events;
-    try {
-      events = follow ? follow(path, log) : RecordingWriter.save(path, log);
-    } catch (NoSuchFileException | FileAlreadyExistsException e) {
-      throw new UsageException("cannot write " + path + ": there is no such folder", "");
-    }
-    long bytes = Files.size(path);
+    RecordingWriter.Written written =
+        follow ? follow(output, log, paths) : RecordingWriter.save(output, log.snapshot(), paths);
+    long events = written.events();
+    long bytes = written.bytes();
     context.result(
         new Saved(bytes, events, path),
         events + " events in " + path + " (" + ByteSizes.of(bytes) + ")");
   }
 
   /** Records until Ctrl-C, which is the normal end. */
-  private static long follow(Path path, EventLog log) throws IOException {
+  private static RecordingWriter.Written follow(OutputFile file, EventLog log, LocalPaths paths)
+      throws IOException {
     long upTo = log.last();
-    try (RecordingWriter writer =
-        new RecordingWriter(path, log.viewAt(upTo), upTo, System.nanoTime())) {
-      try {
-        while (true) {
-          for (LabEvent event : log.awaitAfter(upTo, PAGE)) {
-            writer.add(event);
-            upTo = event.order();
-          }
+    RecordingWriter writer =
+        new RecordingWriter(file, paths.removeFrom(log.viewAt(upTo)), upTo, System.nanoTime());
+    try (writer) {
+      while (true) {
+        for (LabEvent event : log.awaitAfter(upTo, PAGE)) {
+          writer.add(paths.removeFrom(event));
+          upTo = event.order();
         }
-      } catch (InterruptedException enough) {
-        return writer.events();
       }
+    } catch (InterruptedException enough) {
+      return writer.written();
     }
   }
 }

@@ -1,6 +1,7 @@
 package sandstore.lab.record;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputDraft;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -161,6 +164,19 @@ public final class Recording implements EventTimeline {
   private static ByteBuffer message(ByteBuffer file, int at) {
     int from = at + RecordingFormat.HEAD + RecordingFormat.STAMP;
     return file.slice(from, file.getInt(at));
+  }
+
+  /** The same recording without local paths, in the format of the file. */
+  public byte[] without(LocalPaths paths) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (var writer =
+        new RecordingWriter(
+            OutputDraft.into(bytes), paths.removeFrom(viewAt(start)), start, nanos(start))) {
+      for (long order = first(); order <= last(); order++) {
+        writer.add(paths.removeFrom(event(order).orElseThrow()));
+      }
+    }
+    return bytes.toByteArray();
   }
 
   public long events() {

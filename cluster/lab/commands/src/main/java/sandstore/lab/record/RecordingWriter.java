@@ -1,48 +1,67 @@
 package sandstore.lab.record;
 
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
-import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewCodec;
-import sandstore.wire.file.DurableFiles;
 
-/**
- * Writes a recording to {@code NAME.unfinished}, and renames it when it is complete. Not
- * thread-safe.
- */
+/** Writes a recording. The file appears when the writer is closed. Not thread-safe. */
 public final class RecordingWriter implements Closeable {
-  private final Path file;
-  private final Path unfinished;
+  /** Recognises a recording. */
+  public static final OutputKind RECORDING = OutputKind.beginning("SANDREC\\d\\x00");
+
+  private final OutputDraft draft;
   private final DataOutputStream out;
   private long events;
   private long last;
+  private long bytes;
+  private boolean damaged;
 
   /**
    * @param start the view before the first event
    * @param order of the last event before it
    */
-  public RecordingWriter(Path file, ClusterView start, long order, long nowNanos)
+  public RecordingWriter(OutputFile file, ClusterView start, long order, long nowNanos)
       throws IOException {
-    this.file = file;
-    this.unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-    this.out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(unfinished)));
-    this.last = order;
-    out.write(RecordingFormat.MAGIC);
-    frame(order, nowNanos, ViewCodec.of(start).toByteArray());
+    this(file.open(), start, order, nowNanos);
   }
 
-  /** Writes the events that the log keeps now, and returns their number. */
-  public static long save(Path file, EventLog log) throws IOException {
-    EventTimeline timeline = log.snapshot();
+  /** For a file in the lab's home. */
+  public RecordingWriter(Path file, ClusterView start, long order, long nowNanos)
+      throws IOException {
+    this(OutputFile.replacing(file), start, order, nowNanos);
+  }
+
+  RecordingWriter(OutputDraft draft, ClusterView start, long order, long nowNanos)
+      throws IOException {
+    this.draft = draft;
+    this.out = new DataOutputStream(draft.stream());
+    this.last = order;
+    try {
+      out.write(RecordingFormat.MAGIC);
+      frame(order, nowNanos, ViewCodec.of(start).toByteArray());
+    } catch (IOException e) {
+      draft.close();
+      throw e;
+    }
+  }
+
+  /** What a file holds. */
+  public record Written(long events, long bytes) {}
+
+  /** Writes the events of a timeline that no longer grows, without local paths. */
+  public static Written save(OutputFile file, EventTimeline timeline, LocalPaths paths)
+      throws IOException {
     long last = timeline.last();
     long first = timeline.first();
     // Find the oldest event whose view is still available.
@@ -52,12 +71,13 @@ public final class RecordingWriter implements Closeable {
     long begin = first == 1 ? 0 : first;
     long nanos = timeline.event(Math.max(1, begin)).map(LabEvent::receivedNanos).orElse(0L);
     ClusterView start = begin == 0 ? ClusterView.EMPTY : timeline.viewAt(begin);
-    try (RecordingWriter writer = new RecordingWriter(file, start, begin, nanos)) {
+    RecordingWriter writer = new RecordingWriter(file, paths.removeFrom(start), begin, nanos);
+    try (writer) {
       for (long i = begin + 1; i <= last; i++) {
-        writer.add(timeline.event(i).orElseThrow());
+        writer.add(paths.removeFrom(timeline.event(i).orElseThrow()));
       }
-      return writer.events;
     }
+    return writer.written();
   }
 
   /** The order must be one more than the last one's. */
@@ -74,28 +94,38 @@ public final class RecordingWriter implements Closeable {
     return events;
   }
 
+  /** Call it after {@link #close}. */
+  Written written() {
+    return new Written(events, bytes);
+  }
+
   private void frame(long order, long nanos, byte[] message) throws IOException {
     ByteBuffer stamp = ByteBuffer.allocate(RecordingFormat.STAMP).putLong(order).putLong(nanos);
     CRC32C crc = new CRC32C();
     crc.update(stamp.array());
     crc.update(message);
+    damaged = true; // unless the whole frame is written
     out.writeInt(message.length);
     out.writeInt((int) crc.getValue());
     out.write(stamp.array());
     out.write(message);
+    damaged = false;
   }
 
-  /** Writes the end, and gives the file its name. */
+  /** Writes the end, and gives the file its name. After a failed write, it makes no file. */
   @Override
   public void close() throws IOException {
-    try (out) {
+    try (draft) {
+      if (damaged) {
+        return;
+      }
       byte[] count = ByteBuffer.allocate(Long.BYTES).putLong(events).array();
       CRC32C crc = new CRC32C();
       crc.update(count);
       out.writeInt(RecordingFormat.END);
       out.writeInt((int) crc.getValue());
       out.write(count);
+      bytes = draft.commit();
     }
-    DurableFiles.rename(unfinished, file);
   }
 }

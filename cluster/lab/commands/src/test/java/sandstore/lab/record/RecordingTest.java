@@ -8,12 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
@@ -39,7 +42,13 @@ class RecordingTest {
       addEvent();
     }
     file = folder.resolve("a.rec");
-    assertThat(RecordingWriter.save(file, log)).isEqualTo(EVENTS);
+    assertThat(
+            RecordingWriter.save(
+                    OutputFile.replacing(file),
+                    log.snapshot(),
+                    new LocalPaths(List.of(), List.of()))
+                .events())
+        .isEqualTo(EVENTS);
   }
 
   private void addEvent() {
@@ -97,7 +106,13 @@ class RecordingTest {
       for (int i = 0; i < 5; i++) {
         long newest = log.last();
         // A recording starts at a stored view, and the log stores every 256th one.
-        assertThat(RecordingWriter.save(file, log)).isGreaterThanOrEqualTo(CAPACITY - 256);
+        assertThat(
+                RecordingWriter.save(
+                        OutputFile.replacing(file),
+                        log.snapshot(),
+                        new LocalPaths(List.of(), List.of()))
+                    .events())
+            .isGreaterThanOrEqualTo(CAPACITY - 256);
         assertThat(Recording.read(file).last()).isGreaterThanOrEqualTo(newest);
       }
     } finally {

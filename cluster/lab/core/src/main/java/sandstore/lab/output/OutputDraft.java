@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.io.ByteStreams;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,8 @@ import sandstore.wire.file.DurableFiles;
  * #commit} renames and {@link #close} otherwise deletes.
  *
  * <ul>
- *   <li>The new bytes are forced to disk only if they replace old ones.
+ *   <li>The new bytes are forced to disk only if they replace old ones, or if the file has fixed
+ *       permissions.
  *   <li>A rename would separate a file from its hard links or its owner. Such a file is overwritten
  *       from the complete temporary file.
  * </ul>
@@ -39,9 +41,15 @@ public final class OutputDraft implements Closeable {
     void require() throws IOException;
   }
 
+  private enum Placement {
+    RENAME,
+    DURABLE_RENAME,
+    OVERWRITE
+  }
+
   private final Path file;
   private final @Nullable Path temporary;
-  private final boolean inPlace;
+  private final Placement placement;
   private final Precondition precondition;
   private final OutputStream target;
   private final OutputStream buffer = new BufferedOutputStream(new Sink(), BUFFER_BYTES);
@@ -51,18 +59,23 @@ public final class OutputDraft implements Closeable {
   private OutputDraft(
       Path file,
       @Nullable Path temporary,
-      boolean inPlace,
+      Placement placement,
       Precondition precondition,
       OutputStream target) {
     this.file = file;
     this.temporary = temporary;
-    this.inPlace = inPlace;
+    this.placement = placement;
     this.precondition = precondition;
     this.target = target;
   }
 
+  /** A draft in memory, for a part of another file. */
+  public static OutputDraft into(ByteArrayOutputStream bytes) {
+    return direct(Path.of(""), bytes);
+  }
+
   static OutputDraft direct(Path file, OutputStream target) {
-    return new OutputDraft(file, null, false, () -> {}, target);
+    return new OutputDraft(file, null, Placement.RENAME, () -> {}, target);
   }
 
   /**
@@ -70,11 +83,11 @@ public final class OutputDraft implements Closeable {
    */
   static OutputDraft viaTemporary(
       Path file,
-      boolean existed,
+      boolean replaces,
       @Nullable Set<PosixFilePermission> permissions,
       Precondition precondition)
       throws IOException {
-    boolean replaces = existed && Files.exists(file);
+
     Path beside = file.toAbsolutePath().resolveSibling(".");
     boolean elsewhere = replaces && !Files.isWritable(beside);
     Path temporary =
@@ -85,7 +98,11 @@ public final class OutputDraft implements Closeable {
       OutputStream out = TemporaryFiles.create(temporary, wanted);
       boolean inPlace =
           elsewhere || (replaces && permissions == null && !isRenamable(temporary, file));
-      return new OutputDraft(file, temporary, inPlace, precondition, out);
+      Placement placement =
+          inPlace
+              ? Placement.OVERWRITE
+              : permissions == null ? Placement.RENAME : Placement.DURABLE_RENAME;
+      return new OutputDraft(file, temporary, placement, precondition, out);
     } catch (IOException e) {
       TemporaryFiles.delete(temporary);
       throw e;
@@ -123,12 +140,12 @@ public final class OutputDraft implements Closeable {
   }
 
   private void place(Path complete) throws IOException {
-    if (inPlace) {
-      overwriteFrom(complete);
-      return;
+    switch (placement) {
+      case RENAME -> DurableFiles.renameDownload(complete, file);
+      case DURABLE_RENAME -> DurableFiles.rename(complete, file);
+      case OVERWRITE -> overwriteFrom(complete);
     }
-    DurableFiles.renameDownload(complete, file);
-    renamed = true;
+    renamed = placement != Placement.OVERWRITE;
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
@@ -57,13 +58,19 @@ public final class OutputFile {
   private final OutputKind replaceable;
   private final Optional<FileType> found;
   private final @Nullable String permissions;
+  private final UnaryOperator<String> textFilter;
 
   private OutputFile(
-      Path path, OutputKind replaceable, Optional<FileType> found, @Nullable String permissions) {
+      Path path,
+      OutputKind replaceable,
+      Optional<FileType> found,
+      @Nullable String permissions,
+      UnaryOperator<String> textFilter) {
     this.path = path;
     this.replaceable = replaceable;
     this.found = found;
     this.permissions = permissions;
+    this.textFilter = textFilter;
   }
 
   /**
@@ -72,7 +79,8 @@ public final class OutputFile {
    * @throws UsageException if it may not; nothing has changed then
    */
   public static OutputFile of(Path path, OutputKind replaceable) throws IOException {
-    return new OutputFile(path, replaceable, check(path, replaceable), null);
+    return new OutputFile(
+        path, replaceable, check(path, replaceable), null, UnaryOperator.identity());
   }
 
   /** Like {@link #of}, for a command that replaces each file, as {@code cp} does. */
@@ -81,12 +89,23 @@ public final class OutputFile {
   }
 
   /**
-   * The same file with fixed permissions, which it has from its first byte.
+   * The same file with fixed permissions, which it has from its first byte. Such a file holds keys
+   * or settings, so it is also forced to disk.
    *
    * @param fixed such as {@code rw-------}
    */
   public OutputFile withPermissions(String fixed) {
-    return new OutputFile(path, replaceable, found, fixed);
+    return new OutputFile(path, replaceable, found, fixed, textFilter);
+  }
+
+  /** The same file, to be handed on: a text that is written to it loses these paths. */
+  public OutputFile without(LocalPaths paths) {
+    return new OutputFile(path, replaceable, found, permissions, paths::removeFrom);
+  }
+
+  /** Whether a regular file is there now, and not a pipe, a standard stream or nothing. */
+  public boolean replacesFile() {
+    return !STANDARD_STREAMS.containsKey(path) && Files.isRegularFile(path);
   }
 
   public Path path() {
@@ -110,20 +129,27 @@ public final class OutputFile {
     };
   }
 
-  /** Writes the whole file, and returns its length. */
-  public long write(Content content) throws IOException {
-    try (OutputDraft draft = open(note -> {})) {
-      content.writeTo(draft.stream());
-      return draft.commit();
+  /** Like {@link #open(Consumer)}, without a note. */
+  public OutputDraft open() throws IOException {
+    try {
+      return open(note -> {});
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted; no program read from " + shown(path));
     }
   }
 
+  /** Writes the whole file, and returns its length. */
+  public long write(Content content) throws IOException {
+    try (OutputDraft draft = open()) {
+      content.writeTo(draft.stream());
+      return draft.commit();
+    }
+  }
+
   /** Writes a text in UTF-8. */
   public void write(String text) throws IOException {
-    write(out -> out.write(text.getBytes(UTF_8)));
+    write(out -> out.write(textFilter.apply(text).getBytes(UTF_8)));
   }
 
   /** Writes each line with a line end. */
@@ -132,11 +158,13 @@ public final class OutputFile {
   }
 
   private OutputDraft viaTemporary() throws IOException {
-    Path file = found.isPresent() && Files.exists(path) ? path.toRealPath() : path;
+    // For a download of many files, each system call counts.
+    boolean exists = (found.isPresent() || replaceable != OutputKind.ANY) && Files.exists(path);
+    Path file = exists ? path.toRealPath() : path;
     try {
       return OutputDraft.viaTemporary(
           file,
-          found.isPresent(),
+          exists,
           permissions == null ? null : PosixFilePermissions.fromString(permissions),
           () -> {
             if (replaceable != OutputKind.ANY) {
@@ -202,7 +230,7 @@ public final class OutputFile {
           "remove the link, or give another name");
     }
     Path folder = folderOf(path);
-    if (!Files.isWritable(folder)) {
+    if (!Files.isWritable(folder) || !Files.isDirectory(folder)) {
       throw Files.isDirectory(folder)
           ? new UsageException(
               "not allowed to write " + shown(path), "name a file in another folder")

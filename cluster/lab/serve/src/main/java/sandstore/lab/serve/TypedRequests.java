@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,8 @@ import sandstore.gateway.protocol.XmlElement;
 import sandstore.gateway.s3.VersionPage;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.file.LocalSource;
-import sandstore.lab.command.file.LocalTarget;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -258,21 +258,23 @@ record TypedRequests(
   }
 
   void get(@Nullable String local) throws IOException, InterruptedException {
-    Path file = local == null ? null : context.local(local);
+    OutputFile file = local == null ? null : OutputFile.replacing(context.local(local));
     HttpURLConnection request = open("GET");
     if (await(request, request::getResponseCode) == 304) {
       reply(request, "not modified", "");
     } else if (file != null) {
-      try (LocalTarget target = LocalTarget.open(file, context)) {
+      try (OutputDraft target = file.open(context::note)) {
         long bytes =
             await(
                 request,
                 () ->
                     SignedClient.receive(
                         request, target.stream(), progress(request.getContentLengthLong())));
-        target.finish();
+        target.commit();
         reply(
-            request, "wrote " + ByteSizes.of(bytes) + " to " + Style.sanitize(file.toString()), "");
+            request,
+            "wrote " + ByteSizes.of(bytes) + " to " + Style.sanitize(file.path().toString()),
+            "");
       }
     } else if (request.getContentLengthLong() > MAX_PRINTED_BYTES) {
       request.disconnect();

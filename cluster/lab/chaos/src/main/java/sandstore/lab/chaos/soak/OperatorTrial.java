@@ -2,22 +2,22 @@
 package sandstore.lab.chaos.soak;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import sandstore.lab.Lab;
+import sandstore.lab.TrialFolder;
 import sandstore.lab.chaos.operator.LabTarget;
 import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.lab.chaos.operator.OperatorPlanner;
 import sandstore.lab.chaos.operator.OperatorRun;
 import sandstore.lab.chaos.operator.OperatorViolationException;
+import sandstore.lab.output.OutputFile;
 
 /**
  * The operator's part of a trial: one seed of the operator model, on a cluster of its own.
  *
  * @param folder gets the steps as a lab script, if they break a rule
  */
-public record OperatorTrial(Lab lab, long seed, Path folder) {
+public record OperatorTrial(Lab lab, long seed, SoakFolder folder) {
   /** The id of a broken rule in a result. */
   public static final String ID = "operator";
 
@@ -45,18 +45,18 @@ public record OperatorTrial(Lab lab, long seed, Path folder) {
   public Finding run() throws InterruptedException, IOException {
     long startNanos = System.nanoTime();
     OperatorPlan plan = OperatorPlanner.plan(seed, STEPS);
-    Files.createDirectories(folder);
-    try {
-      OperatorRun run = new OperatorRun(plan, new LabTarget(lab, plan, folder));
+    try (TrialFolder scratch = TrialFolder.create(lab.settings(), ID)) {
+      OperatorRun run = new OperatorRun(plan, new LabTarget(lab, plan, scratch.path()));
       try {
         run.run();
         return new Finding(run.judged(), secondsSince(startNanos), Optional.empty());
       } catch (OperatorViolationException e) {
-        Path script = Files.writeString(folder.resolve(ID + "-" + seed + ".lab"), plan.script());
+        OutputFile script = folder.operatorScript(seed);
+        script.write(plan.script());
         return new Finding(
             run.judged(),
             secondsSince(startNanos),
-            Optional.of(e.getMessage() + "; lab -k " + script + " repeats the steps"));
+            Optional.of(e.getMessage() + "; lab -k " + script.path() + " repeats the steps"));
       }
     } finally {
       SoakTrial.removeCluster(lab);

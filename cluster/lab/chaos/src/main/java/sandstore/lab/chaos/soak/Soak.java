@@ -14,14 +14,14 @@ import sandstore.wire.StoreException;
 /** Runs trials, and keeps their results in a folder. It skips a trial whose result is there. */
 final class Soak {
   private final CommandContext context;
-  private final Path folder;
+  private final SoakFolder folder;
   private final boolean withOperator;
   private final Map<String, TrialResult> results = new TreeMap<>();
 
   /**
    * @param withOperator whether a share of the trials also runs the operator model
    */
-  Soak(CommandContext context, Path folder, boolean withOperator) {
+  Soak(CommandContext context, SoakFolder folder, boolean withOperator) {
     this.withOperator = withOperator;
     this.context = context;
     this.folder = folder;
@@ -29,17 +29,17 @@ final class Soak {
 
   /** Runs a trial or reads its stored result, and prints one line about it. */
   void run(TrialPlan plan) throws InterruptedException, IOException {
-    Path file = folder.resolve(plan.name() + ".result.json");
+    folder.check(plan);
+    Path file = folder.result(plan);
     boolean stored = Files.exists(file);
-    TrialResult result = stored ? TrialResult.read(file) : runAndStore(plan, file);
+    TrialResult result = stored ? TrialResult.read(file) : runAndStore(plan);
     results.put(result.name(), result);
     Style style = result.passed() ? Style.GOOD : result.violated() ? Style.BAD : Style.WARN;
     String origin = stored ? " (from an earlier run)" : "";
     context.note(style.of(result.name()) + " " + Style.sanitize(result.describe()) + origin);
   }
 
-  private TrialResult runAndStore(TrialPlan plan, Path file)
-      throws InterruptedException, IOException {
+  private TrialResult runAndStore(TrialPlan plan) throws InterruptedException, IOException {
     Consumer<String> progress =
         phase -> context.progress("soak " + plan.name(), results.size(), 0, "trials", phase);
     try {
@@ -48,7 +48,7 @@ final class Soak {
         progress.accept("an operator at work");
         result = result.with(new OperatorTrial(context.lab(), result.seed(), folder).run());
       }
-      result.write(file);
+      result.write(folder.newResult(plan));
       return result;
     } catch (StoreException e) {
       // Not stored, so the next soak tries again.

@@ -1,6 +1,7 @@
 package sandstore.lab.chaos.soak;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +18,9 @@ import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
 import sandstore.lab.chaos.nemesis.SiteFaults;
+import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -50,6 +53,10 @@ import sandstore.wire.settings.TopologyKind;
 public final class SoakCommand implements ImmediateCommand {
   private static final int DEFAULT_SEEDS = 20;
   private static final int NOT_JUDGED = 3;
+
+  /** The files of this many trials are tested before the first one runs. */
+  private static final int CHECKED_TRIALS = 2000;
+
   private static final double MIN_SECONDS = 5;
   private static final double MAX_SECONDS = 3600;
 
@@ -127,6 +134,11 @@ public final class SoakCommand implements ImmediateCommand {
       description = "the output folder for the results and the report (default: soak)")
   private String folder = "soak";
 
+  @Option(
+      names = "--force",
+      description = "replace unrelated files that have the names of the results")
+  private boolean force;
+
   /**
    * @param acknowledged acknowledged writes
    * @param during writes that were acknowledged during a fault
@@ -156,7 +168,12 @@ public final class SoakCommand implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     validate(context);
-    Path to = context.local(folder);
+    SoakFolder to =
+        new SoakFolder(new OutputFolder(context.local(folder), force, CallerPaths.of(context)));
+    to.checkReports();
+    for (TrialPlan plan : Iterables.limit(plans(), CHECKED_TRIALS)) {
+      to.check(plan);
+    }
     Soak soak =
         new Soak(context, to, topology() == TopologyKind.RAFT && !scripted && nemeses.isEmpty());
     long started = System.nanoTime();
@@ -169,10 +186,11 @@ public final class SoakCommand implements ImmediateCommand {
       }
     } finally {
       if (!soak.results().isEmpty()) {
-        new SoakReport(soak.results()).write(to);
+        to.write(new SoakReport(soak.results()));
       }
     }
-    printSummary(context, new SoakSummary(soak.results()), to.resolve("report.html"));
+    printSummary(
+        context, new SoakSummary(soak.results()), to.folder().path().resolve(SoakFolder.PAGE));
   }
 
   private void validate(CommandContext context) {

@@ -2,9 +2,6 @@ package sandstore.lab.chaos.soak;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -19,12 +16,6 @@ final class SoakReport {
 
   SoakReport(List<TrialResult> results) {
     this.summary = new SoakSummary(results);
-  }
-
-  /** Writes {@code report.md} and {@code report.html}. */
-  void write(Path folder) throws IOException {
-    Files.writeString(folder.resolve("report.md"), markdown());
-    Files.writeString(folder.resolve("report.html"), html());
   }
 
   private String title() {

@@ -1,9 +1,6 @@
 package sandstore.lab.chaos.soak;
 
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +44,7 @@ public final class SoakTrial {
 
   private final Lab lab;
   private final TrialPlan plan;
-  private final Path folder;
+  private final SoakFolder folder;
   private final Consumer<String> progress;
   private final List<String> vacuous = new ArrayList<>();
   private final List<String> inconclusive = new ArrayList<>();
@@ -61,7 +58,7 @@ public final class SoakTrial {
    * @param folder gets the schedule; also the history and a recording if the trial does not pass
    * @param progress receives the name of each phase
    */
-  public SoakTrial(Lab lab, TrialPlan plan, Path folder, Consumer<String> progress) {
+  public SoakTrial(Lab lab, TrialPlan plan, SoakFolder folder, Consumer<String> progress) {
     this.lab = lab;
     this.plan = plan;
     this.folder = folder;
@@ -75,8 +72,7 @@ public final class SoakTrial {
    */
   public TrialResult run() throws InterruptedException, IOException {
     startNanos = System.nanoTime();
-    Files.createDirectories(folder);
-    Files.writeString(folder.resolve(plan.name() + ".schedule.json"), plan.schedule().json());
+    folder.schedule(plan).write(plan.schedule().json());
     try {
       progress.accept("starting");
       String topology = plan.schedule().topology();
@@ -96,7 +92,8 @@ public final class SoakTrial {
       }
       Cluster cluster = lab.cluster().orElseThrow();
       return runOn(
-          cluster, new TrialRecording(folder.resolve(plan.name() + ".rec"), cluster.events()));
+          cluster,
+          new TrialRecording(folder.recording(plan), cluster.events(), folder.folder().paths()));
     } finally {
       removeCluster(lab);
     }
@@ -263,10 +260,9 @@ public final class SoakTrial {
   }
 
   private void save(History history) throws IOException {
-    Path file = folder.resolve(plan.name() + ".history.jsonl");
-    try (Writer out = Files.newBufferedWriter(file)) {
-      HistoryWriter.jsonLines(history, out);
-    }
+    StringBuilder text = new StringBuilder();
+    HistoryWriter.jsonLines(history, text);
+    folder.history(plan).write(text.toString());
   }
 
   private String tlsOption() {

@@ -2,11 +2,12 @@
 package sandstore.lab.chaos.soak;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.event.EventLog;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.record.RecordingWriter;
 
 /**
@@ -14,11 +15,13 @@ import sandstore.lab.record.RecordingWriter;
  * trial, the events that led to a violation may be gone. Thread-safe.
  */
 final class TrialRecording {
-  private final Path file;
+  private final OutputFile file;
+  private final LocalPaths paths;
   private final EventLog log;
   private boolean savedViolation;
 
-  TrialRecording(Path file, EventLog log) {
+  TrialRecording(OutputFile file, EventLog log, LocalPaths paths) {
+    this.paths = paths;
     this.file = file;
     this.log = log;
   }
@@ -30,18 +33,18 @@ final class TrialRecording {
       return;
     }
     try {
-      RecordingWriter.save(file, log);
+      RecordingWriter.save(file, log.snapshot(), paths);
       savedViolation = true;
     } catch (IOException e) {
       // The trial must still heal its faults. If the error remains, saveAtEnd throws it.
-      LoggerFactory.getLogger(TrialRecording.class).warn("failed to save {}", file, e);
+      LoggerFactory.getLogger(TrialRecording.class).warn("failed to save {}", file.path(), e);
     }
   }
 
   /** Saves the events. Only a complete recording replaces that of the first violation. */
   synchronized void saveAtEnd() throws IOException {
     if (!savedViolation || log.first() == 1) {
-      RecordingWriter.save(file, log);
+      RecordingWriter.save(file, log.snapshot(), paths);
     }
   }
 }

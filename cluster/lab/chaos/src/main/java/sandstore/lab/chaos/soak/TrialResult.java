@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.output.OutputFile;
 
 /**
  * The result of one trial. The component names are the fields of its JSON file.
@@ -147,9 +147,8 @@ public record TrialResult(
     return inconclusive.isEmpty() ? "ok, " + counts : "not judged: " + inconclusive.get(0);
   }
 
-  /** Writes the file atomically. */
-  void write(Path file) throws IOException {
-    LabHome.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(this));
+  void write(OutputFile file) throws IOException {
+    file.write(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this));
   }
 
   static TrialResult read(Path file) throws IOException {

@@ -13,7 +13,10 @@ import sandstore.lab.chaos.invariant.InvariantMonitor.Report;
 import sandstore.lab.chaos.invariant.InvariantMonitor.State;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.record.Recording;
+import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Trace;
 
@@ -27,7 +30,11 @@ final class TrialRecordingTest {
       State verdict, int events, long lastRecorded, @TempDir Path folder) throws IOException {
     var log = new EventLog(1024, ClusterView.EMPTY);
     Path file = folder.resolve("trial.rec");
-    var recording = new TrialRecording(file, log);
+    var recording =
+        new TrialRecording(
+            OutputFile.of(file, RecordingWriter.RECORDING),
+            log,
+            new LocalPaths(List.of(), List.of()));
     Trace.each(
         new Trace(),
         trace -> {

@@ -96,6 +96,11 @@ public final class Certs implements ImmediateCommand {
       description = "replace the certificates with these names, or all of them")
   private List<String> renew = List.of();
 
+  @Option(
+      names = "--force",
+      description = "replace unrelated files that have the names of new keys or certificates")
+  private boolean force;
+
   /**
    * @param authority whether the certificate authority was {@code made} or {@code found}
    * @param made the owners of the new certificates
@@ -146,7 +151,13 @@ public final class Certs implements ImmediateCommand {
 
   private void make(CommandContext context, Path path, List<NodeId> owners) throws IOException {
     boolean found = CertificateAuthority.exists(path);
-    CertificateAuthority authority = found ? open(path) : CertificateAuthority.create(path);
+    CertificateAuthority earlier = found ? open(path) : null;
+    for (NodeId owner : owners) {
+      if (!force && (earlier == null || !earlier.has(owner))) {
+        CertificateAuthority.requireFree(path, owner);
+      }
+    }
+    CertificateAuthority authority = earlier != null ? earlier : CertificateAuthority.create(path);
     List<String> made = new ArrayList<>();
     for (NodeId owner : owners) {
       if (!authority.has(owner)) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,6 +22,7 @@ import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.history.FailedCas;
 import sandstore.lab.history.History;
@@ -34,6 +36,10 @@ import sandstore.lab.linearizability.Checker;
 import sandstore.lab.linearizability.HtmlPicture;
 import sandstore.lab.linearizability.TextPicture;
 import sandstore.lab.linearizability.Verdict;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -69,6 +75,13 @@ public final class Check implements ImmediateCommand {
   private static final int MIN_WIDTH = 60;
   private static final int MAX_KEYS_SHOWN = 6;
   private static final long PROGRESS_AFTER_NANOS = 1_000_000_000;
+
+  /** Recognises the page of {@code --html}. */
+  private static final OutputKind PAGE =
+      OutputKind.beginning(
+              "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+                  + "<title>(Linearizable|Not linearizable|Unknown): ")
+          .and(OutputKind.ending("beginnings and ends is to scale\\.</p>\\s*</body></html>\n"));
 
   @Parameters(
       paramLabel = "FILE",
@@ -119,9 +132,16 @@ public final class Check implements ImmediateCommand {
       description = "also write the verdict and a diagram to this HTML file")
   private @Nullable String html;
 
+  @Option(names = "--force", description = "let --save and --html replace an unrelated file")
+  private boolean force;
+
   /** Where the command runs: at the prompt, or in a shell without a lab. */
   private record Caller(
-      Function<String, Path> local, boolean json, Consumer<Reply> replies, int width) {}
+      Function<String, Path> local,
+      boolean json,
+      Consumer<Reply> replies,
+      int width,
+      Supplier<LocalPaths> paths) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
@@ -130,7 +150,8 @@ public final class Check implements ImmediateCommand {
             context::local,
             context.json(),
             context::reply,
-            Math.max(MIN_WIDTH, Math.min(WIDTH, context.lab().columns() - 1)));
+            Math.max(MIN_WIDTH, Math.min(WIDTH, context.lab().columns() - 1)),
+            () -> CallerPaths.of(context));
     if (file != null) {
       if (LocalFiles.isStandardInput(file) || isPipeOrDevice(context.local(file))) {
         throw new UsageException(
@@ -162,7 +183,14 @@ public final class Check implements ImmediateCommand {
           "lab check FILE checks a saved history; at the prompt, check uses the operations since"
               + " up");
     }
-    return judgeFile(file, new Caller(local, json, replies, WIDTH));
+    return judgeFile(
+        file,
+        new Caller(
+            local,
+            json,
+            replies,
+            WIDTH,
+            () -> new LocalPaths(List.of(), List.of(local.apply(".")))));
   }
 
   private CommandResult judgeFile(String path, Caller caller)
@@ -226,10 +254,11 @@ public final class Check implements ImmediateCommand {
   private CommandResult judge(
       History history, HistoryValue start, boolean known, String about, Caller caller)
       throws InterruptedException, IOException {
-    Path page = html == null ? null : caller.local().apply(html);
-    if (page != null) {
-      LocalFiles.requireWritable(page);
-    }
+    OutputFile page =
+        html == null
+            ? null
+            : OutputFile.of(caller.local().apply(html), PAGE.orAnyIf(force))
+                .without(caller.paths().get());
     String failure = save == null ? "" : save(save, history, start, caller);
     long begun = System.nanoTime();
     CheckResult result =
@@ -257,12 +286,12 @@ public final class Check implements ImmediateCommand {
             result.unknown(),
             result.wrongKeys(),
             result.counterexample().map(CheckFields.Example::of).orElse(null),
-            page);
+            page == null ? null : page.path());
     if (page != null) {
       try {
-        Files.writeString(page, HtmlPicture.page(result, history, about));
+        page.write(HtmlPicture.page(result, history, about));
       } catch (IOException e) {
-        failure = "the page in " + html + " is incomplete: " + ErrorText.of(e);
+        failure = "the page in " + html + " was not written: " + ErrorText.of(e);
       }
     }
     List<String> text = text(result, history, about, seconds, failure, caller.width());
@@ -278,17 +307,24 @@ public final class Check implements ImmediateCommand {
         folder || named.endsWith(".edn") ? HistoryFormat.EDN : HistoryFormat.JSON_LINES;
     HistoryFiles files =
         new HistoryFiles(
-            start, constant(saveFormat, HistoryFormat::named, HistoryFormat.names()).orElse(usual));
-    LocalFiles.requireWritable(Files.isDirectory(to) ? to.resolve("key") : to);
+            start,
+            constant(saveFormat, HistoryFormat::named, HistoryFormat.names()).orElse(usual),
+            file == null || LocalFiles.isStandardInput(file)
+                ? List.of(Path.of("/dev/stdin"))
+                : List.of(caller.local().apply(file)));
+    LocalPaths paths = caller.paths().get();
     try {
       if (folder) {
-        files.writeEachKey(history, to);
+        files.writeEachKey(history, new OutputFolder(to, force, paths));
       } else {
-        files.write(history, to);
+        files.write(history, to, force, paths);
       }
       return "";
     } catch (IOException e) {
-      return "the history in " + named + " is incomplete: " + ErrorText.of(e);
+      return "the history in "
+          + named
+          + (folder ? " is incomplete: " : " was not written: ")
+          + ErrorText.of(e);
     }
   }
 

@@ -1,9 +1,15 @@
 package sandstore.lab.command.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +18,10 @@ import sandstore.lab.history.HistoryFormat;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.OperationType;
+import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.ErrorText;
 
@@ -19,8 +29,12 @@ import sandstore.wire.error.ErrorText;
  * Writes a history into a file, or a file for each key into a folder.
  *
  * @param start the initial value of each key
+ * @param inputs the files that the command reads
  */
-record HistoryFiles(HistoryValue start, HistoryFormat format) {
+public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> inputs) {
+  /** Recognises a history that the lab has saved. */
+  public static final OutputKind HISTORY = SavedHistories.KIND;
+
   private static final Map<HistoryFormat, String> EXTENSIONS =
       Map.of(
           HistoryFormat.EDN, ".edn",
@@ -35,37 +49,57 @@ record HistoryFiles(HistoryValue start, HistoryFormat format) {
    *
    * @throws UsageException if the format cannot express the history; then nothing is written
    */
-  void write(History history, Path to) throws IOException {
+  void write(History history, Path to, boolean force, LocalPaths paths) throws IOException {
+    String text = text(history);
+    OutputFile.of(to, kind(text).orAnyIf(force)).without(paths).write(text);
+  }
+
+  private String text(History history) throws IOException {
     StringBuilder text = new StringBuilder();
     try {
       HistoryWriter.write(format, history, start, text);
     } catch (IllegalArgumentException e) {
       throw new UsageException("the history cannot be saved: " + ErrorText.of(e));
     }
-    Files.writeString(to, text);
+    return text.toString();
+  }
+
+  /** A converted history may look like that of another tool, but its content is the same again. */
+  private OutputKind kind(String text) {
+    OutputKind same =
+        file -> MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(text.getBytes(UTF_8)));
+    return HISTORY.or(same).except(inputs);
   }
 
   /**
    * Writes a file for each key into a folder, and makes the folder if it is missing.
    *
-   * @throws UsageException if the history has renames, or if the format cannot express it
+   * @throws UsageException if the history has renames, if the format cannot express it, or if a
+   *     file may not be replaced; then nothing is written
    */
-  void writeEachKey(History history, Path folder) throws IOException {
+  void writeEachKey(History history, OutputFolder folder) throws IOException {
     if (history.operations().stream().anyMatch(o -> o.type() == OperationType.RENAME)) {
       throw new UsageException(
           "the history has renames, which belong to two keys, so it needs one file for all keys",
           "name one file: --save history.edn");
     }
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectory(folder);
-    }
     Set<String> names = new HashSet<>();
+    Map<String, String> texts = new LinkedHashMap<>();
     for (String key : history.keys()) {
-      String name = name(key);
+      String plain = name(folder.paths().removeFrom(key));
+      String name = plain;
       for (int i = 2; !names.add(name.toLowerCase(Locale.ROOT)); i++) {
-        name = name(key) + "-" + i;
+        name = plain + "-" + i;
       }
-      write(history.of(key), folder.resolve(name + EXTENSIONS.get(format)));
+      String text = text(history.of(key));
+      folder.check(name + EXTENSIONS.get(format), kind(text));
+      texts.put(name + EXTENSIONS.get(format), text);
+    }
+    if (!Files.isDirectory(folder.path())) {
+      Files.createDirectory(folder.path());
+    }
+    for (var each : texts.entrySet()) {
+      folder.file(each.getKey(), kind(each.getValue())).write(each.getValue());
     }
   }
 

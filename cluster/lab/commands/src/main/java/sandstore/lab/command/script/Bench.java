@@ -1,10 +1,12 @@
 package sandstore.lab.command.script;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.auto.service.AutoService;
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +26,10 @@ import sandstore.lab.bench.BenchmarkLoad;
 import sandstore.lab.bench.BenchmarkResult;
 import sandstore.lab.bench.Measurement;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -57,6 +60,12 @@ import sandstore.proto.FileInfo;
     })
 public final class Bench implements LabCommand {
   private static final int MAX_THREADS = 1024;
+
+  /** Recognises a table of {@code --csv}. Released builds added no header to an empty file. */
+  private static final OutputKind TABLE =
+      OutputKind.beginning(
+          "\uFEFF?work,operation,threads,size_bytes,seconds,"
+              + "|(puts|gets|creates|stats|mixed),\\w+,\\d+,\\d+,[\\d.]+,\\d+,\\d+,");
 
   @Parameters(index = "0", paramLabel = "WHAT", description = "puts, gets, creates, stats or mixed")
   private BenchmarkLoad.Work work = BenchmarkLoad.Work.PUTS;
@@ -106,6 +115,9 @@ public final class Bench implements LabCommand {
       description = "for gets: read this stored file, instead of new ones")
   private @Nullable String stored;
 
+  @Option(names = "--force", description = "let --csv replace an unrelated file")
+  private boolean force;
+
   @Override
   public ClockUse clockUse(CommandContext context) {
     return ClockUse.FULL_SPEED;
@@ -120,10 +132,7 @@ public final class Bench implements LabCommand {
     if (time.isZero()) {
       throw new UsageException("--seconds 0 measures nothing", "bench puts --seconds 10s");
     }
-    Path file = csv == null ? null : context.local(csv);
-    if (file != null) {
-      LocalFiles.requireWritable(file);
-    }
+    OutputFile file = csv == null ? null : OutputFile.of(context.local(csv), TABLE.orAnyIf(force));
     String source = stored == null ? "" : RemoteFiles.path(context.remote(stored));
     if (stored != null) {
       if (work != BenchmarkLoad.Work.GETS) {
@@ -162,12 +171,15 @@ public final class Bench implements LabCommand {
     context.result(result.fields(), text);
   }
 
-  private static void append(Path file, BenchmarkResult result) throws IOException {
-    List<String> lines = new ArrayList<>(result.csv());
-    if (!Files.exists(file)) {
-      lines.add(0, BenchmarkResult.CSV_HEADER);
-    }
-    Files.write(file, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  /** Writes the table again with the new rows, so that a failure leaves no part of a row. */
+  private static void append(OutputFile file, BenchmarkResult result) throws IOException {
+    Path path = file.path();
+    boolean continues = file.replacesFile() && TABLE.recognises(path);
+    byte[] before =
+        continues ? Files.readAllBytes(path) : BenchmarkResult.CSV_HEADER.getBytes(UTF_8);
+    String rows =
+        (before[before.length - 1] == '\n' ? "" : "\n") + String.join("\n", result.csv()) + "\n";
+    file.write(out -> out.write(Bytes.concat(before, rows.getBytes(UTF_8))));
   }
 
   private record ProgressReport(CommandContext context) implements Measurement.Watcher {
