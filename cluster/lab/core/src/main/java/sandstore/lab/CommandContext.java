@@ -2,7 +2,6 @@ package sandstore.lab;
 
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,10 +17,13 @@ import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.members.OperatorTurn;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.EventLog;
+import sandstore.lab.local.LocalPaths;
+import sandstore.lab.local.PatternSearch;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.PathPattern;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
@@ -203,22 +205,65 @@ public final class CommandContext {
     return StatementArguments.of(statement).map(Word::typed).toList();
   }
 
+  /** The argument with this value, if the line has one. */
+  public Optional<Word> argument(String value) {
+    return StatementArguments.of(statement).filter(word -> word.text().equals(value)).findFirst();
+  }
+
   /**
-   * Resolves a local path against the user's working folder. {@code ~/} is the user's home.
+   * The pattern that an argument is; empty if it has no unquoted wildcard.
    *
-   * @throws UsageException if the path is invalid, or the source may not use it
+   * @throws UsageException if the line has the same text with other wildcards quoted
+   */
+  public Optional<PathPattern> pattern(String argument) {
+    List<PathPattern> forms =
+        StatementArguments.of(statement)
+            .filter(word -> word.text().equals(argument))
+            .map(PathPattern::of)
+            .distinct()
+            .toList();
+    if (forms.size() > 1 && forms.stream().anyMatch(PathPattern::hasWildcard)) {
+      throw new UsageException(
+          Style.sanitize(argument) + " is typed with and without quotes", "quote both, or neither");
+    }
+    return forms.stream().filter(PathPattern::hasWildcard).findFirst();
+  }
+
+  /**
+   * The one local file that an argument names; see {@link LocalPaths#resolve}. As in a shell, a
+   * pattern means its match, and is a plain name if it has none.
+   *
+   * @throws UsageException if the path is invalid, several files match, or the source may not use
+   *     the file
    */
   public Path local(String typedPath) {
-    String path =
-        typedPath.equals("~") || typedPath.startsWith("~/")
-            ? System.getProperty("user.home") + typedPath.substring(1)
-            : typedPath;
-    try {
-      return resolve(source.workingFolder().resolve(path).normalize(), typedPath);
-    } catch (InvalidPathException e) {
+    List<Path> matches = pattern(typedPath).map(this::localMatches).orElse(List.of());
+    if (matches.size() > 1) {
       throw new UsageException(
-          "no local file can be called " + Style.sanitize(path), "name one as ls shows it");
+          Style.sanitize(typedPath) + " matches " + matches.size() + " local files",
+          "name one of them; quotes make a wildcard a plain character");
     }
+    if (matches.size() == 1) {
+      return matches.get(0);
+    }
+    String name = isFileNamedTilde(typedPath) ? "./" + typedPath : typedPath;
+    Path path = LocalPaths.resolve(source.workingFolder(), name, this::requireAllowed);
+    requireAllowed(path);
+    boolean seesLesson =
+        source.access() == CommandSource.Access.PAGE || !isConfined(); // a lesson is in its folder
+    return seesLesson ? orOfLesson(path, typedPath) : path;
+  }
+
+  /** In quotes, {@code ~} is a file of that name if there is one, and otherwise the user's home. */
+  private boolean isFileNamedTilde(String typedPath) {
+    return LocalPaths.isInHome(typedPath)
+        && argument(typedPath).filter(word -> !word.typed().startsWith("~")).isPresent()
+        && Files.exists(source.workingFolder().resolve("~"));
+  }
+
+  /** The local files that a pattern matches; see {@link PatternSearch#find}. */
+  public List<Path> localMatches(PathPattern pattern) {
+    return new PatternSearch(source.workingFolder(), this::requireAllowed).find(pattern);
   }
 
   /** The folder of the store in which relative paths begin. */
@@ -267,31 +312,33 @@ public final class CommandContext {
     return source.input();
   }
 
-  /** A bare name can mean a file of the active lesson. */
-  private Path resolve(Path path, String typed) {
+  /**
+   * Throws a usage error if the source may not use this local path. {@link #local} calls it; a
+   * command calls it for a path that it derives, which may be a link.
+   */
+  public void requireAllowed(Path local) {
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
       throw new UsageException("this key is read-only, and cannot use a local file");
     }
-    if (source.access().isRemote()) {
-      if (!path.startsWith(source.workingFolder())) {
-        throw new UsageException(
-            "a remote command cannot use a local file outside of its own folder: "
-                + Style.sanitize(typed),
-            "name it without folders, or send the bytes to /files/PATH");
-      }
-      return source.access() == CommandSource.Access.PAGE ? orOfLesson(path, typed) : path;
+    if (isConfined() && !LocalPaths.isInside(local, source.workingFolder())) {
+      String refusal =
+          " cannot use a local file outside of its own folder: "
+              + Style.sanitize(statement.source());
+      throw isRemote()
+          ? new UsageException(
+              "a remote command" + refusal,
+              "name it without folders, or send the bytes to /files/PATH")
+          : new UsageException(
+              "a lesson" + refusal,
+              "name it without folders, and let the learner type commands that need other files");
     }
-    if (source.access() == CommandSource.Access.CONFINED) {
-      if (!path.startsWith(source.workingFolder().normalize())) {
-        throw new UsageException(
-            "a lesson cannot use a local file outside of its own folder: " + Style.sanitize(typed),
-            "name it without folders, and let the learner type commands that need other files");
-      }
-      return path;
-    }
-    return orOfLesson(path, typed);
   }
 
+  private boolean isConfined() {
+    return isRemote() || source.access() == CommandSource.Access.CONFINED;
+  }
+
+  /** A bare name can mean a file of the active lesson. */
   private Path orOfLesson(Path path, String typed) {
     return lessonOf(path, typed)
         .flatMap(lesson -> lesson.file(typed, Files.exists(path)))

@@ -30,8 +30,9 @@ import sandstore.lab.text.TypographicCharacters;
  *       inside a word never changes.
  * </ul>
  *
- * <p>There are no variables, no expansion and no redirection, so a line can only run the lab's
- * commands. A {@link Word} keeps both its value and its typed form.
+ * <p>There are no variables and no redirection, so a line can only run the lab's commands. A {@link
+ * Word} keeps both its value and its typed form. A command that takes local files reads the typed
+ * form as a {@link PathPattern}.
  */
 public final class CommandLineParser {
   private static final int MAX_OPTION_LENGTH = 40;
@@ -77,14 +78,17 @@ public final class CommandLineParser {
     return new CommandLineParser(text).parse();
   }
 
-  /** Quotes the word if necessary, so that {@link #parse} reads it back unchanged. */
+  /**
+   * Quotes the word if necessary, so that {@link #parse} reads it back unchanged, and as no
+   * pattern.
+   */
   public static String quoted(String word) {
     return isPlain(word) ? word : TypographicCharacters.quoted(word);
   }
 
   private static boolean isPlain(String word) {
     return !word.isEmpty()
-        && word.chars().noneMatch(c -> ";&|#'\"\\".indexOf(c) >= 0)
+        && word.chars().noneMatch(c -> ";&|#'\"\\*?[{".indexOf(c) >= 0)
         && word.chars().noneMatch(c -> isBlank((char) c) || isInvisible((char) c))
         && TypographicCharacters.closing(word.charAt(0)).isEmpty()
         && !TypographicCharacters.isDash(word.charAt(0));
