@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jline.terminal.Terminal;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.local.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.shell.view.command.ReplayCommand;
 
 /** {@code lab replay}: plays, prints or exports a recording. */
@@ -22,9 +23,9 @@ record ReplayMode(ProgramCall call, Path home) {
       replay.export(
           call.out(),
           new ReplayCommand.Target(
-              call.workingFolder().resolve(arguments().export),
+              LocalPaths.withoutDots(call.workingFolder().resolve(arguments().export)),
               false,
-              new LocalPaths(List.of(home), List.of(call.workingFolder()))),
+              new PathRedactor(List.of(home), List.of(call.workingFolder()))),
           arguments().size,
           arguments().theme);
     } else if (arguments().why != null) {

@@ -21,8 +21,8 @@ import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
 import sandstore.lab.cluster.state.ClusterSpec;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.PathRedactor;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -177,7 +177,7 @@ final class ChaosTest {
                 plan,
                 new SoakFolder(
                     new OutputFolder(
-                        folder.resolve("trials"), false, new LocalPaths(List.of(), List.of()))),
+                        folder.resolve("trials"), false, new PathRedactor(List.of(), List.of()))),
                 clock::does)
             .run();
     clock.does("");

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.soak.OperatorTrial;
 import sandstore.lab.chaos.soak.SoakFolder;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.CommandResult;
 
 /** No command of an operator leaves a file less safe than it must be, on real nodes. */
@@ -102,7 +102,7 @@ final class OperatorTest {
                   Long.getLong("seed", 3),
                   new SoakFolder(
                       new OutputFolder(
-                          folder.resolve("soak"), false, new LocalPaths(List.of(), List.of()))))
+                          folder.resolve("soak"), false, new PathRedactor(List.of(), List.of()))))
               .run();
       assertThat(finding.violation()).isEmpty();
       assertThat(finding.judged()).isPositive();

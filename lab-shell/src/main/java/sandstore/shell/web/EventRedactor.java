@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
-import static sandstore.lab.output.LocalPaths.REMOVED;
+import static sandstore.lab.output.PathRedactor.REMOVED;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.proto.ClockChanged;
 import sandstore.proto.FileRenamed;
 import sandstore.wire.ProcFiles;
@@ -34,7 +34,7 @@ public final class EventRedactor {
       "[\\w.-]{0,253}/?\\b\\d{1,3}(?:\\.\\d{1,3}){3}\\b(?::\\d+)?|\\[[0-9a-f]*:[0-9a-f:]+\\](?::\\d+)?";
   private static final String KEY = "\\b[0-9a-f]{32,}\\b|SAND[0-9A-F]{16}";
 
-  private final LocalPaths paths;
+  private final PathRedactor paths;
   private final Pattern secrets;
   private final boolean contents;
 
@@ -44,11 +44,11 @@ public final class EventRedactor {
   /**
    * @param contents whether the contents of short files stay
    */
-  public EventRedactor(LocalPaths paths, boolean contents) {
+  public EventRedactor(PathRedactor paths, boolean contents) {
     this(paths, List.of(System.getProperty("user.name"), hostName()), contents);
   }
 
-  EventRedactor(LocalPaths paths, List<String> names, boolean contents) {
+  EventRedactor(PathRedactor paths, List<String> names, boolean contents) {
     this.paths = paths;
     StringJoiner all = new StringJoiner("|").add(KEY).add("(?<![\\w.-])" + ADDRESS);
 
@@ -72,13 +72,13 @@ public final class EventRedactor {
     }
   }
 
-  LocalPaths paths() {
+  PathRedactor paths() {
     return paths;
   }
 
   LabEvent redact(LabEvent original) {
     LabEvent at = paths.removeFrom(original);
-    String stored = LocalPaths.storedPath(at.event());
+    String stored = PathRedactor.storedPath(at.event());
     return EventTexts.map(at, (field, text) -> redact(field, text, stored));
   }
 
@@ -91,8 +91,8 @@ public final class EventRedactor {
     if (!contents && (name.equals("shown") || name.equals("sentence"))) {
       return name.equals("shown") ? "" : REMOVED; // a verdict can quote contents
     }
-    if (LocalPaths.isDiagnostic(field)) {
-      return secrets.matcher(LocalPaths.beforeLocalPath(text, stored)).replaceAll(REMOVED);
+    if (PathRedactor.isDiagnostic(field)) {
+      return secrets.matcher(PathRedactor.beforeLocalPath(text, stored)).replaceAll(REMOVED);
     }
     boolean typed =
         TYPED.contains(name) || field.getContainingType().equals(FileRenamed.getDescriptor());

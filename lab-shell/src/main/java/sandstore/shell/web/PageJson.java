@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 
 /** Writes the JSON of the page. */
 final class PageJson {
@@ -42,7 +42,7 @@ final class PageJson {
   }
 
   /** The same without local paths. */
-  static String packed(Object value, LocalPaths paths) {
+  static String packed(Object value, PathRedactor paths) {
     String json = paths.removeFrom(new String(line(value), StandardCharsets.UTF_8));
     return Base64.getEncoder().encodeToString(gzip(json.getBytes(StandardCharsets.UTF_8)));
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
@@ -63,7 +63,7 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   private final AtomicBoolean awaitsAnswer = new AtomicBoolean();
 
   /** With the id of a task, the record begins when that task is open. */
-  RecordedCards(Lab lab, String firstTask, LocalPaths paths) {
+  RecordedCards(Lab lab, String firstTask, PathRedactor paths) {
     this.lab = lab;
     this.firstTask = firstTask;
     redactor = new EventRedactor(paths.andHome(lab.home()), true);

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.command.LessonSite;
 import sandstore.lessons.engine.trial.LearnerScreen;
@@ -85,7 +85,7 @@ public final class SiteFolder implements LessonSite {
   }
 
   private Optional<SiteLesson.Recording> record(
-      LessonTrial trial, Lesson lesson, LocalPaths paths, Consumer<LessonTrial.Result> each)
+      LessonTrial trial, Lesson lesson, PathRedactor paths, Consumer<LessonTrial.Result> each)
       throws Exception {
     Optional<RecordedCards> solutions =
         play("", paths, screen -> trial.cards(lesson, screen), each);
@@ -106,7 +106,7 @@ public final class SiteFolder implements LessonSite {
 
   private Optional<RecordedCards> play(
       String firstTask,
-      LocalPaths paths,
+      PathRedactor paths,
       Function<Function<Lab, LearnerScreen>, LessonTrial.Walk> walk,
       Consumer<LessonTrial.Result> each)
       throws Exception {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 
@@ -44,7 +44,7 @@ final class SiteLesson {
   }
 
   /** Lines of Base64: first the cards, and then each run after an exclamation mark. */
-  static String data(Lesson lesson, Recording recording, LocalPaths paths) {
+  static String data(Lesson lesson, Recording recording, PathRedactor paths) {
     SiteLesson site = new SiteLesson(lesson);
     Map<String, Object> index =
         Map.of(

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.proto.Event;
@@ -78,7 +78,8 @@ final class ClockFramesTest {
 
   @Test
   void aReplayWithoutContentsKeepsStepsButNoQuotedCondition() throws IOException {
-    var redactor = new EventRedactor(new LocalPaths(List.of(), List.of()), List.of("alice"), false);
+    var redactor =
+        new EventRedactor(new PathRedactor(List.of(), List.of()), List.of("alice"), false);
     Event step =
         TextFormat.parse(
             "clock_stepped { sentence: \"node1's log has put /alice/a\" }", Event.class);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.shell.view.command.ReplayCommand;
@@ -63,7 +63,7 @@ final class ReplayFileTest {
             from,
             to,
             new EventRedactor(
-                new LocalPaths(List.of(), List.of(Path.of("/srv/my lab"))),
+                new PathRedactor(List.of(), List.of(Path.of("/srv/my lab"))),
                 List.of("student7", "laptop-3"),
                 true))
         .write(OutputFile.of(file, ReplayFile.REPLAY));
@@ -93,7 +93,7 @@ final class ReplayFileTest {
     new ReplayCommand(Path.of("src/test/resources/released/run.rec"), "", "")
         .export(
             new PrintStream(printed, true, StandardCharsets.UTF_8),
-            new ReplayCommand.Target(file, false, new LocalPaths(List.of(), List.of())),
+            new ReplayCommand.Target(file, false, new PathRedactor(List.of(), List.of())),
             "",
             "");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("wrote", "contents of files");

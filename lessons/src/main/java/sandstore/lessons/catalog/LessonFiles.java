@@ -1,6 +1,9 @@
 package sandstore.lessons.catalog;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.common.io.Resources;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -53,7 +56,7 @@ final class LessonFiles {
       }
       // Opened by its path, a jar can be read by several threads at once. By its URI it cannot.
       try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
-        return folder(jar.getPath(MARK).resolveSibling(folder));
+        return folder(jar.getPath(MARK).resolveSibling(folder).normalize());
       }
     } catch (URISyntaxException e) {
       throw new IOException(e);
@@ -83,8 +86,8 @@ final class LessonFiles {
 
   private static Map<String, String> folder(Path folder) throws IOException {
     Map<String, String> files = new TreeMap<>();
-    try (Stream<Path> list = Files.list(folder.normalize())) {
-      for (Path path : list.toList()) {
+    try (Stream<Path> list = Files.list(folder)) {
+      for (Path path : list.sorted().toList()) {
         String name = String.valueOf(path.getFileName());
         if (isMarkdown(name) && Files.isRegularFile(path)) {
           try (InputStream in = Files.newInputStream(path)) {
@@ -125,24 +128,34 @@ final class LessonFiles {
     return name.matches(NAME);
   }
 
+  private static boolean isLesson(String name, String text) {
+    return isNumbered(name)
+        || text.lines().limit(FRONT_LINES).anyMatch(line -> line.startsWith("format:"));
+  }
+
   private static void add(Map<String, String> files, String name, InputStream in)
       throws IOException {
+    byte[] bytes = in.readNBytes(MOST_BYTES + 1); // whatever size the archive claims
     String text;
     try {
-      text = TextFile.read(name, in, MOST_BYTES).text(); // whatever size the archive claims
+      text = TextFile.read(name, new ByteArrayInputStream(bytes), MOST_BYTES).text();
     } catch (UsageException e) {
-      if (isNumbered(name)) {
+      if (isLesson(name, new String(bytes, ISO_8859_1))) {
         throw e;
       }
       return;
     }
-    if (!isNumbered(name)
-        && text.lines().limit(FRONT_LINES).noneMatch(line -> line.startsWith("format:"))) {
+    if (!isLesson(name, text)) {
       return;
     }
-    if (files.put(name, text) != null && isNumbered(name)) {
+    if (files.containsKey(name) && isNumbered(name)) {
       throw new UsageException("there are two lessons named " + name, "");
     }
+    String free = name; // two folders of a zip file can have the same name in them
+    for (int n = 2; files.containsKey(free); n++) {
+      free = name.replaceFirst("(?=\\.[^.]*$)", " (" + n + ")");
+    }
+    files.put(free, text);
     if (files.size() > MOST_FILES) {
       throw new UsageException("there can be at most " + MOST_FILES + " lessons", "");
     }

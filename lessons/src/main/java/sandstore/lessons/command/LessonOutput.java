@@ -8,10 +8,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallerPaths;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -94,7 +94,7 @@ public record LessonOutput(CommandContext context, boolean force) {
     return folder;
   }
 
-  LocalPaths paths() {
+  PathRedactor paths() {
     return CallerPaths.of(context);
   }
 }

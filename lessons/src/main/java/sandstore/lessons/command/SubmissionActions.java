@@ -14,6 +14,7 @@ import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.PathPattern;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.driver.LessonSession;
@@ -88,12 +89,14 @@ public final class SubmissionActions {
   }
 
   /** A file, a folder, or a pattern. {@code *.zip} also matches {@code A.ZIP}. */
-  private static List<Path> named(CommandContext context, String word) throws IOException {
-    String pattern =
-        LocalPatterns.isPattern(context, word)
-            ? word.replaceFirst("\\.zip$", ".[zZ][iI][pP]")
-            : word;
-    List<Path> found = LocalPatterns.find(context, pattern).stream().map(context::local).toList();
+  private static List<Path> named(CommandContext context, String word) {
+    List<Path> found =
+        context
+            .pattern(word)
+            .map(typed -> new PathPattern(typed.text().replaceFirst("\\.zip$", ".[zZ][iI][pP]")))
+            .map(context::localMatches)
+            .filter(matches -> !matches.isEmpty())
+            .orElseGet(() -> LocalPatterns.existing(context, word));
     if (found.isEmpty()) {
       throw new UsageException("there is no file " + Style.sanitize(word), GRADE);
     }

@@ -7,6 +7,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import sandstore.lab.local.LocalPaths;
 
 /**
  * The files of a folder or a zip file, by name, with {@code /} between folders. It leaves out files
@@ -27,7 +30,9 @@ final class FileTree implements Closeable {
   /** No class hands in more files. */
   private static final int MOST_FILES = 100_000;
 
-  private static final int DEEPEST = 8;
+  /** Continues a sentence that begins with "it". */
+  static final String LINKED_FOLDER = "is a link to a folder; name that folder itself";
+
   private static final Pattern ADDED_BY_SYSTEMS =
       Pattern.compile("(^|.*/)(__MACOSX/.*|\\._[^/]*|\\.DS_Store|Thumbs\\.db|desktop\\.ini)");
 
@@ -37,6 +42,7 @@ final class FileTree implements Closeable {
   }
 
   private final SortedMap<String, Opener> files = new TreeMap<>();
+  private final List<String> linkedFolders = new ArrayList<>();
   private final Closeable source;
 
   private FileTree(Closeable source) {
@@ -44,19 +50,42 @@ final class FileTree implements Closeable {
   }
 
   /**
-   * All files below a folder. It does not follow links.
+   * All files below a folder. It does not enter {@link #linkedFolders}.
    *
    * @throws TooManyFilesException above {@value #MOST_FILES}
    */
   static FileTree folder(Path folder) throws IOException {
     FileTree tree = new FileTree(() -> {});
-    try (Stream<Path> all = Files.walk(folder, DEEPEST)) {
-      for (Iterator<Path> each = all.filter(Files::isRegularFile).iterator(); each.hasNext(); ) {
+    Path root = folder.toRealPath();
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Iterator<Path> each = all.iterator(); each.hasNext(); ) {
         Path path = each.next();
-        tree.add(folder.relativize(path).toString(), () -> Files.newInputStream(path));
+        String name = String.join("/", parts(root.relativize(path)));
+        if (Files.isRegularFile(path)) {
+          tree.add(name, () -> Files.newInputStream(path));
+        } else if (Files.isSymbolicLink(path) && Files.isDirectory(path)) {
+          tree.linkedFolders.add(name);
+        }
       }
     }
     return tree;
+  }
+
+  /** The names in a path. A name that is not text is written as in a URL, so no two are equal. */
+  static List<String> parts(Path path) {
+    List<String> parts = new ArrayList<>();
+    for (Path name : path) {
+      parts.add(
+          LocalPaths.isText(name)
+              ? name.toString()
+              : Path.of("/").resolve(name).toUri().getRawPath().replace("/", ""));
+    }
+    return parts;
+  }
+
+  /** Links to folders. A learner's link could lead to any folder of the teacher. */
+  List<String> linkedFolders() {
+    return List.copyOf(linkedFolders);
   }
 
   /**
@@ -66,6 +95,14 @@ final class FileTree implements Closeable {
    * @throws TooManyFilesException above {@value #MOST_FILES}
    */
   static FileTree zip(Path file) throws IOException {
+    if (!LocalPaths.isText(file)) { // ZipFile takes only a name that is text
+      Path copy = Files.createTempFile("sandstore-submission", ".zip");
+      try {
+        return zip(Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING));
+      } finally {
+        Files.delete(copy); // the open file stays readable
+      }
+    }
     ZipFile zip;
     try {
       zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8);
@@ -78,7 +115,9 @@ final class FileTree implements Closeable {
       for (ZipEntry entry : Collections.list(opened.entries())) {
         if (!entry.isDirectory()) {
           // Null only for an entry that the zip does not have.
-          tree.add(entry.getName(), () -> Objects.requireNonNull(opened.getInputStream(entry)));
+          tree.add(
+              entry.getName().replace('\\', '/'),
+              () -> Objects.requireNonNull(opened.getInputStream(entry)));
         }
       }
       return tree;
@@ -93,9 +132,8 @@ final class FileTree implements Closeable {
   }
 
   private void add(String name, Opener opener) throws TooManyFilesException {
-    String unified = name.replace('\\', '/');
-    if (!ADDED_BY_SYSTEMS.matcher(unified).matches()) {
-      files.put(unified, opener);
+    if (!ADDED_BY_SYSTEMS.matcher(name).matches()) {
+      files.put(name, opener);
     }
     if (files.size() > MOST_FILES) {
       throw new TooManyFilesException();

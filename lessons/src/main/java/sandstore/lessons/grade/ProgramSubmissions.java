@@ -72,6 +72,11 @@ public final class ProgramSubmissions {
     String name = Style.sanitize(String.valueOf(place.getFileName()));
     try (FileTree tree = Files.isDirectory(place) ? FileTree.folder(place) : FileTree.zip(place)) {
       all.search(tree, "");
+      for (String link : tree.linkedFolders()) {
+        if (!TOOL_FILES.matcher(link + "/").find()) {
+          all.add(link + "/", new Found(null, "it " + FileTree.LINKED_FOLDER));
+        }
+      }
     } catch (ZipException e) {
       throw new UsageException(
           name + " is neither a folder nor an intact zip file",

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipOutputStream;
-import sandstore.lab.output.LocalPaths;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.ScreenPass;
@@ -58,7 +58,7 @@ public record Submission(FileTree tree, String folder, Map<String, Integer> hint
    */
   public static Map<String, Integer> write(
       OutputStream to,
-      LocalPaths paths,
+      PathRedactor paths,
       StoredPasses passes,
       List<String> lessons,
       ToIntFunction<String> hints)
@@ -86,7 +86,7 @@ public record Submission(FileTree tree, String folder, Map<String, Integer> hint
     return file.endsWith(ScreenPass.MARKS) || file.toString().endsWith(".rec");
   }
 
-  private static void pack(ZipOutputStream out, String place, Path pass, LocalPaths paths)
+  private static void pack(ZipOutputStream out, String place, Path pass, PathRedactor paths)
       throws IOException {
     try (Stream<Path> files = Files.list(pass)) {
       for (Path file : files.filter(Submission::isOfPass).sorted().toList()) {

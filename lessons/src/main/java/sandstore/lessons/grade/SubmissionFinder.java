@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.work.UngradableException;
 
@@ -43,7 +44,17 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
    */
   private void unreadable(List<String> place, String why) {
     String remark = "not graded: it " + Style.sanitize(why);
-    results.put(place, new GradedSubmission("", List.of(), Map.of(), List.of(remark)));
+    add(place, new GradedSubmission("", List.of(), Map.of(), List.of(remark)));
+  }
+
+  /** Two different submissions can have one place, as {@code anna.zip} and {@code anna.ZIP} do. */
+  private void add(List<String> place, GradedSubmission submission) {
+    List<String> free = place;
+    for (int n = 2; !results.getOrDefault(free, submission).equals(submission); n++) {
+      free = new ArrayList<>(place);
+      free.set(free.size() - 1, place.get(place.size() - 1) + " (" + n + ")");
+    }
+    results.put(free, submission);
   }
 
   /**
@@ -52,12 +63,13 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
    * @throws IOException if the file is missing or cannot be read
    */
   void search(Path given) throws IOException {
-    Path path = given.toAbsolutePath().normalize();
-    List<String> place = new ArrayList<>();
-    path.forEach(name -> place.add(name.toString()));
+    Path path = LocalPaths.withoutDots(given);
+    List<String> place = FileTree.parts(path);
     if (Files.isDirectory(path)) {
       try (FileTree tree = FileTree.folder(path)) {
         search(tree, place, 0);
+        tree.linkedFolders()
+            .forEach(link -> unreadable(inside(place, link), FileTree.LINKED_FOLDER));
       }
     } else {
       place.set(place.size() - 1, withoutEnding(place.get(place.size() - 1)));
@@ -89,7 +101,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
     for (String folder : folders) {
       List<String> its = alone ? place : inside(place, folder);
       try {
-        results.put(its, grader.grade(Submission.in(tree, folder)));
+        add(its, grader.grade(Submission.in(tree, folder)));
       } catch (UngradableException e) {
         unreadable(its, e.reason());
       }

@@ -64,6 +64,18 @@ class SubmissionFinderTest {
   }
 
   @Test
+  void noSubmissionIsSkippedOrMergedInSilence() throws IOException {
+    write("in/anna.zip", zip("submission.txt"));
+    write("in/anna.ZIP", new byte[] {1});
+    write("elsewhere/ben.zip", zip("submission.txt"));
+    Files.createSymbolicLink(folder.resolve("in/more"), folder.resolve("elsewhere"));
+
+    assertThat(search("in")).containsOnlyKeys("anna", "anna (2)", "more");
+    assertThat(search("in/more")).containsOnlyKeys("ben");
+    assertThat(search("in/more/../elsewhere/ben.zip")).containsOnlyKeys("ben");
+  }
+
+  @Test
   void asTheLabWroteThem() throws IOException {
     write("in/anna.zip", zip("submission.txt"));
     write("in/ben.ZIP", zip("submission.txt"));

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jline.terminal.Terminal;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Questions;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
@@ -87,7 +87,7 @@ public final class ReplayCommand {
    * @param force whether it may replace an unrelated file
    * @param paths what it must not contain
    */
-  public record Target(Path file, boolean force, LocalPaths paths) {}
+  public record Target(Path file, boolean force, PathRedactor paths) {}
 
   /** Writes a picture, a film or a web page. For a page, it prints what is in it. */
   public void export(PrintStream out, Target target, String size, String theme) throws IOException {

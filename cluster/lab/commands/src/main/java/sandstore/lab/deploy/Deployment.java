@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.certificates.CertificateAuthority;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
@@ -65,7 +66,7 @@ public record Deployment(
             platform.name() + " has no option --" + option, "lab deploy --help lists them");
       }
     }
-    Path root = folder.toAbsolutePath().normalize();
+    Path root = LocalPaths.withoutDots(folder);
     Map<String, String> earlier = earlierOptions(root, platform);
     Map<String, String> values = new HashMap<>(earlier);
     values.putAll(given);

@@ -12,9 +12,9 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 
@@ -53,7 +53,7 @@ public final class RecordCommand implements LabCommand {
     Path path = context.local(file);
     // A run cannot be repeated, so an earlier recording is not replaced unasked.
     OutputFile output = OutputFile.of(path, OutputKind.NONE.orAnyIf(force));
-    LocalPaths paths = CallerPaths.of(context);
+    PathRedactor paths = CallerPaths.of(context);
     context.cluster().survey().refresh();
     RecordingWriter.Written written =
         follow ? follow(output, log, paths) : RecordingWriter.save(output, log.snapshot(), paths);
@@ -65,7 +65,7 @@ public final class RecordCommand implements LabCommand {
   }
 
   /** Records until Ctrl-C, which is the normal end. */
-  private static RecordingWriter.Written follow(OutputFile file, EventLog log, LocalPaths paths)
+  private static RecordingWriter.Written follow(OutputFile file, EventLog log, PathRedactor paths)
       throws IOException {
     long upTo = log.last();
     RecordingWriter writer =

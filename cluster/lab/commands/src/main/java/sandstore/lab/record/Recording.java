@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -167,7 +167,7 @@ public final class Recording implements EventTimeline {
   }
 
   /** The same recording without local paths, in the format of the file. */
-  public byte[] without(LocalPaths paths) throws IOException {
+  public byte[] without(PathRedactor paths) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var writer =
         new RecordingWriter(

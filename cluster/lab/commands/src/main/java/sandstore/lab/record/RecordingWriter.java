@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputDraft;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewCodec;
 
@@ -60,7 +60,7 @@ public final class RecordingWriter implements Closeable {
   public record Written(long events, long bytes) {}
 
   /** Writes the events of a timeline that no longer grows, without local paths. */
-  public static Written save(OutputFile file, EventTimeline timeline, LocalPaths paths)
+  public static Written save(OutputFile file, EventTimeline timeline, PathRedactor paths)
       throws IOException {
     long last = timeline.last();
     long first = timeline.first();

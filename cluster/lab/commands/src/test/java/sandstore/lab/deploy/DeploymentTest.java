@@ -30,6 +30,22 @@ final class DeploymentTest {
   }
 
   @Test
+  void aSecondDeploymentKeepsTheFilesOfTheUser() throws IOException {
+    deploy("compose", Map.of());
+    Path variables = Files.writeString(scratch.resolve("d/.env"), "MINE=1\n");
+    Path next = Files.writeString(scratch.resolve("d/compose.yaml.next"), "mine");
+    deploy("compose", Map.of("nodes", "4"));
+    assertThat(variables).hasContent("MINE=1");
+    assertThat(next).hasContent("mine");
+
+    Path own = Files.writeString(scratch.resolve("d/compose.yaml"), "services: {}");
+    assertThatThrownBy(() -> deploy("compose", Map.of("nodes", "5")))
+        .hasMessageContaining("compose.yaml exists already");
+    assertThat(own).hasContent("services: {}");
+    assertThat(ClusterFile.read(scratch.resolve("d")).nodes()).hasSize(4);
+  }
+
+  @Test
   void aSecondDeploymentKeepsIdKeysAndOptions() throws IOException {
     ClusterFile three = deploy("kubernetes", Map.of("namespace", "class", "replicas", "2"));
     String key = Files.readString(three.credentials(NodeId.of(1)).key());

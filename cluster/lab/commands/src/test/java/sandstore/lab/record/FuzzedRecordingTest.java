@@ -13,8 +13,8 @@ import sandstore.fuzz.Anything;
 import sandstore.fuzz.Tally;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
@@ -42,7 +42,7 @@ final class FuzzedRecordingTest {
     }
     Path file = folder.resolve("a.rec");
     RecordingWriter.save(
-        OutputFile.replacing(file), log.snapshot(), new LocalPaths(List.of(), List.of()));
+        OutputFile.replacing(file), log.snapshot(), new PathRedactor(List.of(), List.of()));
     byte[] good = Files.readAllBytes(file);
     assertThat(Recording.read(file).last()).isEqualTo(20);
     Tally tally = new Tally("recordings", Set.of(UsageException.class));

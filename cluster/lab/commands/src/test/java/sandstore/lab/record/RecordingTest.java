@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
@@ -46,7 +46,7 @@ class RecordingTest {
             RecordingWriter.save(
                     OutputFile.replacing(file),
                     log.snapshot(),
-                    new LocalPaths(List.of(), List.of()))
+                    new PathRedactor(List.of(), List.of()))
                 .events())
         .isEqualTo(EVENTS);
   }
@@ -110,7 +110,7 @@ class RecordingTest {
                 RecordingWriter.save(
                         OutputFile.replacing(file),
                         log.snapshot(),
-                        new LocalPaths(List.of(), List.of()))
+                        new PathRedactor(List.of(), List.of()))
                     .events())
             .isGreaterThanOrEqualTo(CAPACITY - 256);
         assertThat(Recording.read(file).last()).isGreaterThanOrEqualTo(newest);

@@ -99,7 +99,7 @@ public final class OutputFile {
   }
 
   /** The same file, to be handed on: a text that is written to it loses these paths. */
-  public OutputFile without(LocalPaths paths) {
+  public OutputFile without(PathRedactor paths) {
     return new OutputFile(path, replaceable, found, permissions, paths::removeFrom);
   }
 

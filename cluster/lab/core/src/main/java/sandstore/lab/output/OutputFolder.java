@@ -14,7 +14,7 @@ import sandstore.lab.syntax.UsageException;
  * @param force whether the user gave {@code --force}
  * @param paths what the texts of its files must not contain
  */
-public record OutputFolder(Path path, boolean force, LocalPaths paths) {
+public record OutputFolder(Path path, boolean force, PathRedactor paths) {
   /**
    * Tests a file before the work, and changes nothing. The folder may be missing.
    *

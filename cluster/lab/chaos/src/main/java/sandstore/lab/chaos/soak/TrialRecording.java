@@ -6,8 +6,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.event.EventLog;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.record.RecordingWriter;
 
 /**
@@ -16,11 +16,11 @@ import sandstore.lab.record.RecordingWriter;
  */
 final class TrialRecording {
   private final OutputFile file;
-  private final LocalPaths paths;
+  private final PathRedactor paths;
   private final EventLog log;
   private boolean savedViolation;
 
-  TrialRecording(OutputFile file, EventLog log, LocalPaths paths) {
+  TrialRecording(OutputFile file, EventLog log, PathRedactor paths) {
     this.paths = paths;
     this.file = file;
     this.log = log;

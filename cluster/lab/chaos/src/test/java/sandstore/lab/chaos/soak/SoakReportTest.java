@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.output.OutputFile;
 
 /** The summary and the report of many trials. */
 final class SoakReportTest {
@@ -77,7 +78,7 @@ final class SoakReportTest {
   void aResultIsReadBackAsItWasWritten() throws Exception {
     TrialResult result = result(5, List.of(new TrialResult.Broken("I1", "because")), List.of("x"));
     Path file = folder.resolve("seed-000005.result.json");
-    result.write(file);
+    result.write(OutputFile.replacing(file));
     assertThat(TrialResult.read(file)).isEqualTo(result);
   }
 

@@ -13,8 +13,8 @@ import sandstore.lab.chaos.invariant.InvariantMonitor.Report;
 import sandstore.lab.chaos.invariant.InvariantMonitor.State;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.record.Recording;
 import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.view.ClusterView;
@@ -34,7 +34,7 @@ final class TrialRecordingTest {
         new TrialRecording(
             OutputFile.of(file, RecordingWriter.RECORDING),
             log,
-            new LocalPaths(List.of(), List.of()));
+            new PathRedactor(List.of(), List.of()));
     Trace.each(
         new Trace(),
         trace -> {

@@ -36,10 +36,10 @@ import sandstore.lab.linearizability.Checker;
 import sandstore.lab.linearizability.HtmlPicture;
 import sandstore.lab.linearizability.TextPicture;
 import sandstore.lab.linearizability.Verdict;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -141,7 +141,7 @@ public final class Check implements ImmediateCommand {
       boolean json,
       Consumer<Reply> replies,
       int width,
-      Supplier<LocalPaths> paths) {}
+      Supplier<PathRedactor> paths) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
@@ -190,7 +190,7 @@ public final class Check implements ImmediateCommand {
             json,
             replies,
             WIDTH,
-            () -> new LocalPaths(List.of(), List.of(local.apply(".")))));
+            () -> new PathRedactor(List.of(), List.of(local.apply(".")))));
   }
 
   private CommandResult judgeFile(String path, Caller caller)
@@ -312,7 +312,7 @@ public final class Check implements ImmediateCommand {
             file == null || LocalFiles.isStandardInput(file)
                 ? List.of(Path.of("/dev/stdin"))
                 : List.of(caller.local().apply(file)));
-    LocalPaths paths = caller.paths().get();
+    PathRedactor paths = caller.paths().get();
     try {
       if (folder) {
         files.writeEachKey(history, new OutputFolder(to, force, paths));

@@ -18,10 +18,10 @@ import sandstore.lab.history.HistoryFormat;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.OperationType;
-import sandstore.lab.output.LocalPaths;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.ErrorText;
 
@@ -49,7 +49,7 @@ public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> 
    *
    * @throws UsageException if the format cannot express the history; then nothing is written
    */
-  void write(History history, Path to, boolean force, LocalPaths paths) throws IOException {
+  void write(History history, Path to, boolean force, PathRedactor paths) throws IOException {
     String text = text(history);
     OutputFile.of(to, kind(text).orAnyIf(force)).without(paths).write(text);
   }

@@ -32,7 +32,7 @@ import sandstore.proto.Picture;
  *   <li>A picture is drawn from events without paths, because it wraps and cuts its lines.
  * </ul>
  */
-public final class LocalPaths {
+public final class PathRedactor {
   /** What stands for a removed text. */
   public static final String REMOVED = "(removed)";
 
@@ -63,7 +63,7 @@ public final class LocalPaths {
    * A folder directly below the root, such as {@code /tmp}, stays unless it is the user's home
    * directory. It says nothing about the user, and the store may have a folder of that name.
    */
-  public LocalPaths(List<Path> homes, List<Path> workingFolders) {
+  public PathRedactor(List<Path> homes, List<Path> workingFolders) {
     workingFolders.forEach(folder -> add(folder, 2, "(working folder)"));
     Stream.of(System.getProperty("user.home"), System.getenv("HOME"))
         .filter(folder -> folder != null && folder.startsWith("/"))
@@ -72,15 +72,15 @@ public final class LocalPaths {
     compile();
   }
 
-  private LocalPaths(LocalPaths others, Path home) {
+  private PathRedactor(PathRedactor others, Path home) {
     names.putAll(others.names);
     add(home, 2, HOME);
     compile();
   }
 
   /** The same paths and the home of another lab, such as that of a trial. */
-  public LocalPaths andHome(Path home) {
-    return new LocalPaths(this, home);
+  public PathRedactor andHome(Path home) {
+    return new PathRedactor(this, home);
   }
 
   private void compile() {
