@@ -13,8 +13,9 @@ record AttachMode(ProgramCall call, Path home) {
   /** Runs a prompt or a script. */
   int attach() throws StartException, IOException, InterruptedException {
     Optional<Path> file = CommandInput.scriptFile(call, arguments().attachedFile);
-    try (AttachedLab lab = connect()) {
-      int status = new CommandInput(call, lab).run(home, file, () -> {}, () -> {});
+    try (AttachedLab lab = connect();
+        ScriptShutdown shutdown = ScriptShutdown.of(() -> {})) {
+      int status = new CommandInput(call, lab, shutdown).run(home, file, () -> {}, () -> {});
       return status == 0 && lab.endReason().isPresent() ? Main.FAILURE : status;
     }
   }
@@ -22,11 +23,12 @@ record AttachMode(ProgramCall call, Path home) {
   /** Shows a view. Without a terminal it prints one frame. */
   int watch() throws StartException, IOException, InterruptedException {
     String view = arguments().attachedFile == null ? "overview" : arguments().attachedFile;
-    try (AttachedLab lab = connect()) {
+    try (AttachedLab lab = connect();
+        ScriptShutdown shutdown = ScriptShutdown.of(() -> {})) {
       if (arguments().once || arguments().plain || !Streams.terminal()) {
         String line =
             "watch --once '" + view.replace("'", "") + "' --size '" + arguments().size + "'";
-        return new CommandInput(call, lab)
+        return new CommandInput(call, lab, shutdown)
             .script(() -> {})
             .run(line + (arguments().ascii ? " --ascii" : ""))
             .status();

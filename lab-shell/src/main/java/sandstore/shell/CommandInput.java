@@ -14,7 +14,7 @@ import sandstore.lab.text.TextLines;
 import sandstore.shell.reply.ReplyPrinter;
 
 /** Runs the commands of {@code -c}, a script, a prompt or standard input. */
-record CommandInput(ProgramCall call, LabSession lab) {
+record CommandInput(ProgramCall call, LabSession lab, ScriptShutdown shutdown) {
   private static final int LARGEST_SCRIPT = 16 << 20; // bytes
 
   /**
@@ -55,25 +55,28 @@ record CommandInput(ProgramCall call, LabSession lab) {
   Script script(Runnable afterCommand) {
     ReplyPrinter printer = call.printer(false);
     var unused = lab.addReplyListener(printer); // until the lab ends
-    return new Script(
-        (line, replies) -> {
-          call.output().beginCommand(arguments().keepGoing);
-          // A command such as serve --wait replies and does not end.
-          CommandResult outcome =
-              lab.run(
-                  line,
-                  replies.andThen(
-                      reply -> {
-                        if (reply instanceof Reply.Result result && result.kind().equals("serve")) {
-                          afterCommand.run();
-                        }
-                      }));
-          call.output().endCommand();
-          afterCommand.run();
-          return outcome;
-        },
-        printer,
-        arguments().keepGoing);
+    Script script =
+        new Script(
+            (line, replies) -> {
+              call.output().beginCommand(arguments().keepGoing);
+              // A command such as serve --wait replies and does not end.
+              CommandResult outcome =
+                  lab.run(
+                      line,
+                      replies.andThen(
+                          reply -> {
+                            if (reply instanceof Reply.Result result
+                                && result.kind().equals("serve")) {
+                              afterCommand.run();
+                            }
+                          }));
+              call.output().endCommand();
+              afterCommand.run();
+              return outcome;
+            },
+            printer,
+            arguments().keepGoing);
+    return shutdown.watch(script);
   }
 
   /**
@@ -88,7 +91,7 @@ record CommandInput(ProgramCall call, LabSession lab) {
     if (call.arguments().commands != null) {
       throw new StartException("give either -c or a script file, not both");
     }
-    Path file = call.workingFolder().resolve(named);
+    Path file = call.local(named);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw new StartException(
           "there is no script " + named + "; for a command: lab -c '" + named + "'");

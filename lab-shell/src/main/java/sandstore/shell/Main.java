@@ -58,13 +58,10 @@ public final class Main {
       }
       Optional<Check> check = LaunchVerbs.check(args, arguments);
       if (check.isPresent()) {
-        return check
-            .get()
-            .examine(call.workingFolder()::resolve, arguments.json, call.printer(false))
-            .status();
+        return check.get().examine(call::local, arguments.json, call.printer(false)).status();
       }
       if (args.length > 0) { // without arguments, the prompt starts faster without a parser
-        new CommandLine(arguments).parseArgs(LaunchVerbs.forProgram(args));
+        new CommandLine(arguments).setExpandAtFiles(false).parseArgs(LaunchVerbs.forProgram(args));
       }
       return runMode(call);
     } catch (CommandLine.ParameterException e) {

@@ -31,21 +31,17 @@ record OwnLabMode(ProgramCall call, Path home) {
         lab.setInput(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));
       }
       ProgramCall.log(home); // not earlier: another lab may use this home and its log
-      Thread hook = new Thread(lab::close, "take the cluster down");
-      Runtime.getRuntime().addShutdownHook(hook);
       AttachService attach = new AttachService(lab);
       IdleShutdown idle = new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")));
-      try {
-        CommandInput input = new CommandInput(call, lab);
+      try (ScriptShutdown shutdown = ScriptShutdown.of(lab::close)) {
+        CommandInput input = new CommandInput(call, lab, shutdown);
         String join = arguments().join;
         int status =
             join == null
                 ? 0
-                : new Script(lab::run, call.printer(false), false)
-                    .run(
-                        "join "
-                            + CommandLineParser.quoted(
-                                call.workingFolder().resolve(join).toString()))
+                : shutdown
+                    .watch(new Script(lab::run, call.printer(false), false))
+                    .run("join " + CommandLineParser.quoted(call.local(join).toString()))
                     .status();
         return status != 0 ? status : input.run(home, file, attach::prompt, attach::commandEnded);
       } finally {

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSettings;
 import sandstore.lab.doctor.TemporaryFolder;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.process.NodeFlags;
 import sandstore.log.LogFile;
 import sandstore.shell.reply.JsonPrinter;
@@ -27,6 +28,11 @@ record ProgramCall(
 
   PrintStream out() {
     return output.stream();
+  }
+
+  /** The local file that an argument names. The user's shell has expanded the patterns. */
+  Path local(String name) {
+    return LocalPaths.withoutDots(workingFolder.resolve(name));
   }
 
   ReplyPrinter printer(boolean colours) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JobStatus;
@@ -31,6 +32,11 @@ final class Script {
   private int status;
   private int commands;
   private boolean over;
+
+  /** The thread that runs a command now. */
+  private @Nullable Thread running;
+
+  private boolean stopped;
 
   /**
    * @param lab runs a line that holds one command
@@ -71,8 +77,13 @@ final class Script {
           statements.stream().takeWhile(statement -> !statement.runs("exit", "quit")).toList();
       LinePlayer<Statement> player =
           statement -> {
-            CommandResult result = run(statement, file, firstLine - 1 + statement.line(), alone);
-            return keepGoing ? CommandResult.OK : result;
+            beginCommand();
+            try {
+              CommandResult result = run(statement, file, firstLine - 1 + statement.line(), alone);
+              return keepGoing ? CommandResult.OK : result;
+            } finally {
+              endCommand();
+            }
           };
       over = player.play(beforeExit).isPresent() || beforeExit.size() < statements.size();
     } catch (InterruptedException e) {
@@ -84,6 +95,48 @@ final class Script {
       over = !keepGoing;
     }
     return this;
+  }
+
+  private synchronized void beginCommand() throws InterruptedException {
+    if (stopped) {
+      throw new InterruptedException();
+    }
+    running = Thread.currentThread();
+  }
+
+  private synchronized void endCommand() {
+    running = null;
+    notifyAll();
+  }
+
+  /**
+   * Interrupts the running command as Ctrl-C does at the prompt, and cancels the script's jobs.
+   * Returns when they have reported their outcomes. No further command runs. Any thread may call
+   * it.
+   */
+  void stop() {
+    try {
+      interruptCommand();
+      for (int job : jobs.running()) {
+        if (lab.apply("cancel " + job, reply -> {}).status() == 0) {
+          jobs.awaitEnd(job);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (StandardOutput.OutputLostException e) {
+      // The terminal is gone, and the end of the session stops the remaining jobs.
+    }
+  }
+
+  private synchronized void interruptCommand() throws InterruptedException {
+    stopped = true;
+    if (running != null) {
+      running.interrupt();
+    }
+    while (running != null) {
+      wait();
+    }
   }
 
   private CommandResult run(Statement statement, String file, int line, boolean alone) {

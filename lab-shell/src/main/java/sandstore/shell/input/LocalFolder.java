@@ -3,19 +3,28 @@ package sandstore.shell.input;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import sandstore.lab.local.LocalPaths;
+import sandstore.lab.syntax.UsageException;
 
 /** Lists folders on this machine, relative to the working folder. */
 public record LocalFolder(Path workingFolder) implements FolderListing {
 
   @Override
   public Names names(String path, String begin) {
-    String meant =
-        path.startsWith("~/") ? System.getProperty("user.home") + path.substring(1) : path;
-    return BoundedLookup.ask(() -> read(workingFolder.resolve(meant), begin));
+    return BoundedLookup.ask(() -> read(folder(path), begin));
+  }
+
+  private Path folder(String path) throws NoSuchFileException {
+    try {
+      return LocalPaths.resolve(workingFolder, path);
+    } catch (UsageException e) {
+      throw new NoSuchFileException(path);
+    }
   }
 
   private static Names read(Path folder, String begin) throws IOException, InterruptedException {
@@ -23,7 +32,7 @@ public record LocalFolder(Path workingFolder) implements FolderListing {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
-        if (name.startsWith(begin)) {
+        if (name.startsWith(begin) && LocalPaths.isText(entry)) {
           fitting.add(name);
         }
         if (Thread.interrupted()) {

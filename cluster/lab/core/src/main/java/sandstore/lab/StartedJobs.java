@@ -3,6 +3,7 @@ package sandstore.lab;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,7 @@ public final class StartedJobs<T> {
   private final Map<Integer, T> lines = new TreeMap<>();
   private final Map<Integer, CommandResult> ends = new HashMap<>();
   private final Set<Integer> byClock = new HashSet<>();
+  private final Set<Integer> started = new HashSet<>();
 
   /** Commands with {@code &} count only if {@code withAmpersand} is set. */
   public StartedJobs(boolean withAmpersand) {
@@ -53,6 +55,7 @@ public final class StartedJobs<T> {
   public synchronized void observe(T line, Reply reply) {
     if (reply instanceof Reply.Note note && note.job().isPresent()) {
       JobStatus job = note.job().get();
+      started.add(job.number());
       if (job.result().isPresent()) {
         ends.put(job.number(), job.result().get());
         notifyAll();
@@ -66,6 +69,7 @@ public final class StartedJobs<T> {
               job -> {
                 lines.put(job.number(), line);
                 byClock.add(job.number());
+                started.add(job.number());
               });
     }
   }
@@ -85,6 +89,18 @@ public final class StartedJobs<T> {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The numbers of the jobs that have not reported their end, oldest first. */
+  public synchronized List<Integer> running() {
+    return started.stream().filter(job -> !ends.containsKey(job)).sorted().toList();
+  }
+
+  /** Waits until this job has reported its end. */
+  public synchronized void awaitEnd(int job) throws InterruptedException {
+    while (!ends.containsKey(job)) {
+      wait();
     }
   }
 

@@ -80,9 +80,10 @@ public record PathPattern(String text) {
     return done;
   }
 
-  /** One text for each member of the first list in braces that ends; none without such a list. */
+  /** One text for each member of the leftmost list in braces; none without such a list. */
   private static List<String> splitFirstList(String text) {
     Deque<List<Integer>> open = new ArrayDeque<>(); // the offsets of a brace and of its commas
+    List<Integer> first = List.of();
     for (int at = 0; at < text.length(); at += text.charAt(at) == '\\' ? 2 : 1) {
       char c = text.charAt(at);
       if (c == '{') {
@@ -91,13 +92,13 @@ public record PathPattern(String text) {
         open.element().add(at);
       } else if (c == '}' && !open.isEmpty()) {
         List<Integer> marks = open.pop();
-        if (marks.size() > 1) {
+        if (marks.size() > 1 && (first.isEmpty() || marks.get(0) < first.get(0))) {
           marks.add(at);
-          return split(text, marks);
+          first = marks;
         }
       }
     }
-    return List.of();
+    return first.isEmpty() ? List.of() : split(text, first);
   }
 
   private static List<String> split(String text, List<Integer> marks) {

@@ -14,6 +14,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
@@ -61,9 +62,11 @@ public final class Append implements LabCommand {
         throw new UsageException(
             "REMOTE is missing", "append LOCAL REMOTE, or append --text STRING REMOTE");
       }
+      boolean named = context.remote(second).endsWith("/") && !LocalFiles.isStandardInput(first);
+      String name = named ? LocalSource.nameOf(context.local(first)) : "";
+      String path = RemoteFiles.target(context.remote(second), name);
       try (LocalSource source = LocalSource.open(context, first)) {
-        append(
-            context, source, RemoteFiles.target(context.remote(second), RemoteFiles.name(first)));
+        append(context, source, path);
       }
     } else if (second == null) {
       LocalSource source = LocalSource.of(text.getBytes(StandardCharsets.UTF_8));

@@ -12,6 +12,8 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -42,9 +44,12 @@ final class BatchDownload {
     this.batch = new BatchTransfer(context, "get", call);
   }
 
-  void run(String folder, Path to) throws InterruptedException {
+  /**
+   * @param resume the command that completes the copy
+   */
+  void run(String folder, Path to, String resume) throws InterruptedException {
     addFolder(folder, to);
-    batch.run(to.toString());
+    batch.run(to.toString(), resume);
   }
 
   private void addFolder(String path, Path to) throws InterruptedException {
@@ -125,7 +130,7 @@ final class BatchDownload {
   private void getFile(FileInfo file, Path local, Progress progress)
       throws IOException, InterruptedException {
     requireUnclaimed(local);
-    try (LocalTarget target = LocalTarget.open(local, context)) {
+    try (OutputDraft target = OutputFile.replacing(local).open(context::note)) {
       downloader.get(file, target.stream(), progress);
       finish(target, local, file.getPath());
     } catch (DefiniteFailure e) {
@@ -140,9 +145,9 @@ final class BatchDownload {
   }
 
   /** A file with an equal name may have arrived during the download. */
-  private synchronized void finish(LocalTarget target, Path local, String path) throws IOException {
+  private synchronized void finish(OutputDraft target, Path local, String path) throws IOException {
     requireUnclaimed(local);
-    target.finish();
+    target.commit();
     names.claim(local, path);
   }
 

@@ -67,6 +67,7 @@ final class BatchTransfer {
    * @param notTried files that were skipped because the transfer ended early
    * @param to the target folder
    * @param copied the paths of the transferred files, if some are missing
+   * @param resume the command that completes the copy, if something is missing
    */
   @ResultKind({"put-files", "get-files"})
   record Summary(
@@ -76,7 +77,8 @@ final class BatchTransfer {
       int notTried,
       double seconds,
       String to,
-      @Nullable List<String> copied) {}
+      @Nullable List<String> copied,
+      @Nullable String resume) {}
 
   /**
    * @param outcome {@code failed} or {@code unknown}
@@ -143,8 +145,12 @@ final class BatchTransfer {
         });
   }
 
-  /** Runs all steps. It also reports what was done after Ctrl-C or a failure. */
-  void run(String destination) throws InterruptedException {
+  /**
+   * Runs all steps. It also reports what was done after Ctrl-C or a failure.
+   *
+   * @param resume the command that completes the copy
+   */
+  void run(String destination, String resume) throws InterruptedException {
     List<Item> files = items.stream().filter(item -> !item.folder).toList();
     TransferReport report =
         new TransferReport(context, verb + " " + English.count(files.size(), "file"));
@@ -176,7 +182,7 @@ final class BatchTransfer {
         Uninterruptibles.awaitTerminationUninterruptibly(workers);
       }
       failures = items.stream().map(item -> item.failure).filter(Objects::nonNull).toList();
-      summarize(files, failures, destination, report.seconds());
+      summarize(files, failures, destination, resume, report.seconds());
     }
     if (fatal != null) {
       Throwables.throwIfInstanceOf(fatal, InterruptedException.class);
@@ -188,7 +194,7 @@ final class BatchTransfer {
               + " not copied ("
               + Style.sanitize(failures.get(0).name())
               + (failures.size() > 1 ? " and more" : "")
-              + "); all others were");
+              + (files.stream().anyMatch(file -> file.copied) ? "); all others were" : ")"));
     }
   }
 
@@ -266,7 +272,7 @@ final class BatchTransfer {
   }
 
   private void summarize(
-      List<Item> files, List<Failed> failures, String destination, double seconds) {
+      List<Item> files, List<Failed> failures, String destination, String resume, double seconds) {
     List<Item> copied = files.stream().filter(file -> file.copied).toList();
     List<Item> notTried =
         files.stream().filter(file -> !file.copied && file.failure == null).toList();
@@ -299,11 +305,25 @@ final class BatchTransfer {
             ByteSizes.of(bytes),
             seconds,
             notTried.isEmpty() ? "" : "; " + notTried.size() + " not tried"));
+    boolean isComplete = items.stream().allMatch(item -> item.copied);
+    if (!isComplete) {
+      text.add(
+          (fatal == null ? "remove the causes, then complete the copy: " : "complete the copy: ")
+              + Style.sanitize(resume));
+    }
     List<String> names =
         copied.size() == files.size() ? null : copied.stream().map(file -> file.name).toList();
     context.result(
         verb + "-files",
-        new Summary(bytes, failures, copied.size(), notTried.size(), seconds, destination, names),
+        new Summary(
+            bytes,
+            failures,
+            copied.size(),
+            notTried.size(),
+            seconds,
+            destination,
+            names,
+            isComplete ? null : resume),
         text);
   }
 }

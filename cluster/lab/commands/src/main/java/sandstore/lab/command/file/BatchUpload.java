@@ -6,13 +6,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.local.LocalPaths;
+import sandstore.lab.output.FileType;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -34,6 +41,13 @@ final class BatchUpload {
   private final Uploader uploader;
   private final BatchTransfer batch;
 
+  /**
+   * The local file or folder that each path of the store gets, by {@link RemoteFiles#canonical}.
+   */
+  private final Map<String, Path> owners = new HashMap<>();
+
+  private boolean hasFolder;
+
   BatchUpload(CommandContext context, Call call, boolean recursive, Uploader uploader) {
     this.context = context;
     this.call = call;
@@ -44,38 +58,53 @@ final class BatchUpload {
 
   /**
    * Stores the sources in the folder {@code to}. As with {@code cp -r}, a single source gets that
-   * name if there is no such folder.
+   * name if there is no such folder, or if {@code targetIsCopy} is set.
+   *
+   * @param line has the sources already
    */
-  void run(List<String> sources, String to) throws IOException, InterruptedException {
+  void run(List<Path> named, String to, boolean targetIsCopy, CopyLine line)
+      throws IOException, InterruptedException {
+    Set<Path> sources = new LinkedHashSet<>(named);
     String folder = RemoteFiles.path(to);
-    boolean into = isFolder(folder);
-    if (!into && (sources.size() > 1 || to.endsWith("/"))) {
+    boolean into = !targetIsCopy && isFolder(folder);
+    if (targetIsCopy && sources.size() > 1) {
+      throw new UsageException("-T is for one file or folder", "leave it out");
+    }
+    if (!into && !targetIsCopy && (named.size() > 1 || to.endsWith("/"))) {
       throw new UsageException(
           "the last argument must be a folder of the store, but "
               + Style.sanitize(folder)
               + " is not",
           "end the line with . or /, or make the folder: mkdir " + RemoteFiles.typed(folder));
     }
-    Map<String, Path> byTarget = new LinkedHashMap<>();
-    for (String source : sources) {
-      Path local = context.local(source);
-      if (!Files.exists(local, LinkOption.NOFOLLOW_LINKS)) {
-        throw new UsageException(
-            "there is no file " + Style.sanitize(local.toString()),
-            "pwd shows where local paths begin");
+    for (Path source : sources) {
+      if (Files.notExists(source, LinkOption.NOFOLLOW_LINKS)) {
+        var unused = LocalSource.kind(source); // refuses it
       }
-      String target = into ? RemoteFiles.in(folder, RemoteFiles.name(local.toString())) : folder;
-      Path other = byTarget.put(target, local);
-      if (other != null && !other.equals(local)) {
+      Optional<Path> other = into ? claim(source, folder) : Optional.empty();
+      if (other.isPresent()) {
         throw new UsageException(
-            Style.sanitize(other + " and " + local + " would both be " + target),
+            Style.sanitize(other.get() + " and " + source + " would both be " + in(folder, source)),
             "store them in different folders");
       }
     }
-    for (var entry : byTarget.entrySet()) {
-      add(entry.getValue(), entry.getKey());
+    for (Path source : sources) {
+      add(source, into ? in(folder, source) : folder, into);
     }
-    batch.run(into && byTarget.size() == 1 ? byTarget.keySet().iterator().next() : folder);
+    batch.run(
+        into && sources.size() == 1 ? in(folder, named.get(0)) : folder,
+        line.remote(folder).text(recursive || hasFolder, !into));
+  }
+
+  private static String in(String folder, Path local) {
+    return RemoteFiles.path(RemoteFiles.in(folder, Objects.toString(local.getFileName(), "")));
+  }
+
+  /** Reserves the file's path in a folder. Returns the other file, if one has that path already. */
+  private Optional<Path> claim(Path local, String folder) {
+    return LocalPaths.isText(Objects.requireNonNullElse(local.getFileName(), local))
+        ? Optional.ofNullable(owners.putIfAbsent(RemoteFiles.canonical(in(folder, local)), local))
+        : Optional.empty();
   }
 
   private boolean isFolder(String path) throws InterruptedException {
@@ -89,23 +118,32 @@ final class BatchUpload {
     }
   }
 
-  private void add(Path local, String path) throws InterruptedException {
+  /**
+   * @param keepsName whether the path ends with the local name
+   */
+  private void add(Path local, String path, boolean keepsName) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
     try {
-      if (Files.isRegularFile(local)) {
+      if (keepsName) {
+        var unused = LocalSource.nameOf(local); // refuses a name that is not text
+      }
+      FileType type = LocalSource.kind(local);
+      if (type == FileType.FILE) {
         batch.addFile(
             path,
             Files.size(local),
             progress -> {
-              try (LocalSource source = LocalSource.open(context, local.toString())) {
+              try (LocalSource source = LocalSource.open(context, local)) {
                 var unused = uploader.put(source, path, progress);
               }
             });
-      } else if (!Files.isDirectory(local)) {
-        batch.addRefused(path, "it is not a regular file");
+      } else if (type != FileType.FOLDER) {
+        batch.addRefused(
+            path, "it is a " + type.name().toLowerCase(Locale.ROOT) + ", not a regular file");
       } else if (!recursive) {
+        hasFolder = true;
         batch.addRefused(path, "it is a folder; add -r");
       } else if (Files.isSameFile(local, context.lab().home())) {
         // It has the lab's keys, and reading its lock file would release the lock.
@@ -113,7 +151,7 @@ final class BatchUpload {
       } else {
         addFolder(local, path);
       }
-    } catch (IOException e) {
+    } catch (IOException | UsageException e) {
       batch.addRefused(path, ErrorText.of(e));
     }
   }
@@ -123,11 +161,16 @@ final class BatchUpload {
     List<Path> entries = MoreFiles.listFiles(local).stream().sorted().toList();
     batch.addFolder(path, progress -> context.client().makeFolder(path, true, call));
     for (Path entry : entries) {
-      String below = RemoteFiles.in(path, String.valueOf(entry.getFileName()));
+      String below = in(path, entry);
       if (Files.isSymbolicLink(entry)) {
         batch.addRefused(below, "the store does not support symbolic links");
+      } else if (claim(entry, path).isPresent()) {
+        batch.addRefused(
+            below,
+            "another local name differs only in its Unicode form, and the store treats the two as"
+                + " one name; rename one of them");
       } else {
-        add(entry, below);
+        add(entry, below, true);
       }
     }
   }

@@ -2,18 +2,21 @@ package sandstore.lab.command.file;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
-import com.google.common.io.CountingOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import sandstore.client.Call;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
@@ -24,6 +27,8 @@ import sandstore.lab.command.shared.FileFields;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -41,6 +46,10 @@ import sandstore.wire.NodeId;
       "The local file is created completely or not at all. The client verifies the CRC-32C of",
       "each chunk. It also verifies the SHA-256 of a file of up to 4 MiB, and of a larger file if",
       "you use --sha256.",
+      "A whole file replaces a local file, as with cp. A range does not, because that file could be",
+      "the original. The exceptions are a file with the same bytes, and a range of the same stored",
+      "file that this lab has written since its start.",
+      "If get -r fails or is interrupted, its summary gives the command that completes the copy.",
       "",
       "  get /big.iso copy.iso",
       "  get -r /photos",
@@ -90,7 +99,16 @@ public final class Get implements LabCommand {
       description = "fetch a folder and everything in it")
   private boolean recursive;
 
+  @Option(
+      names = {"-T", "--no-target-directory"},
+      description = "LOCAL names the copy itself, even if that folder exists")
+  private boolean targetIsCopy;
+
+  @Option(names = "--force", description = "let a range replace an existing local file")
+  private boolean force;
+
   @Mixin private ReadOptions options = new ReadOptions();
+  @Spec private @Nullable CommandSpec spec;
 
   @ResultKind("get")
   record Fetched(@JsonUnwrapped FileFields file, Path local, double seconds) {}
@@ -121,8 +139,11 @@ public final class Get implements LabCommand {
       throw isAFolder(path);
     }
     long fetched;
-    try (LocalTarget target = LocalTarget.open(to, context)) {
-      var out = new CountingOutputStream(target.stream());
+    boolean replacesAny = force || range.equals(Range.WHOLE);
+    EarlierRange earlier = new EarlierRange(path, to, Math.min(range.length(), file.getLength()));
+    try (OutputDraft target = OutputFile.of(to, earlier.orAnyIf(replacesAny)).open(context::note)) {
+      OutputStream out =
+          range.equals(Range.WHOLE) ? target.stream() : earlier.observe(target.stream());
       Call plain = options.call(context, file.getLength());
       Call call = hashed ? plain.withHash() : plain;
       if (version != null) {
@@ -132,8 +153,9 @@ public final class Get implements LabCommand {
       } else {
         info = client.getRange(path, range, out, source, call, report);
       }
-      target.finish();
-      fetched = out.getCount();
+      earlier.fetched();
+      fetched = target.commit();
+      earlier.written();
     }
     String part = range.equals(Range.WHOLE) ? "" : ByteSizes.of(fetched) + " of ";
     String text = part + RemoteFiles.describe(info) + " -> " + to + report.timing();
@@ -156,7 +178,13 @@ public final class Get implements LabCommand {
     if (STANDARD_OUTPUT.contains(local) || (Files.exists(named) && !Files.isDirectory(named))) {
       throw new UsageException(Style.sanitize(local) + " is not a folder", "name a local folder");
     }
-    Path to = Files.isDirectory(named) ? named.resolve(RemoteFiles.name(path)) : named;
+    boolean into = !targetIsCopy && Files.isDirectory(named);
+    Path to = into ? in(context, named, path) : named;
+    String resume =
+        new CopyLine(context, Objects.requireNonNull(spec))
+            .remote(path)
+            .local(local)
+            .text(true, !into);
     BatchDownload.Downloader downloader =
         (file, out, progress) -> {
           Call call = options.call(context, file.getLength()).withInline();
@@ -164,7 +192,7 @@ public final class Get implements LabCommand {
               .client()
               .get(file.getPath(), out, source, hashed ? call.withHash() : call, progress);
         };
-    new BatchDownload(context, options.call(context), downloader).run(path, to);
+    new BatchDownload(context, options.call(context), downloader).run(path, to, resume);
   }
 
   /** The local file to write. */
@@ -180,11 +208,18 @@ public final class Get implements LabCommand {
     }
     Path to = context.local(local);
     if (Files.isDirectory(to)) {
-      return context.local(RemoteFiles.in(local, name));
+      return targetIsCopy ? to : in(context, to, path);
     }
     if (local.endsWith("/")) {
       throw new UsageException("there is no local folder " + to, "make it first, or name a file");
     }
     return to;
+  }
+
+  /** The copy of a path of the store in a local folder. It may exist already, as a link. */
+  private static Path in(CommandContext context, Path folder, String path) {
+    Path copy = folder.resolve(RemoteFiles.name(path));
+    context.requireAllowed(copy);
+    return copy;
   }
 }

@@ -11,7 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.local.LocalPaths;
+import sandstore.lab.output.FileType;
+import sandstore.lab.output.NamedPipes;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -75,20 +80,27 @@ public interface LocalSource extends AutoCloseable {
     if (LocalFiles.isStandardInput(typed)) {
       return SpooledInput.of(standardInput(context), "standard input", context);
     }
-    Path file = context.local(typed);
-    LocalFileKind kind = kind(file);
+    return open(context, context.local(typed));
+  }
+
+  /** Opens a file or a pipe that {@link CommandContext#local} or a folder has given. */
+  static LocalSource open(CommandContext context, Path file)
+      throws IOException, InterruptedException {
+    FileType kind = kind(file);
     requireOwnDescriptor(context, file, kind);
     return switch (kind) {
       case FILE -> ofFile(file, context);
       case PIPE -> {
-        try (InputStream pipe = NamedPipe.reader(file, context)) {
+        try (InputStream pipe = NamedPipes.reader(file, context::note)) {
           yield SpooledInput.of(pipe, file.toString(), context);
         }
       }
       case FOLDER ->
           throw new UsageException(
               file + " is a folder, not a file",
-              "put -r " + RemoteFiles.typed(typed) + " stores a folder");
+              "put -r "
+                  + RemoteFiles.typed(LocalPatterns.name(context, file))
+                  + " stores a folder");
       case DEVICE -> {
         if (file.equals(Path.of("/dev/null"))) {
           yield of(new byte[0]);
@@ -101,15 +113,36 @@ public interface LocalSource extends AutoCloseable {
     };
   }
 
+  /**
+   * The name that a local file gets in a folder of the store.
+   *
+   * @throws UsageException if its bytes are not text
+   */
+  static String nameOf(Path file) {
+    Path name = file.getFileName();
+    if (name != null && !LocalPaths.isText(name)) {
+      throw new UsageException(
+          "the local name %s is not valid text in %s, so the store cannot hold it"
+              .formatted(Style.sanitize(name.toString()), System.getProperty("native.encoding")),
+          "rename the file");
+    }
+    return name == null ? "" : name.toString();
+  }
+
   private static InputStream standardInput(CommandContext context) {
     String why = "a command cannot read standard input here";
     String hint = "name a file; or, from a shell: .. | lab -c 'up; put - /x'";
     return context.input().orElseThrow(() -> new UsageException(why, hint));
   }
 
-  private static LocalFileKind kind(Path file) throws IOException {
+  /**
+   * What the path names, after all links are followed.
+   *
+   * @throws UsageException if there is no such file
+   */
+  static FileType kind(Path file) throws IOException {
     try {
-      return LocalFileKind.of(file);
+      return FileType.of(file);
     } catch (NoSuchFileException e) {
       if (Files.isSymbolicLink(file)) {
         throw new UsageException(
@@ -117,7 +150,9 @@ public interface LocalSource extends AutoCloseable {
       }
       throw new UsageException(
           "there is no file " + file,
-          "this must be a file on your computer; sample 20MiB makes one, and --text stores a text");
+          String.valueOf(file.getFileName()).contains("*")
+              ? "a wildcard in quotes is a plain character"
+              : "this must be a file on your computer; sample 20MiB makes one, and --text stores a text");
     }
   }
 
@@ -125,9 +160,9 @@ public interface LocalSource extends AutoCloseable {
    * Refuses file descriptors that the shell did not pass to the lab. The shell passes the pipes
    * that it makes for {@code <(..)}; under other numbers, the lab has files of its own.
    */
-  private static void requireOwnDescriptor(CommandContext context, Path file, LocalFileKind kind) {
+  private static void requireOwnDescriptor(CommandContext context, Path file, FileType kind) {
     boolean descriptor = DESCRIPTOR_FOLDERS.stream().anyMatch(file::startsWith);
-    if (descriptor && (context.input().isEmpty() || kind != LocalFileKind.PIPE)) {
+    if (descriptor && (context.input().isEmpty() || kind != FileType.PIPE)) {
       throw new UsageException(
           file + " cannot be read: it names a file descriptor, and the lab is a separate process",
           "copy it into a file first");

@@ -8,12 +8,15 @@ import java.nio.file.LinkOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
@@ -27,6 +30,8 @@ import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.PathPattern;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -47,7 +52,9 @@ import sandstore.wire.chunk.StoragePolicy;
       "new bytes are not stored.",
       "With several local files, the last argument is a folder of the store, and each file is a",
       "separate write. Files begin in the order of their names, and up to 64 small ones travel at",
-      "once. After a failure or Ctrl-C, the command says which files were stored.",
+      "once. After a failure or Ctrl-C, the summary says which files were stored, and gives the",
+      "command that completes the copy. Patterns and quotes work as in a shell. If the last",
+      "argument is a local pattern too, the files go to the current folder of the store.",
       "Piped input is first copied to a temporary file in the lab's home:",
       ".. | lab -c 'up; put - /big'",
       "",
@@ -84,6 +91,11 @@ public final class Put implements LabCommand {
       description = "store folders and everything in them")
   private boolean recursive;
 
+  @Option(
+      names = {"-T", "--no-target-directory"},
+      description = "REMOTE names the copy itself, even if that folder exists")
+  private boolean targetIsCopy;
+
   @Option(names = "--text", paramLabel = "STRING", description = "store this text")
   private @Nullable String text;
 
@@ -96,6 +108,7 @@ public final class Put implements LabCommand {
 
   @Mixin private StorageOptions storage = new StorageOptions();
   @Mixin private CallOptions options = new CallOptions();
+  @Spec private @Nullable CommandSpec spec;
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
@@ -112,8 +125,16 @@ public final class Put implements LabCommand {
       throw new UsageException(
           "LOCAL is missing", "put LOCAL [REMOTE], or put --text STRING REMOTE");
     }
-    if (recursive || !more.isEmpty() || LocalPatterns.isPattern(context, first)) {
-      putSeveral(context);
+    List<String> words =
+        new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
+    words.addAll(more);
+    boolean hasTarget = words.size() > 1 && !isSource(context, words.get(words.size() - 1));
+    String target = hasTarget ? words.remove(words.size() - 1) : ".";
+    if (targetIsCopy && !hasTarget) {
+      throw new UsageException("-T needs the path of the copy", "put -r -T photos /photos");
+    }
+    if (recursive || targetIsCopy || words.size() > 1 || LocalPatterns.isPattern(context, first)) {
+      putSeveral(context, words, target);
       return;
     }
     if (second != null
@@ -124,8 +145,7 @@ public final class Put implements LabCommand {
           "there is no file " + context.local(first),
           "to store a value under a key: put --text " + second + " " + first);
     }
-    String name =
-        LocalFiles.isStandardInput(first) ? "" : RemoteFiles.name(context.local(first).toString());
+    String name = LocalFiles.isStandardInput(first) ? "" : LocalSource.nameOf(context.local(first));
     String to = second == null ? name : second;
     if (to.isEmpty()) {
       throw new UsageException(first + " has no file name", "put " + first + " /name");
@@ -135,22 +155,38 @@ public final class Put implements LabCommand {
     }
   }
 
-  private void putSeveral(CommandContext context) throws InterruptedException, IOException {
+  /**
+   * Whether the last argument names local files, and not the target. A name in the store can have a
+   * question mark or brackets, so those count only if a local file matches.
+   */
+  private static boolean isSource(CommandContext context, String last) {
+    Optional<PathPattern> pattern = context.pattern(last);
+    if (pattern.isEmpty()) {
+      return false;
+    }
+    boolean isInStore = last.matches("/[^/]*/?") || (last.startsWith("/") && !context.isTrusted());
+    if (isInStore && last.contains("*")) {
+      throw new UsageException(
+          "patterns match only local files, not " + Style.sanitize(last) + " in the store",
+          "name the target in full; quotes make * a plain character");
+    }
+    return !isInStore && (last.contains("*") || !context.localMatches(pattern.get()).isEmpty());
+  }
+
+  private void putSeveral(CommandContext context, List<String> sources, String to)
+      throws InterruptedException, IOException {
     if (ifEtag != null) {
       throw new UsageException("--if-etag is for one file", "name one local file, without -r");
     }
     var unused = storage.changes(context.cluster()); // refuses wrong options before the first file
-    List<String> words =
-        new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
-    words.addAll(more);
-    int last = words.size() - 1;
-    String to = last == 0 || words.get(last).contains("*") ? "." : words.remove(last);
+    CopyLine line = new CopyLine(context, Objects.requireNonNull(spec));
+    sources.forEach(line::local);
     new BatchUpload(
             context,
             options.call(context),
             recursive,
             (source, path, progress) -> upload(context, source, path, progress, true))
-        .run(LocalPatterns.expand(context, words), context.remote(to));
+        .run(LocalPatterns.paths(context, sources), context.remote(to), targetIsCopy, line);
   }
 
   /**

@@ -4,12 +4,10 @@ import com.google.auto.service.AutoService;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingOutputStream;
 import com.google.common.io.MoreFiles;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -19,9 +17,11 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.figures.SampleKind;
+import sandstore.lab.output.OutputDraft;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
@@ -90,7 +90,7 @@ public final class Sample implements ImmediateCommand {
   }
 
   private void make(CommandContext context, Path file) throws IOException, InterruptedException {
-    LocalFiles.requireWritable(file);
+    OutputFile output = OutputFile.of(file, OutputKind.NONE);
     Path folder = Objects.requireNonNull(file.getParent());
     long free = Files.getFileStore(folder).getUsableSpace();
     if (size > free) {
@@ -98,13 +98,9 @@ public final class Sample implements ImmediateCommand {
           "%s do not fit: %s has %s left".formatted(ByteSizes.of(size), folder, ByteSizes.of(free)),
           "make a smaller one: sample 20MiB");
     }
-    try (OutputStream out =
-        new BufferedOutputStream(
-            Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), BLOCK_BYTES)) {
-      write(context, out, file);
-    } catch (IOException | InterruptedException e) {
-      Files.deleteIfExists(file);
-      throw e;
+    try (OutputDraft draft = output.open(context::note)) {
+      write(context, draft.stream(), file);
+      draft.commit();
     }
   }
 

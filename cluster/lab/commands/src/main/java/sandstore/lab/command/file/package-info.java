@@ -1,8 +1,8 @@
 /**
  * Commands on files in the store. They are the group <i>Files</i> of {@code help}.
  *
- * <p>{@code LocalSource} reads local files, pipes and standard input. {@code LocalTarget} writes
- * local files and pipes; a local file appears whole or not at all.
+ * <p>{@code LocalSource} reads local files, pipes and standard input. Local files are written
+ * through {@code OutputFile}, so they appear whole or not at all.
  */
 @NullMarked
 package sandstore.lab.command.file;

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Question;
@@ -96,7 +97,7 @@ public final class Why implements LabCommand {
     }
     EventTimeline all = context.events().snapshot();
     EventTimeline events = at.isEmpty() ? all : Questions.upTo(all, order(all));
-    Explanation explanation = Questions.ask(words, events);
+    Explanation explanation = Questions.ask(withStorePaths(context), events);
     List<String> text = new ArrayList<>();
     List<Evidence> because = new ArrayList<>();
     text.add(Style.STRONG.of(explanation.says()));
@@ -109,6 +110,21 @@ public final class Why implements LabCommand {
         new ScreenResult.LongText(),
         new Answer(explanation.says(), because, explanation.details(), Problems.of(events)),
         text);
+  }
+
+  /** Events have absolute paths, as the store writes them. */
+  private List<String> withStorePaths(CommandContext context) {
+    List<String> asked = new ArrayList<>(words);
+    asked.replaceAll(
+        word -> word.contains("/") ? RemoteFiles.canonical(context.remote(word)) : word);
+    boolean isFileOfFolder =
+        !asked.isEmpty()
+            && !context.currentFolder().path().equals("/")
+            && Questions.all().stream().noneMatch(q -> q.name().equals(words.get(0)));
+    if (isFileOfFolder) {
+      asked.set(0, RemoteFiles.canonical(context.remote(words.get(0))));
+    }
+    return asked;
   }
 
   /** The number of the event that {@code --at} names. */

@@ -80,17 +80,22 @@ public final class LocalPatterns {
   }
 
   private static List<String> names(CommandContext context, List<Path> paths) {
+    return paths.stream().map(path -> name(context, path)).toList();
+  }
+
+  /**
+   * A name by which {@link CommandContext#local} finds the file.
+   *
+   * @throws UsageException if the path is not text
+   */
+  public static String name(CommandContext context, Path path) {
     Path here = context.local(".");
-    List<String> names = new ArrayList<>();
-    for (Path path : paths) {
-      String name = (path.startsWith(here) ? here.relativize(path) : path).toString();
-      if (!LocalPaths.isText(path)) {
-        throw new UsageException(
-            "the name of " + Style.sanitize(name) + " is not valid text", "rename the file");
-      }
-      names.add(name.equals("-") || LocalPaths.isInHome(name) ? "./" + name : name);
+    String name = (path.startsWith(here) ? here.relativize(path) : path).toString();
+    if (!LocalPaths.isText(path)) {
+      throw new UsageException(
+          "the name of " + Style.sanitize(name) + " is not valid text", "rename the file");
     }
-    return names;
+    return name.isEmpty() || name.equals("-") || LocalPaths.isInHome(name) ? "./" + name : name;
   }
 
   private static boolean exists(Path path) {

@@ -1,5 +1,6 @@
 package sandstore.lab.command.shared;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import sandstore.client.Call;
@@ -24,6 +25,13 @@ public final class RemoteFiles {
     String path = typed.startsWith("/") ? typed : "/" + typed;
     boolean slash = path.length() > 1 && path.endsWith("/") && !path.endsWith("//");
     return slash ? path.substring(0, path.length() - 1) : path;
+  }
+
+  /**
+   * The path as the store writes it. Names with the same composed form (NFC) are one name there.
+   */
+  public static String canonical(String typed) {
+    return Normalizer.normalize(path(typed), Normalizer.Form.NFC);
   }
 
   /**
