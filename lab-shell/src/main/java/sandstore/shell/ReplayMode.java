@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jline.terminal.Terminal;
-import sandstore.lab.local.LocalPaths;
 import sandstore.lab.output.PathRedactor;
 import sandstore.shell.view.command.ReplayCommand;
 
@@ -17,13 +16,12 @@ record ReplayMode(ProgramCall call, Path home) {
     }
     String view = arguments().view == null ? "" : arguments().view;
     ReplayCommand replay =
-        new ReplayCommand(
-            call.workingFolder().resolve(arguments().attachedFile), view, arguments().at);
+        new ReplayCommand(call.local(arguments().attachedFile), view, arguments().at);
     if (arguments().export != null) {
       replay.export(
           call.out(),
           new ReplayCommand.Target(
-              LocalPaths.withoutDots(call.workingFolder().resolve(arguments().export)),
+              call.local(arguments().export),
               false,
               new PathRedactor(List.of(home), List.of(call.workingFolder()))),
           arguments().size,

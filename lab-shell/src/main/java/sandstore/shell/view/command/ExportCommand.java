@@ -32,6 +32,7 @@ import sandstore.shell.web.ReplayFile;
       "A .cast file is for asciinema, and covers all events that the lab still has in memory.",
       "A .html file contains all views, and plays offline. The address run.html#t=12.5 opens the",
       "replay at 12.5 seconds.",
+      "The file has no local path. It replaces an earlier export; any other file needs --force.",
       "",
       "  export /tmp/now.png",
       "  export /tmp/story.txt messages --size 160x60",

@@ -56,7 +56,11 @@ public record OperatorTrial(Lab lab, long seed, SoakFolder folder) {
         return new Finding(
             run.judged(),
             secondsSince(startNanos),
-            Optional.of(e.getMessage() + "; lab -k " + script.path() + " repeats the steps"));
+            Optional.of(
+                e.getMessage()
+                    + "; in the folder of the soak, lab -k "
+                    + script.path().getFileName()
+                    + " repeats the steps"));
       }
     } finally {
       SoakTrial.removeCluster(lab);

@@ -37,8 +37,8 @@ import sandstore.wire.text.English;
     description = "Creates TLS certificates for the nodes, the lab and clients.",
     footer = {
       "The command creates a certificate authority, and certificates for each node, the lab and",
-      "each named client. Only you can read the private keys. Existing files are not overwritten,",
-      "so you can add certificates later.",
+      "each named client. Only you can read the private keys. Existing certificates stay, so you",
+      "can add certificates later.",
       "The file authority.key signs certificates. Nodes and clients do not need it. Only the",
       "commands that sign read it: certs, serve --tls, and lab deploy. At other times, you can",
       "store it on another disk.",
