@@ -165,7 +165,7 @@ final class LocalFilesTest {
     try {
       assumeFalse(Files.exists(closed.resolve("x")), "root reads each folder");
       assertThat(run(2, "put d/*/x")).contains("cannot search the local folder");
-      assertThat(run(1, "put -r d")).contains("1 of 2 files").containsIgnoringCase("permission");
+      assertThat(run(1, "put -r d")).contains("1 of 2 files", "not allowed to use");
     } finally {
       Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx------"));
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,13 @@ class AttachServerTest {
     assertThat(elsewhere.resolve("x")).hasSize(1024);
   }
 
+  /** Whether a command is writing a local file. */
+  private boolean hasDraft() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.anyMatch(file -> file.toString().endsWith(".part"));
+    }
+  }
+
   @Test
   void anInterruptStopsTheCommandOnly() throws Exception {
     try (AttachedLab attached = attach()) {
@@ -147,10 +155,10 @@ class AttachServerTest {
       Thread person =
           new Thread(() -> ending.complete(attached.run("sample 4GiB huge", replies::add)));
       person.start();
-      await().until(() -> Files.exists(folder.resolve("huge")));
+      await().until(this::hasDraft);
       person.interrupt();
       assertThat(ending.join()).isEqualTo(new CommandResult(1, "stopped by Ctrl-C", ""));
-      assertThat(folder.resolve("huge")).doesNotExist();
+      assertThat(folder.toFile().list()).containsExactly("home");
       assertThat(attached.run("help", replies::add)).isEqualTo(CommandResult.OK);
     }
   }
@@ -161,9 +169,10 @@ class AttachServerTest {
     Thread person = new Thread(() -> attached.run("sample 4GiB huge", replies::add));
     person.setDaemon(true);
     person.start();
-    await().until(() -> Files.exists(folder.resolve("huge")));
+    await().until(this::hasDraft);
     attached.close();
-    await().until(() -> !Files.exists(folder.resolve("huge")));
+    await().until(() -> !hasDraft());
+    assertThat(folder.resolve("huge")).doesNotExist();
   }
 
   @Test
@@ -179,14 +188,15 @@ class AttachServerTest {
     try (AttachedLab attached = attach()) {
       CompletableFuture<CommandResult> running =
           CompletableFuture.supplyAsync(() -> attached.run("sample 4GiB huge", replies::add));
-      await().until(() -> Files.exists(folder.resolve("huge")));
+      await().until(this::hasDraft);
       assertThat(attached.endReason()).isEmpty();
       lab.close();
       assertThat(running.join().status()).isEqualTo(3);
       await().until(() -> attached.endReason().isPresent());
       assertThat(attached.run("status", replies::add))
           .isEqualTo(new CommandResult(1, "the lab has ended, and its cluster with it", ""));
-      await().until(() -> !Files.exists(folder.resolve("huge")));
+      await().until(() -> !hasDraft());
+      assertThat(folder.resolve("huge")).doesNotExist();
     }
   }
 

@@ -74,11 +74,6 @@ public final class LocalPatterns {
         .stream().filter(LocalPatterns::exists).toList();
   }
 
-  /** Like {@link #existing}, as text. */
-  public static List<String> find(CommandContext context, String pattern) throws IOException {
-    return names(context, existing(context, pattern));
-  }
-
   private static List<String> names(CommandContext context, List<Path> paths) {
     return paths.stream().map(path -> name(context, path)).toList();
   }
