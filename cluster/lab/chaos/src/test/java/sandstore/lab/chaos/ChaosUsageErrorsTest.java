@@ -77,7 +77,7 @@ final class ChaosUsageErrorsTest {
       soak --topology basic: there is nothing to break in basic / raft or replicated
       soak --nemesis dances: there is no nemesis dances / there are broken-disks, clock, damages, delays, duplicates, full-disks, kills, losses, members, partitions, pauses, powerlosses, rot, sites, slow-disks
       soak --seconds 1: the faults of a trial must last between 5 s and 1 hour / --seconds 15
-      soak --seeds 0: --seeds: '0' is not a number from 1 to 999999 / usage: soak [--lease-reads] [--scripted] [--folder=DIR] [--hours=H] [--nodes=N] [--rate=R] [--seconds=S] [--seed=S] [--seeds=N] [--slack=X] [--times=N] [--topology=T] [--nemesis=NAME[,NAME...]]... (more: help soak)
+      soak --seeds 0: --seeds: '0' is not a number from 1 to 999999 / usage: soak [--force] [--lease-reads] [--scripted] [--folder=DIR] [--hours=H] [--nodes=N] [--rate=R] [--seconds=S] [--seed=S] [--seeds=N] [--slack=X] [--times=N] [--topology=T] [--nemesis=NAME[,NAME...]]... (more: help soak)
       soak --seeds 1 --hours 1: use either --seeds or --hours / soak --hours 8
       soak --nodes 7: a soak needs 3 to 5 nodes / --nodes 5
       soak --slack 0: --hours must be between 0 and 1000, and --slack between 1 and 100 / soak --hours 8 --slack 3

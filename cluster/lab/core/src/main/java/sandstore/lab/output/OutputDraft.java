@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.file.DurableFiles;
 
@@ -135,7 +137,7 @@ public final class OutputDraft implements Closeable {
       }
       return length;
     } catch (IOException e) {
-      throw FileErrors.at(file, e);
+      throw named(e);
     }
   }
 
@@ -193,6 +195,13 @@ public final class OutputDraft implements Closeable {
     }
   }
 
+  /** A full disk and a wrong name are reported as such. Any other error is a failure. */
+  private IOException named(IOException e) {
+    return FileErrors.isNoSpace(e) || e instanceof FileSystemException
+        ? FileErrors.at(file, e)
+        : new IOException(file + ": " + ErrorText.of(e), e);
+  }
+
   /** Counts the bytes, and adds the name of the file to an error. */
   private final class Sink extends OutputStream {
     @Override
@@ -206,7 +215,7 @@ public final class OutputDraft implements Closeable {
         target.write(bytes, offset, count);
         length += count;
       } catch (IOException e) {
-        throw FileErrors.at(file, e);
+        throw named(e);
       }
     }
   }
