@@ -129,6 +129,7 @@ final class LocalFilesTest {
     assertThat(run(0, "cat quoted; cat bare")).isEqualTo("x[1]\nx1");
     assertThat(stored())
         .containsExactlyInAnyOrder("quoted", "bare", "*", "other", "~/own", "what*");
+    assertThat(run(2, "put -r ''")).contains("a local name is empty");
     assertThat(run(2, "put 'x*'")).contains("there is no file");
   }
 

@@ -22,7 +22,15 @@ import sandstore.lab.reply.Style;
  * </ul>
  */
 public final class NamePattern {
-  private static final IntPredicate STAR = c -> true;
+  private enum Wildcard implements IntPredicate {
+    STAR,
+    QUESTION_MARK;
+
+    @Override
+    public boolean test(int character) {
+      return true;
+    }
+  }
 
   /** {@code [:digit:]}, {@code [=a=]} or {@code [.a.]} inside of brackets. */
   private static final Pattern CLASS = Pattern.compile("\\[(?::(\\w*):|([=.])(.)\\2)]");
@@ -46,7 +54,7 @@ public final class NamePattern {
 
   private final String text;
 
-  /** Each matches one character, except {@link #STAR}. */
+  /** Each matches one character, except a star. */
   private final List<IntPredicate> parts = new ArrayList<>();
 
   private final StringBuilder plain = new StringBuilder();
@@ -89,7 +97,7 @@ public final class NamePattern {
     int starEnd = 0;
     int next = 0;
     while (next < characters.length) {
-      if (part < parts.size() && parts.get(part).equals(STAR)) {
+      if (part < parts.size() && parts.get(part).equals(Wildcard.STAR)) {
         afterStar = ++part;
         starEnd = next;
       } else if (part < parts.size() && parts.get(part).test(characters[next])) {
@@ -102,15 +110,15 @@ public final class NamePattern {
         return false;
       }
     }
-    return parts.subList(part, parts.size()).stream().allMatch(STAR::equals);
+    return parts.subList(part, parts.size()).stream().allMatch(Wildcard.STAR::equals);
   }
 
   private boolean readWildcard() {
     int start = at;
     boolean found =
         switch (text.charAt(at++)) {
-          case '*' -> parts.add(STAR);
-          case '?' -> parts.add(c -> true);
+          case '*' -> parts.add(Wildcard.STAR);
+          case '?' -> parts.add(Wildcard.QUESTION_MARK);
           case '[' -> text.indexOf(']', at) > 0 && readSet();
           default -> false;
         };

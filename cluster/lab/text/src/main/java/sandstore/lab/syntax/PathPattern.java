@@ -66,7 +66,7 @@ public record PathPattern(String text) {
     while (!open.isEmpty()) {
       String next = open.pop();
       List<String> split = splitFirstList(next);
-      if (split.isEmpty()) {
+      if (split.isEmpty() && !next.isEmpty()) {
         done.add(new PathPattern(next));
       }
       for (int i = split.size() - 1; i >= 0; i--) {

@@ -63,6 +63,7 @@ final class PathPatternTest {
   @Test
   void bracesGiveAlternatives() {
     assertThat(matches("a{b,{1,\\*},}")).isEqualTo("ab a1 a* a");
+    assertThat(typed("{,a}").alternatives()).containsExactly(new PathPattern("a"));
     assertThat(List.of("{a}", "{a,b", "{a\\,b}")).noneMatch(word -> typed(word).hasWildcard());
     assertThatThrownBy(() -> matches("{a,b}".repeat(40))).isInstanceOf(UsageException.class);
   }

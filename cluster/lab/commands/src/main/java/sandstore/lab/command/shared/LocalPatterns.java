@@ -37,6 +37,9 @@ public final class LocalPatterns {
   public static List<Path> paths(CommandContext context, List<String> words) {
     List<Path> paths = new ArrayList<>();
     for (String word : words) {
+      if (word.isEmpty()) { // an empty variable of a script must not name the working folder
+        throw new UsageException("a local name is empty", "the working folder is .");
+      }
       List<Path> found = context.pattern(word).map(context::localMatches).orElse(List.of());
       if (found.isEmpty() && isPattern(context, word)) {
         throw new UsageException(
