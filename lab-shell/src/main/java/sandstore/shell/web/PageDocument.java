@@ -48,9 +48,15 @@ public final class PageDocument {
   /** Recognises a replay or a page of the site. */
   static final OutputKind PAGE =
       OutputKind.beginning(
-          "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-              + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'.*\n"
-              + ".*\n<title>Sandstore Lab(: the course)?</title>");
+          """
+          <!DOCTYPE html>
+          <html lang="en">
+          <head>
+          <meta charset="utf-8">
+          <meta http-equiv="Content-Security-Policy" content="default-src 'none'.*
+          .*
+          <title>Sandstore Lab(: the course)?</title>
+          """);
 
   private PageDocument() {}
 

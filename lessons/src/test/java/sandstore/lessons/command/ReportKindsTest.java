@@ -40,8 +40,10 @@ final class ReportKindsTest {
   @Test
   void gradesAreRecognisedUntilTheTeacherAddsAColumn() throws IOException {
     String table =
-        "\uFEFFname,lessons,tasks,tasks_of,predictions_right,predictions,hints,unaided,remarks\r\n"
-            + "\"student\",1,2,2,1,2,1,1,\"\"\r\n";
+        """
+        \uFEFFname,lessons,tasks,tasks_of,predictions_right,predictions,hints,unaided,remarks\r
+        "student",1,2,2,1,2,1,1,""\r
+        """;
     assertThat(isOwn(ReportKinds.GRADES_IN_CSV, table)).isTrue();
     assertThat(isOwn(ReportKinds.GRADES_IN_CSV, table.replace("\"\"", "\"\",B"))).isFalse();
   }

@@ -223,5 +223,9 @@ final class WrittenFilesTest {
     new ReplayCommand(old, "events", "").export(System.out, target, "60x16", "");
 
     assertThat(picture).content().contains("node2/chunks/a").doesNotContain("ben", "miller");
+    assertThat(new String(Recording.read(old).without(target.paths()), ISO_8859_1))
+        .as("as in a submission")
+        .contains("node2/chunks/a")
+        .doesNotContain("miller");
   }
 }

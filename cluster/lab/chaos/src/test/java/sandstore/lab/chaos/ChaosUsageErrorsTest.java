@@ -2,6 +2,9 @@ package sandstore.lab.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +57,22 @@ final class ChaosUsageErrorsTest {
     }
     assertThat(folder.resolve("soak")).doesNotExist();
     assertThat(String.join("\n", errors)).isEqualTo(EXPECTED.strip());
+  }
+
+  @Test
+  void aSoakRefusesAnUnrelatedFileBeforeItsFirstTrial(@TempDir Path folder) throws IOException {
+    LabSettings settings =
+        new LabSettings(folder.resolve("home"), Path.of("java"), "", List.of(), folder);
+    Path soak = Files.createDirectory(folder.resolve("soak"));
+    try (Lab lab = new LocalLab(settings)) {
+      for (String name : List.of("report.md", "report.html", "seed-000002.schedule.json")) {
+        Path own = Files.writeString(soak.resolve(name), "mine");
+        CommandResult result = lab.run("soak", reply -> {});
+        assertThat(result.message()).isEqualTo(own + " exists already, and was not changed");
+        assertThat(MoreFiles.listFiles(soak)).containsExactly(own);
+        Files.delete(own);
+      }
+    }
   }
 
   private static final String EXPECTED =

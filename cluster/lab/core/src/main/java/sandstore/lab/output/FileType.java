@@ -19,6 +19,8 @@ public enum FileType {
   private static final int SOCKET_TYPE = 0140000;
 
   /**
+   * Examines a path.
+   *
    * @throws java.nio.file.NoSuchFileException if there is no file, or a link to no file
    */
   public static FileType of(Path path) throws IOException {

@@ -68,6 +68,7 @@ public final class NamedPipes {
   }
 
   /** Opens the other end itself, which does not block, and so ends the call of the thread. */
+  @SuppressWarnings("try") // the other end only has to be open
   private static void endOpening(Path pipe, FutureTask<? extends Closeable> opening) {
     try (var other =
         Files.newByteChannel(pipe, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -29,7 +29,9 @@ public interface OutputKind {
   int PART_BYTES = 1 << 16;
 
   /**
-   * @param file a regular file that is not empty
+   * Whether the command has written this file.
+   *
+   * @param file a regular file
    */
   boolean recognises(Path file) throws IOException;
 
