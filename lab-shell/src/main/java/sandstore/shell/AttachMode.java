@@ -2,10 +2,10 @@
 package sandstore.shell;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import sandstore.lab.attach.AttachedLab;
+import sandstore.lab.process.LabHome;
 import sandstore.shell.view.ViewCatalog;
 
 /** {@code lab attach} and {@code lab watch}: they use the lab of another process. */
@@ -43,7 +43,7 @@ record AttachMode(ProgramCall call, Path home) {
   private AttachedLab connect() throws StartException, IOException, InterruptedException {
     AttachedLab.holder(home);
     ProgramCall.prepareLibraries(home);
-    ProgramCall.log(Files.createDirectories(home.resolve("attached")));
+    ProgramCall.logTo(LabHome.privateFile(home, "attached.log"));
     return AttachedLab.connect(home, call.workingFolder(), arguments().readOnly);
   }
 

@@ -32,6 +32,7 @@ import sandstore.shell.view.terminal.LessonFollower;
 import sandstore.shell.view.terminal.MomentSource;
 import sandstore.shell.view.terminal.Watch;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.file.HomeFile;
 
 /**
  * Opens a live view when {@code watch} is typed at the prompt. Prompt and views do not depend on
@@ -39,7 +40,7 @@ import sandstore.wire.error.ErrorText;
  */
 record LabViews(LabSession lab, Path home) implements FullScreen {
   /** If the home has this file, lessons are played at the plain prompt. */
-  static final String PLAIN_LESSONS = "plain-lessons";
+  static final HomeFile PLAIN_LESSONS = new HomeFile("plain-lessons", "\\A\\s*\\z");
 
   private static final int LESSON_ROWS = 22;
   private static final Pattern STARTS_LESSON =
@@ -54,7 +55,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
         (STARTS_LESSON.matcher(line).matches()
                 || (STARTS_QUIZ.matcher(line).matches() && lab.host().isEmpty()))
             && fitsLesson(terminal)
-            && !Files.exists(home.resolve(PLAIN_LESSONS));
+            && !Files.exists(PLAIN_LESSONS.in(home));
     return inPicture
         ? Optional.of(host -> open(host, ViewCatalog.FIRST, "", false, line))
         : Optional.empty();
@@ -174,9 +175,9 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
   private void remember(boolean plain, Host host) {
     try {
       if (plain) {
-        Files.writeString(home.resolve(PLAIN_LESSONS), "");
+        Files.writeString(PLAIN_LESSONS.in(home), "");
       } else {
-        Files.deleteIfExists(home.resolve(PLAIN_LESSONS));
+        Files.deleteIfExists(PLAIN_LESSONS.in(home));
       }
     } catch (IOException e) {
       host.scrollback().accept("your choice was not saved: " + Style.sanitize(ErrorText.of(e)));

@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSettings;
 import sandstore.lab.doctor.TemporaryFolder;
 import sandstore.lab.local.LocalPaths;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeFlags;
 import sandstore.log.LogFile;
 import sandstore.shell.reply.JsonPrinter;
@@ -56,13 +57,19 @@ record ProgramCall(
   static void prepareLibraries(Path home) throws StartException, IOException {
     if (TemporaryFolder.ofSystem().problem().isPresent()) {
       HomeFolder.open(home);
-      new TemporaryFolder(Files.createDirectories(home.resolve("tmp"))).useForLibraries();
+      new TemporaryFolder(Files.createDirectories(LabHome.privateFile(home, "tmp")))
+          .useForLibraries();
     }
   }
 
   /** Starts a new log for this run. */
   static void log(Path home) {
-    LogFile.open(home.resolve("lab.log"), false, "WARN", Map.of("sandstore", "INFO"));
+    logTo(LabHome.LOG_FILE.in(home));
+  }
+
+  /** The same in another file. */
+  static void logTo(Path file) {
+    LogFile.open(file, false, "WARN", Map.of("sandstore", "INFO"));
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LoggerFactory.getLogger(Main.class).error("thread {}", thread.getName(), e));
   }

@@ -49,13 +49,11 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
       boolean joined = arguments.join != null;
       Optional<String> stored = joined ? Optional.empty() : stored();
       stored.ifPresent(prompt::showStoredCluster);
-      if (printer.isEmpty()
-          && stored.isEmpty()
-          && !joined) { // a lesson needs a home without a cluster
+      if (printer.isEmpty() && stored.isEmpty() && !joined) {
         prompt.invite(FIRST_HOUR);
       }
-      if (!joined && lab instanceof Lab own) {
-        nextInCourse(own).ifPresent(prompt::showReminder);
+      if (!joined && lab instanceof Lab) {
+        nextInCourse().ifPresent(prompt::showReminder);
       }
       if (lab instanceof Lab own) {
         FirstWrite.prepareIn(own);
@@ -89,13 +87,10 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
     }
   }
 
-  /** Empty for a user who has played no lesson, or whose own cluster is in the way of one. */
-  private Optional<Invitation> nextInCourse(Lab own) {
+  /** Empty for a user who has played no lesson. */
+  private Optional<Invitation> nextInCourse() {
     try {
-      LearnerProgress progress = LearnerProgress.in(home);
-      Optional<String> cluster = own.lifecycle().storedId();
-      if (progress.lastPlayed().isEmpty()
-          || (cluster.isPresent() && !cluster.equals(progress.cluster()))) {
+      if (LearnerProgress.in(home).lastPlayed().isEmpty()) {
         return Optional.empty();
       }
       CourseMap.Item next = CourseMap.of(home, workingFolder).selectedItem();

@@ -181,7 +181,8 @@ class MistakesTest {
     assertThat(answer.out()).isEmpty();
     assertThat(answer.status()).isEqualTo(2);
     assertThat(entries(folder)).isEmpty();
-    assertThat(entries(home)).containsExactly(Path.of("lab.lock"), Path.of("lab.log"));
+    assertThat(entries(home))
+        .containsExactly(Path.of(".sandstore"), Path.of("lab.lock"), Path.of("lab.log"));
   }
 
   @Test

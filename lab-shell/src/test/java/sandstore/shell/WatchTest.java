@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.process.LabHome;
 import sandstore.shell.line.Prompt;
 import sandstore.shell.line.TerminalAbilities;
 
@@ -40,7 +41,7 @@ class WatchTest {
 
   @BeforeEach
   void start() throws IOException {
-    Files.createFile(home.resolve(LabViews.PLAIN_LESSONS));
+    Files.createFile(LabViews.PLAIN_LESSONS.in(home));
     lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     terminal = virtual.terminal();
@@ -145,7 +146,7 @@ class WatchTest {
     await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
     types("q");
     sees("lab >");
-    assertThat(home.resolve("history")).content().contains("help doctor");
+    assertThat(LabHome.historyFile(home)).content().contains("help doctor");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class KillTheLabTest {
   }
 
   private List<Long> pids() throws IOException {
-    return Files.readAllLines(folder.resolve("home").resolve("pids")).stream()
+    return Files.readAllLines(folder.resolve("home").resolve(".sandstore/pids")).stream()
         .map(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
         .toList();
   }

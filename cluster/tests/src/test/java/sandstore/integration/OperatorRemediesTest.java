@@ -46,7 +46,7 @@ final class OperatorRemediesTest {
       assertIntact(lab, "/f");
 
       lab.ok("kill node3; wipe node3");
-      assertThat(lab.cluster().recovery().home().keptChunks(NodeId.of(3)).exist())
+      assertThat(lab.cluster().recovery().home().nodes().keptChunks(NodeId.of(3)).exist())
           .as("the wipe of a sound node is a fault")
           .isFalse();
     }

@@ -23,6 +23,7 @@ final class EventNews implements AutoCloseable {
   private final TerminalOutput output;
   private final Subscription subscription;
   private EventNotifier notifier;
+  private long lastOrder;
 
   /** A command runs, and {@link #BLOCKED} was not printed for it. */
   private boolean mayBlock;
@@ -33,16 +34,20 @@ final class EventNews implements AutoCloseable {
   EventNews(LabSession lab, TerminalOutput output, FailureReporter failures) {
     this.lab = lab;
     this.output = output;
-    this.notifier = new EventNotifier(lab.view());
+    ClusterView view = lab.view();
+    this.notifier = new EventNotifier(view);
+    this.lastOrder = view.order();
     String task = "the display of events";
     this.subscription =
         lab.listenDeferrable((e, after) -> failures.attempt(task, () -> onEvent(e, after)));
   }
 
   private synchronized void onEvent(LabEvent event, ClusterView after) {
-    if (event.order() == 1) {
-      notifier = new EventNotifier(ClusterView.EMPTY); // another cluster
+    if (event.order()
+        != lastOrder + 1) { // another cluster: a new one, or the user's after a lesson
+      notifier = new EventNotifier(event.order() == 1 ? ClusterView.EMPTY : after);
     }
+    lastOrder = event.order();
     // While up or down runs, the command itself reports what happens.
     (lab.view().topology().isEmpty() || distractsFromLesson(event.event())
             ? notifier.takeQuietly(event.event(), after, nowMillis())

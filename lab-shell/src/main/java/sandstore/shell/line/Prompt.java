@@ -20,6 +20,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.event.Subscription;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -74,7 +75,7 @@ public final class Prompt {
     lab.usePrompt();
     this.terminal = Keyboard.attachTo(terminal);
     this.abilities = abilities;
-    this.history = home.resolve("history");
+    this.history = LabHome.historyFile(home);
     this.reader = readerOn(this.terminal);
     this.output = new TerminalOutput(terminal, reader, abilities.redraws(), abilities.colours());
     this.promptPrinter = new PromptPrinter(output, views, System::nanoTime);

@@ -27,6 +27,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.LoggedErrors;
 
@@ -90,7 +91,7 @@ class FailuresTest {
 
   @Test
   void ofADamagedHistoryTheGoodLinesAreKept() throws IOException {
-    Path history = home.resolve("history");
+    Path history = LabHome.historyFile(home);
     Files.write(history, "help doctor\nput caf\u00e9\nls\n".getBytes(ISO_8859_1));
     Files.setPosixFilePermissions(history, PosixFilePermissions.fromString("rw-------"));
     try (PromptDriver person = new PromptDriver(lab, home)) {
@@ -102,7 +103,7 @@ class FailuresTest {
 
   @Test
   void withoutAHistoryFileThereIsAPrompt() throws IOException {
-    Files.createDirectory(home.resolve("history"));
+    Files.createDirectory(LabHome.historyFile(home));
     try (PromptDriver person = new PromptDriver(lab, home)) {
       runsALine(person);
       errors.expect("the history of typed lines");

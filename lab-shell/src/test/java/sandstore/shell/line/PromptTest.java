@@ -20,6 +20,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
@@ -50,7 +51,7 @@ class PromptTest {
     person.sees("Says what is wrong with this machine");
     person.types("\u0004");
     person.leaves();
-    assertThat(Files.readString(home.resolve("history"))).isEqualTo("help doctor\n");
+    assertThat(Files.readString(LabHome.historyFile(home))).isEqualTo("help doctor\n");
   }
 
   @Test
@@ -81,7 +82,7 @@ class PromptTest {
     invited.sees("Says what is wrong with this machine");
     invited.types("help hint\r");
     invited.sees("the next hint");
-    assertThat(other.resolve("history")).content().isEqualTo("help hint\n");
+    assertThat(LabHome.historyFile(other)).content().isEqualTo("help hint\n");
     invited.close();
 
     PromptDriver again = new PromptDriver(lab, other, invitation);
@@ -148,7 +149,7 @@ class PromptTest {
     person.sees("line 2: there is no command hlep");
     person.types("\033[A\033[A\005");
     person.sees("lab > hlep");
-    assertThat(home.resolve("history")).content().isEqualTo("help doctor\nhlep\\nls\n");
+    assertThat(LabHome.historyFile(home)).content().isEqualTo("help doctor\nhlep\\nls\n");
   }
 
   @Test
@@ -174,7 +175,7 @@ class PromptTest {
     await().untilAsserted(() -> assertThat(person.screen().split("lab >", -1)).hasSize(3));
     person.types("quit\r");
     person.leaves();
-    assertThat(home.resolve("history")).content().doesNotContain("everything");
+    assertThat(LabHome.historyFile(home)).content().doesNotContain("everything");
   }
 
   /** Has nothing but a line that may be typed, and always stands at the same place. */

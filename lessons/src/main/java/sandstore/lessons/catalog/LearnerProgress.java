@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.file.HomeFile;
 
 /**
  * A learner's progress in the course. It is a text file that the learner can read and edit:
@@ -22,13 +23,15 @@ import sandstore.lab.text.TextFile;
  * done elections 2026-03-01 hints 2     done; two hints in the best run
  * predicted elections/split c c         predicted c; it was c
  * value elections/2.3{leader} node4     screen 2 has shown this value; back shows it again
- * cluster c0123456789abcdef             a lesson started this cluster; its data may be removed
  * </pre>
  *
  * Lines that this version does not know stay in the file.
  */
 public final class LearnerProgress {
-  private static final String FILE = "lessons.txt";
+  private static final HomeFile FILE =
+      new HomeFile(
+          "lessons.txt",
+          "# How far you are|(^|[^\\p{ASCII}]) *((at|done) [a-z0-9-]+( [0-9]| *$)|(predicted|value) \\S+/)");
   private static final String VALUE = "value ";
   private static final String HEADING =
       "# How far you are in the lessons. Remove a line to forget it.";
@@ -53,18 +56,18 @@ public final class LearnerProgress {
 
   private final Path file;
 
-  /** True in a lesson for a class: then only the cluster's id is saved. */
+  /** True in a lesson for a class: then nothing is saved. */
   private final boolean presented;
 
   /** Each line by its first words: {@code at elections}. */
   private final Map<String, String> lines = new LinkedHashMap<>();
 
   /**
-   * @param presented the lesson is shown to a class: it starts at its first screen, and only the
-   *     cluster's id is saved
+   * @param presented the lesson is shown to a class: it starts at its first screen, and nothing is
+   *     saved
    */
   public LearnerProgress(Path home, boolean presented) {
-    this.file = home.resolve(FILE);
+    this.file = FILE.in(home);
     this.presented = presented;
     try {
       if (Files.exists(file)) {
@@ -85,7 +88,7 @@ public final class LearnerProgress {
 
   private static String key(String line) {
     String[] words = line.split(" ", 3);
-    return words[0].equals("cluster") || words.length < 2 ? words[0] : words[0] + " " + words[1];
+    return words.length < 2 ? words[0] : words[0] + " " + words[1];
   }
 
   /** The screen at which the lesson goes on, from 0; 0 if it was never started. */
@@ -142,12 +145,6 @@ public final class LearnerProgress {
     return predictions().stream().filter(p -> p.of().startsWith(lesson + "/")).toList();
   }
 
-  /** The id of the cluster that a lesson started in this home. */
-  public synchronized Optional<String> cluster() {
-    return Optional.ofNullable(lines.get("cluster"))
-        .map(l -> l.substring("cluster".length()).strip());
-  }
-
   public synchronized void at(String lesson, int screen) {
     keep("at " + lesson + " " + (screen + 1));
   }
@@ -196,20 +193,12 @@ public final class LearnerProgress {
     }
   }
 
-  public synchronized void ownsCluster(String id) {
-    put("cluster " + id);
-  }
-
   private void keep(String line) {
     if (!presented) {
-      put(line);
+      lines.remove(key(line)); // a changed line moves to the end
+      lines.put(key(line), line);
+      write();
     }
-  }
-
-  private void put(String line) {
-    lines.remove(key(line)); // a changed line moves to the end
-    lines.put(key(line), line);
-    write();
   }
 
   private void write() {

@@ -14,13 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.file.HomeFile;
 
 /**
  * The learner's score for each rule. It is a text file in the home, with lines such as {@code
  * older-log 3 of 4}.
  */
 record RuleScores(Path home) {
-  private static final String FILE = "drill.txt";
+  private static final HomeFile FILE =
+      new HomeFile("drill.txt", "[a-z]\\s+[0-9]+\\s+of\\s+[0-9]+\\s*$");
   private static final int MAX_BYTES = 1 << 20;
   private static final Pattern LINE =
       Pattern.compile("([a-z-]+)\\s+([0-9]{1,9})\\s+of\\s+([0-9]{1,9})");
@@ -40,8 +42,8 @@ record RuleScores(Path home) {
   /** The scores by the id of the rule. Other lines are skipped. */
   SortedMap<String, Score> read() throws IOException {
     SortedMap<String, Score> scores = new TreeMap<>();
-    if (Files.exists(home.resolve(FILE))) {
-      for (String text : TextFile.read(home.resolve(FILE), MAX_BYTES).lines()) {
+    if (Files.exists(FILE.in(home))) {
+      for (String text : TextFile.read(FILE.in(home), MAX_BYTES).lines()) {
         Matcher line = LINE.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (line.matches()) {
           scores.put(
@@ -58,7 +60,7 @@ record RuleScores(Path home) {
     SortedMap<String, Score> scores = read();
     Score score = scores.merge(rule, new Score(right ? 1 : 0, 1), Score::plus);
     LabHome.replace(
-        home.resolve(FILE),
+        FILE.in(home),
         (Joiner.on('\n').withKeyValueSeparator(' ').join(scores) + "\n").getBytes(UTF_8));
     return score;
   }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.file.HomeFile;
 
 /**
  * The ungraded work that a learner has finished. It is a text file in the home, with one name on
@@ -18,14 +19,17 @@ import sandstore.lab.text.TextFile;
  * was answered correctly in the review ({@code review/elections/split}).
  */
 public record PracticeProgress(Path home) {
-  private static final String FILE = "practice.txt";
+  private static final HomeFile FILE =
+      new HomeFile(
+          "practice.txt",
+          "(^|[^\\p{ASCII}]) *(ack|read|retry|fencing|no-[a-z-]+|(raft|review)/\\S+) *$");
   private static final int MAX_BYTES = 1 << 20;
 
   /** The names of the finished work; empty if there is no file yet. */
   public Set<String> finished() throws IOException {
     Set<String> names = new TreeSet<>();
-    if (Files.exists(home.resolve(FILE))) {
-      TextFile.read(home.resolve(FILE), MAX_BYTES).lines().stream()
+    if (Files.exists(FILE.in(home))) {
+      TextFile.read(FILE.in(home), MAX_BYTES).lines().stream()
           .filter(line -> !line.isBlank())
           .forEach(line -> names.add(line.strip().toLowerCase(Locale.ROOT)));
     }
@@ -36,7 +40,7 @@ public record PracticeProgress(Path home) {
   public void finish(String name) throws IOException {
     Set<String> names = finished();
     if (names.add(name)) {
-      LabHome.replace(home.resolve(FILE), (String.join("\n", names) + "\n").getBytes(UTF_8));
+      LabHome.replace(FILE.in(home), (String.join("\n", names) + "\n").getBytes(UTF_8));
     }
   }
 }

@@ -15,7 +15,7 @@ class LearnerProgressTest {
   @Test
   void isAFileThatOneCanReadAndEdit() throws IOException {
     Path file = home.resolve("lessons.txt");
-    Files.writeString(file, "# mine\nsomething of a later version\n");
+    Files.writeString(file, "# mine\nsomething of a later version\nat elections 1\n");
     LearnerProgress progress = LearnerProgress.in(home);
     progress.at("elections", 2);
     progress.predicted("elections", "split", "b", "c");

@@ -25,6 +25,7 @@ import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.Learner;
@@ -77,7 +78,7 @@ class ExerciseRunTest {
                 }
               });
       assertThat(result.message()).isEqualTo("stopped by Ctrl-C");
-      assertThat(lab.home().resolve("trials")).isEmptyDirectory();
+      assertThat(LabHome.trials(lab.home())).isEmptyDirectory();
     }
   }
 

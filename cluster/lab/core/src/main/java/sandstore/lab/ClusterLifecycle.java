@@ -2,6 +2,7 @@ package sandstore.lab;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.standalone.ClusterFile;
@@ -99,6 +101,11 @@ public final class ClusterLifecycle {
     return storedCluster().map(StoredCluster::spec);
   }
 
+  /** Whether the home has the data of a cluster, even a damaged one. */
+  boolean hasData() {
+    return home.isInPlace() && Files.exists(home.clusterFile());
+  }
+
   /** The unique id of that cluster. */
   public Optional<String> storedId() {
     return storedCluster().map(StoredCluster::cluster);
@@ -160,6 +167,11 @@ public final class ClusterLifecycle {
     }
     List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
     try {
+      if (before.isEmpty()) {
+        for (NodeId node : stored.nodeList().nodes()) {
+          home.nodes().requireUsable(node);
+        }
+      }
       return start(
           new Cluster.Config(
               home, stored, before.isEmpty(), endpoints, command, mode, settings.elections()),
@@ -219,7 +231,7 @@ public final class ClusterLifecycle {
     } finally {
       starting = null;
       if (cluster == null && config.fresh()) {
-        home.removeCluster();
+        home.nodes().removeAll();
       }
     }
   }
@@ -254,7 +266,7 @@ public final class ClusterLifecycle {
     }
     Optional<ClusterSpec> removed = stored();
     new OrphanReaper(home).reap();
-    home.removeCluster();
+    home.nodes().removeAll();
     return removed;
   }
 

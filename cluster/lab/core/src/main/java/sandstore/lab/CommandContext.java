@@ -60,6 +60,11 @@ public final class CommandContext {
     return lab;
   }
 
+  /** The context of the same statement in the workspace that is in front now. */
+  public CommandContext inFront() {
+    return lab.workspaces().front().runner().contextOf(statement, source);
+  }
+
   /**
    * The whole cluster that is up. Prefer the part that a command needs, such as {@link #client}.
    *

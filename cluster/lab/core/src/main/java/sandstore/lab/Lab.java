@@ -24,6 +24,9 @@ import sandstore.wire.UnknownOutcome;
 public interface Lab extends LabSession {
   LabSettings settings();
 
+  /** The user's cluster, and that of a lesson. All other methods use one of them. */
+  Workspaces workspaces();
+
   /** Starts, stops and resets the cluster. */
   ClusterLifecycle lifecycle();
 
@@ -36,12 +39,18 @@ public interface Lab extends LabSession {
   /** Holds the HTTP server while it runs. */
   AtomicReference<@Nullable LabServer> server();
 
+  /** The server of this workspace, or else the user's. */
+  default Optional<LabServer> anyServer() {
+    return Optional.ofNullable(server().get())
+        .or(() -> Optional.ofNullable(workspaces().own().server().get()));
+  }
+
   /** Counts as use for the idle limit, until the returned action is run. */
   Runnable beginUse();
 
   /** The absolute path of the folder with all files of the lab. */
   default Path home() {
-    return lifecycle().home().root();
+    return workspaces().own().lifecycle().home().root();
   }
 
   /** The cluster that is up. */

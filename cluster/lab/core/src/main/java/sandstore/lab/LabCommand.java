@@ -37,7 +37,7 @@ public interface LabCommand {
     Rights rights = getClass().getAnnotation(Rights.class);
     return switch (rights == null ? Rights.Effect.OTHER : rights.effect()) {
       case OBSERVES, FAULT -> ClockUse.IMMEDIATE;
-      case WRITES_FILES, OTHER -> ClockUse.JOB;
+      case READS_FILES, WRITES_FILES, OTHER -> ClockUse.JOB;
     };
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
@@ -29,11 +30,11 @@ import sandstore.lab.view.ClockView;
  * &}, or becomes a job at a stop of the clock.
  */
 final class LineRunner {
-  private final Lab lab;
+  private final LocalLab lab;
   private final CommandCatalog catalog;
   private final CopiedCommand copied;
 
-  LineRunner(Lab lab, CommandCatalog catalog) {
+  LineRunner(LocalLab lab, CommandCatalog catalog) {
     this.lab = lab;
     this.catalog = catalog;
     this.copied = new CopiedCommand(catalog);
@@ -54,10 +55,15 @@ final class LineRunner {
       return CommandOutcomes.refused(e);
     }
     for (Statement typed : statements) {
-      lab.cluster().ifPresent(Cluster::keepLive);
       Statement statement = copied.normalize(typed);
+      if (lab.extension().active().isPresent()) {
+        leaveLessonIfOver(catalog.spec(statement.name()), source);
+      }
+      lab.cluster().ifPresent(Cluster::keepLive);
+      LineRunner bound = lab.isBound() ? this : lab.workspaces().front().runner();
       CommandResult result =
-          statement.background() ? startJob(statement, source) : run(statement, source);
+          statement.background() ? bound.startJob(statement, source) : bound.run(statement, source);
+      leaveLessonIfOver(Optional.empty(), source);
       // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
       if (result.status() != 0) {
@@ -65,6 +71,20 @@ final class LineRunner {
       }
     }
     return CommandResult.OK;
+  }
+
+  /** Only the user's own lines end a lesson; see {@link SessionExtension#isOver}. */
+  void leaveLessonIfOver(Optional<CommandSpec> next, CommandSource source) {
+    boolean showsCards = source.surface() == CommandSource.Surface.CARDS;
+    Workspaces workspaces = lab.workspaces();
+    Lab front = workspaces.front();
+    if (!lab.isBound()
+        && source.access() == CommandSource.Access.FULL
+        && front.extension().active().filter(lesson -> lesson.isOver(next, showsCards)).isPresent()
+        && workspaces.leave(front)
+        && workspaces.hasOwnCluster()) {
+      source.replies().accept(new Reply.Note("the lesson has ended; " + Workspaces.BACK));
+    }
   }
 
   /**
@@ -106,7 +126,7 @@ final class LineRunner {
         catalog, new DryRun(catalog, contextOf(statement, source), source.access()));
   }
 
-  private CommandContext contextOf(Statement statement, CommandSource source) {
+  CommandContext contextOf(Statement statement, CommandSource source) {
     return new CommandContext(lab, this::run, statement, source, new CompletedChanges());
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandSource.Access;
@@ -26,29 +27,35 @@ import sandstore.lab.view.ClusterView;
 
 /**
  * Runs the lines of all terminals and lessons. It locks its home from construction until {@link
- * #close}. Thread-safe.
+ * #close}. A new lab follows the workspace in front; its {@link Workspaces} have the labs that are
+ * bound to one cluster. Thread-safe.
  */
 public final class LocalLab implements Lab {
   private static final int DEFAULT_COLUMNS = 80;
 
-  private final LabSettings settings;
-  private final ClusterLifecycle lifecycle;
-  private final CommandCatalog catalog = CommandCatalog.load();
-  private final Jobs jobs = new Jobs();
-  private final LineRunner runner = new LineRunner(this, catalog);
-  private final ViewListeners viewListeners = new ViewListeners();
-  private final IdleTimer idleTimer = new IdleTimer(System::nanoTime);
-  private final AtomicLong lineCount = new AtomicLong();
-  private final ExtensionSlot extension = new ExtensionSlot();
-  private final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
-  private final AtomicReference<@Nullable LabServer> server = new AtomicReference<>();
-  private final AtomicReference<CurrentFolder> currentFolder =
-      new AtomicReference<>(CurrentFolder.ROOT);
-  private volatile boolean showsCards;
-  private volatile boolean hasPrompt;
-  private volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
-  private volatile Runnable beforeClose = () -> {};
-  private volatile Optional<InputStream> input = Optional.empty();
+  /** What does not depend on the workspace. */
+  private static final class Common {
+    final LabSettings settings;
+    final CommandCatalog catalog = CommandCatalog.load();
+    final IdleTimer idleTimer = new IdleTimer(System::nanoTime);
+    final AtomicLong lineCount = new AtomicLong();
+    final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
+    final AtomicReference<CurrentFolder> currentFolder = new AtomicReference<>(CurrentFolder.ROOT);
+    volatile boolean showsCards;
+    volatile boolean hasPrompt;
+    volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
+    volatile Runnable beforeClose = () -> {};
+    volatile Optional<InputStream> input = Optional.empty();
+
+    Common(LabSettings settings) {
+      this.settings = settings;
+    }
+  }
+
+  private final Common common;
+  private final Supplier<Workspaces> workspaces;
+  private final Optional<Workspace> bound;
+  private final LineRunner runner;
 
   /**
    * Locks the home. Starts no nodes.
@@ -57,39 +64,67 @@ public final class LocalLab implements Lab {
    *     unusable
    */
   public LocalLab(LabSettings settings) {
-    this.settings = settings;
-    this.lifecycle = new ClusterLifecycle(settings, viewListeners, jobs);
+    common = new Common(settings);
+    bound = Optional.empty();
+    runner = new LineRunner(this, common.catalog);
+    Workspaces both = new Workspaces(settings, this, workspace -> new LocalLab(this, workspace));
+    workspaces = () -> both;
+  }
+
+  private LocalLab(LocalLab following, Workspace workspace) {
+    common = following.common;
+    workspaces = following::workspaces;
+    bound = Optional.of(workspace);
+    runner = new LineRunner(this, common.catalog);
+  }
+
+  @Override
+  public Workspaces workspaces() {
+    return workspaces.get();
+  }
+
+  Workspace workspace() {
+    return bound.orElseGet(() -> workspaces().front().workspace());
+  }
+
+  /** Whether this lab stays with one workspace. */
+  boolean isBound() {
+    return bound.isPresent();
+  }
+
+  LineRunner runner() {
+    return runner;
   }
 
   @Override
   public LabSettings settings() {
-    return settings;
+    return common.settings;
   }
 
   @Override
   public ClusterLifecycle lifecycle() {
-    return lifecycle;
+    return workspace().lifecycle;
   }
 
   @Override
   public Jobs jobs() {
-    return jobs;
+    return workspace().jobs;
   }
 
   @Override
   public ExtensionSlot extension() {
-    return extension;
+    return workspace().extension;
   }
 
   @Override
   public AtomicReference<@Nullable LabServer> server() {
-    return server;
+    return bound.orElseGet(() -> workspaces().own().workspace()).server;
   }
 
   @Override
   public Runnable beginUse() {
-    idleTimer.commandStarted();
-    return idleTimer::commandEnded;
+    common.idleTimer.commandStarted();
+    return common.idleTimer::commandEnded;
   }
 
   @Override
@@ -109,35 +144,35 @@ public final class LocalLab implements Lab {
 
   private CommandSource ownSource(Consumer<Reply> replies) {
     return new CommandSource(
-        settings.workingFolder(),
+        common.settings.workingFolder(),
         Access.FULL,
-        input,
+        common.input,
         false,
         replies,
-        currentFolder,
+        common.currentFolder,
         false,
-        CommandSource.Surface.of(hasPrompt, showsCards));
+        CommandSource.Surface.of(common.hasPrompt, common.showsCards));
   }
 
   @Override
   public CommandResult runFrom(CommandSource source, String line) {
-    idleTimer.commandStarted();
-    lineCount.incrementAndGet();
+    common.idleTimer.commandStarted();
+    common.lineCount.incrementAndGet();
     try {
       return runner.run(line, source);
     } finally {
-      idleTimer.commandEnded();
+      common.idleTimer.commandEnded();
     }
   }
 
   @Override
   public long lineCount() {
-    return lineCount.get();
+    return common.lineCount.get();
   }
 
   @Override
   public Duration idleTime() {
-    return idleTimer.idleTime();
+    return common.idleTimer.idleTime();
   }
 
   @Override
@@ -147,59 +182,62 @@ public final class LocalLab implements Lab {
 
   @Override
   public CardPosition where() {
-    return extension.front().map(SessionExtension::where).orElse(CardPosition.NONE);
+    return extension().front().map(SessionExtension::where).orElse(CardPosition.NONE);
   }
 
   @Override
   public Card card() {
-    return extension.front().map(SessionExtension::card).orElse(Card.NONE);
+    return extension().front().map(SessionExtension::card).orElse(Card.NONE);
   }
 
   @Override
   public void showCards(boolean shown) {
-    showsCards = shown;
+    common.showsCards = shown;
+    if (!shown) {
+      runner.leaveLessonIfOver(Optional.empty(), ownSource(this::broadcast));
+    }
   }
 
   @Override
   public void usePrompt() {
-    hasPrompt = true;
+    common.hasPrompt = true;
   }
 
   @Override
   public Subscription addReplyListener(Consumer<Reply> listener) {
-    replyListeners.add(listener);
-    return () -> replyListeners.remove(listener);
+    common.replyListeners.add(listener);
+    return () -> common.replyListeners.remove(listener);
   }
 
   @Override
   public void broadcast(Reply reply) {
-    replyListeners.forEach(h -> h.accept(reply));
+    common.replyListeners.forEach(h -> h.accept(reply));
   }
 
   @Override
   public void columns(IntSupplier width) {
-    columns = width;
+    common.columns = width;
   }
 
   @Override
   public int columns() {
-    return columns.getAsInt();
+    return common.columns.getAsInt();
   }
 
   @Override
   public void setInput(InputStream stream) {
-    input = Optional.of(stream);
+    common.input = Optional.of(stream);
   }
 
   @Override
   public Subscription listen(BiConsumer<LabEvent, ClusterView> listener) {
     cluster().ifPresent(Cluster::keepLive);
-    return viewListeners.add(listener);
+    return listeners().add(listener);
   }
 
   @Override
   public Subscription listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
-    return viewListeners.addDeferrable(listener);
+    return listeners().addDeferrable(listener);
   }
 
   @Override
@@ -215,38 +253,35 @@ public final class LocalLab implements Lab {
 
   @Override
   public List<String> commands() {
-    return catalog.names();
+    return common.catalog.names();
   }
 
   @Override
   public Optional<CommandSpec> spec(String name) {
-    return catalog.spec(name);
+    return common.catalog.spec(name);
   }
 
   /** The shell's {@code fg} sends SIGCONT to the nodes too, so paused nodes need SIGSTOP again. */
   @Override
   public void onContinue() {
-    cluster().ifPresent(cluster -> cluster.processes().restorePauses());
+    for (Lab lab : workspaces().all()) {
+      lab.cluster().ifPresent(cluster -> cluster.processes().restorePauses());
+    }
   }
 
   @Override
   public void beforeClose(Runnable action) {
-    beforeClose = action;
+    common.beforeClose = action;
   }
 
-  /** Interrupts a start that is in progress, stops the cluster, and unlocks the home. */
+  /** Interrupts a start that is in progress, stops the clusters, and unlocks the home. */
   @Override
   public void close() {
-    beforeClose.run();
-    LabServer running = server.getAndSet(null);
-    if (running != null) {
-      running.close();
-    }
-    lifecycle.interruptStart();
-    try {
-      extension.uninstall();
-    } finally {
-      lifecycle.close();
-    }
+    common.beforeClose.run();
+    workspaces().close();
+  }
+
+  private ViewListeners listeners() {
+    return bound.map(workspace -> workspace.listeners).orElse(workspaces().frontListeners);
   }
 }

@@ -58,6 +58,8 @@ public @interface Rights {
      * terminal.
      */
     OBSERVES,
+    /** It reads files of the store. It runs in a read-only terminal. */
+    READS_FILES,
     /** It changes files of the store. A lesson refuses it while a question is open. */
     WRITES_FILES,
     /** It changes processes, links or disks. A lesson refuses it while a question is open. */

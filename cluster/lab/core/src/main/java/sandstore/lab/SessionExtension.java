@@ -64,6 +64,17 @@ public interface SessionExtension extends AutoCloseable {
   }
 
   /**
+   * Whether the lab must now end the lesson, and bring the user's workspace to the front. It asks
+   * before and after each command of the user, and when the picture closes.
+   *
+   * @param next the command that is about to run, if there is one
+   * @param showsCards whether the user's interface draws cards
+   */
+  default boolean isOver(Optional<CommandSpec> next, boolean showsCards) {
+    return false;
+  }
+
+  /**
    * Called just before the lab stops an idle cluster.
    *
    * @return how the user goes on; empty if {@code up} does that

@@ -38,7 +38,7 @@ final class DirectClient {
   DirectClient(Path home, ChildLab lab) {
     this.lab = lab;
     try {
-      AddressFile addresses = AddressFile.parse(Files.readString(home.resolve(AddressFile.NAME)));
+      AddressFile addresses = AddressFile.parse(Files.readString(AddressFile.FILE.in(home)));
       Tls tls =
           Tls.of(addresses.certificates().map(folder -> TlsCredentials.in(folder, NodeId.LAB)));
       channels =

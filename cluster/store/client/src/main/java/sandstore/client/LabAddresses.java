@@ -37,7 +37,7 @@ final class LabAddresses implements Supplier<List<NodeId>> {
    * @throws IOException if no node runs there, or the file is damaged
    */
   static AddressFile read(Path home) throws IOException {
-    Path path = home.resolve(AddressFile.NAME);
+    Path path = AddressFile.FILE.in(home);
     String down = "no cluster is up in " + home + "; start one in the lab: up raft";
     try {
       AddressFile file = AddressFile.parse(Files.readString(path));

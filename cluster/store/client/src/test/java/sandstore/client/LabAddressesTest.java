@@ -24,7 +24,7 @@ class LabAddressesTest {
       var file =
           new AddressFile(
               ProcessHandle.current().pid(), nodes, Optional.empty(), HomeIdentity.of(home));
-      Files.writeString(folder.resolve(AddressFile.NAME), file.format());
+      Files.writeString(AddressFile.FILE.in(folder), file.format());
     }
     assertThat(LabAddresses.read(home).nodes()).isEqualTo(nodes);
     assertThatThrownBy(() -> LabAddresses.read(copy)).hasMessageContaining("no cluster is up");

@@ -58,10 +58,6 @@ final class ClusterRestore {
     this.taskStart = new TaskStart(lab);
   }
 
-  LessonCluster cluster() {
-    return cluster;
-  }
-
   boolean savesWork() {
     return savesWork;
   }
@@ -88,7 +84,6 @@ final class ClusterRestore {
 
   void newCluster(CommandContext context, LessonStep from)
       throws InterruptedException, IOException {
-    cluster.refuseOthersClusters();
     checks.stop();
     cluster.clear();
     folder.reset();
@@ -135,8 +130,6 @@ final class ClusterRestore {
           : new UsageException(
               "could not restore your progress: " + e.getMessage(),
               "try again, or lesson start " + lesson.id() + " --again");
-    } finally {
-      cluster.claim(); // a line may have started another one
     }
   }
 

@@ -271,17 +271,11 @@ final class LessonDriver {
             context.reply(reply);
           }
         };
-    try {
-      CommandResult result = folder.player(replies).play(line);
-      if (result.status() != 0 && !(line.quiet() && line.allows(result))) {
-        texts.reportFailure(context, line, result);
-      }
-      return result;
-    } finally {
-      if (line.runs("up")) {
-        restore.cluster().claim();
-      }
+    CommandResult result = folder.player(replies).play(line);
+    if (result.status() != 0 && !(line.quiet() && line.allows(result))) {
+      texts.reportFailure(context, line, result);
     }
+    return result;
   }
 
   private void recordAnswer(CommandContext context, LessonStep step) {

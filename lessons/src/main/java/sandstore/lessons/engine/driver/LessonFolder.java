@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.driver;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +11,16 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.LinePlayer;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.TypedLine;
 
 /**
- * A lesson's own folder in the lab's home. It holds the files that the lesson brings or makes. The
- * lines that a lesson types can reach no other local file, because others may have written the
- * lesson.
+ * A lesson's own folder, in the home of its cluster. It holds the files that the lesson brings or
+ * makes. The lines that a lesson types can reach no other local file, because others may have
+ * written the lesson.
  */
 final class LessonFolder {
   private final Lab lab;
@@ -36,7 +35,7 @@ final class LessonFolder {
   LessonFolder(Lab lab, Lesson lesson) {
     this.lab = lab;
     this.lesson = lesson;
-    this.path = lab.home().resolve(LessonSession.FOLDER);
+    this.path = LessonSession.folderIn(lab);
     this.clock = new LessonClock(lab, lesson);
     this.downloads =
         lesson
@@ -79,17 +78,11 @@ final class LessonFolder {
 
   /** Leaves only the files that the lesson brings. */
   void reset() throws IOException {
-    clear();
+    samples.clear();
+    LabHome.removeTree(path);
     Files.createDirectories(path);
     for (Lesson.Exhibit exhibit : lesson.exhibits()) {
       Files.writeString(path.resolve(exhibit.name()), exhibit.text());
-    }
-  }
-
-  void clear() throws IOException {
-    samples.clear();
-    if (Files.isDirectory(path)) {
-      MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }

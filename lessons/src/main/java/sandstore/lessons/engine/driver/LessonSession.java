@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,6 +16,7 @@ import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.Rights;
+import sandstore.lab.Workspaces;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.reply.Reply;
@@ -54,8 +56,7 @@ import sandstore.lessons.script.TypedLine;
  * inputs of the machine.
  */
 public final class LessonSession implements CardSequence {
-  /** The folder in the lab's home that holds the local files of the lesson. */
-  public static final String FOLDER = "lesson";
+  private static final Set<String> CHOOSE_A_CLUSTER = Set.of("up", "join", "reset");
 
   private final Lab lab;
   private final Lesson lesson;
@@ -65,6 +66,9 @@ public final class LessonSession implements CardSequence {
   private final LessonSteps steps;
   private final LessonRecap recap;
   private final ForgottenOption forgottenOption = new ForgottenOption();
+
+  /** The user has typed {@code down} after the end of the lesson. */
+  private volatile boolean takenDown;
 
   /** Counts the beginnings and the ends of moves, so it is odd during a move. */
   private final AtomicInteger moves = new AtomicInteger();
@@ -96,6 +100,11 @@ public final class LessonSession implements CardSequence {
     return present(lab).orElseThrow(CardSequence::noLesson);
   }
 
+  /** The folder that holds the local files of the lesson that is being played. */
+  public static Path folderIn(Lab lab) {
+    return lab.lifecycle().home().root().resolve("files");
+  }
+
   private static Optional<LessonSession> present(Lab lab) {
     var active = lab.extension().active();
     return active.filter(LessonSession.class::isInstance).map(LessonSession.class::cast);
@@ -103,21 +112,20 @@ public final class LessonSession implements CardSequence {
 
   /** Whether a lesson is being played whose guided screens or unaided task are still open. */
   public static boolean isUnfinished(Lab lab) {
-    return present(lab)
-        .filter(
-            session ->
-                !session.step().is(LessonStep.Kind.SCREEN_END)
-                    || !session.steps.hasSummary(session.step().screen()))
-        .isPresent();
+    return present(lab).filter(session -> !session.isAtSummary()).isPresent();
+  }
+
+  private boolean isAtSummary() {
+    LessonStep step = step();
+    return step.is(LessonStep.Kind.SCREEN_END) && steps.hasSummary(step.screen());
   }
 
   /**
-   * Starts a lesson on a new cluster, at the screen where the learner left it.
+   * Starts a lesson in a workspace of its own, at the screen where the learner left it.
    *
    * @param presented the lesson is shown to a class: it starts at the beginning and saves no
    *     progress
    * @param leader the node that leads at the beginning; empty for any
-   * @throws UsageException if the home holds a cluster that no lesson started
    */
   public static void start(
       CommandContext context,
@@ -134,18 +142,21 @@ public final class LessonSession implements CardSequence {
       before.get().task(context);
       return;
     }
-    if (before.isPresent()) {
-      before.get().quit(context);
-    }
     LearnerProgress progress = new LearnerProgress(lab.home(), presented);
-    LessonCluster cluster = new LessonCluster(lab, lesson, progress, leader);
-    cluster.refuseOthersClusters();
+    before.ifPresent(left -> left.reportLeft(context, ""));
+    LessonCluster cluster =
+        new LessonCluster(lab.workspaces().enterLesson(), lesson, progress, leader);
     int saved = progress.screen(lesson.id());
     int screen = fromTheBeginning || saved >= lesson.screens().size() ? 0 : saved;
-    LessonDriver driver =
-        new LessonDriver(
-            cluster, new Audience(presented), screen, resumes && lesson.hasSolutions());
-    new LessonSession(cluster, driver).begin(context);
+    try {
+      LessonDriver driver =
+          new LessonDriver(
+              cluster, new Audience(presented), screen, resumes && lesson.hasSolutions());
+      new LessonSession(cluster, driver).begin(context.inFront());
+    } catch (Throwable e) {
+      lab.workspaces().leave(cluster.lab());
+      throw e;
+    }
   }
 
   private void begin(CommandContext context) throws InterruptedException, IOException {
@@ -157,15 +168,16 @@ public final class LessonSession implements CardSequence {
     if (!missing.isEmpty()) {
       context.note("this " + lesson.kind() + " builds on " + String.join(", ", missing));
     }
+    if (lab.workspaces().hasOwnCluster()) {
+      context.note(
+          "this %s has its own cluster; yours stays as it is, and %s quit returns to it"
+              .formatted(lesson.kind(), lesson.kind()));
+    }
     boolean atTask = !step().is(LessonStep.Kind.SCREEN);
     moves.incrementAndGet();
     lab.extension().install(this);
     try {
       driver.run(context, command(context, Verb.START, ""));
-    } catch (Throwable e) {
-      lab.extension().uninstall();
-      cluster.clear();
-      throw e;
     } finally {
       moves.incrementAndGet();
     }
@@ -326,10 +338,12 @@ public final class LessonSession implements CardSequence {
   }
 
   /** Ends the lesson and removes its cluster. The progress is kept. */
-  public synchronized void quit(CommandContext context) throws InterruptedException, IOException {
-    lab.extension().uninstall();
-    cluster.clear();
-    driver.folder.clear();
+  public synchronized void quit(CommandContext context) {
+    lab.workspaces().leave(lab);
+    reportLeft(context, lab.workspaces().hasOwnCluster() ? "; " + Workspaces.BACK : "");
+  }
+
+  private void reportLeft(CommandContext context, String afterwards) {
     String id = lesson.id();
     LearnerProgress progress = cluster.progress();
     String resume =
@@ -337,7 +351,7 @@ public final class LessonSession implements CardSequence {
             ? ""
             : ", your place is kept: lesson start " + id + " continues there";
     String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
-    driver.texts.print(context, List.of("left " + id + removed + resume));
+    driver.texts.print(context, List.of("left " + id + removed + resume + afterwards));
   }
 
   // ---- for a simulated learner
@@ -429,7 +443,7 @@ public final class LessonSession implements CardSequence {
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
     if (isIn(Phase.FINISHED) && command.name().equals("down")) {
-      lab.extension().uninstall(); // the next cluster is the learner's own
+      takenDown = true;
     }
     Optional<UsageException> veto =
         CommandVetoes.of(command, steps, state(), lab.cluster().isPresent());
@@ -437,6 +451,26 @@ public final class LessonSession implements CardSequence {
       driver.restore.taskStart().observe(command);
     }
     return veto;
+  }
+
+  /**
+   * The picture keeps the cluster of a finished lesson, for its last card. So does a user without a
+   * cluster of her own, who may want to look at it.
+   */
+  @Override
+  public boolean isOver(Optional<CommandSpec> next, boolean showsCards) {
+    boolean finished = isIn(Phase.FINISHED);
+    if (finished
+        && (takenDown || next.filter(c -> CHOOSE_A_CLUSTER.contains(c.name())).isPresent())) {
+      return true;
+    }
+    Rights.Effect effect =
+        next.map(command -> CommandCatalog.rights(command).effect()).orElse(Rights.Effect.OTHER);
+    // A click on the picture writes to a name that is free in the lesson's cluster only.
+    boolean wantsOwn =
+        effect == Rights.Effect.READS_FILES
+            || (!showsCards && (finished || effect == Rights.Effect.WRITES_FILES));
+    return (finished || isAtSummary()) && wantsOwn && lab.workspaces().hasOwnCluster();
   }
 
   @Override

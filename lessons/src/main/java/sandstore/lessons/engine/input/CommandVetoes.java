@@ -4,6 +4,8 @@ package sandstore.lessons.engine.input;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.machine.LessonState;
 import sandstore.lessons.engine.machine.LessonSteps;
@@ -26,8 +28,10 @@ public final class CommandVetoes {
     return switch (state.phase()) {
       case FINISHED ->
           vetoIf(
-              name.equals("up") && clusterIsUp,
-              "the cluster of the finished " + kind + " is still up",
+              clusterIsUp
+                  && (name.equals("up")
+                      || CommandCatalog.rights(command).effect() == Rights.Effect.WRITES_FILES),
+              "the cluster of the finished " + kind + " is still up, and keeps no files",
               kind + " quit removes it");
       // The election of a restart would count as the learner's work.
       case STOPPED ->

@@ -204,7 +204,7 @@ final class Detour implements LearnerScreen {
    */
   static Optional<CommandResult> typeWithin(Lab lab, String line, Duration patience)
       throws InterruptedException {
-    Path folder = lab.home().resolve(LessonSession.FOLDER);
+    Path folder = LessonSession.folderIn(lab);
     return LinePlayer.runUntil(
         new CompletableFuture<>()
             .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS),

@@ -79,9 +79,9 @@ final class LessonCardsTest {
   @Test
   void eachCardWaitsForTheReader() throws IOException {
     start(4, "none", SUMS);
-    assertThat(lab.home().resolve("lesson/made.bin")).doesNotExist();
+    assertThat(LessonSession.folderIn(lab).resolve("made.bin")).doesNotExist();
     List<Card> cards = new ArrayList<>(List.of(lab.card(), after("next")));
-    assertThat(lab.home().resolve("lesson/made.bin")).exists();
+    assertThat(LessonSession.folderIn(lab).resolve("made.bin")).exists();
     assertThat(learner.types("a")).isEqualTo("there is no question here");
     Stream.of("next", "b", "next", "next").map(this::after).forEach(cards::add);
 
@@ -113,11 +113,11 @@ final class LessonCardsTest {
     start(4, "none", SUMS);
     assertThat(learner.types("back")).isEqualTo("this is the first card");
     after("next; next; back; back");
-    Files.delete(lab.home().resolve("lesson/made.bin"));
+    Files.delete(LessonSession.folderIn(lab).resolve("made.bin"));
     assertThat(after("next").earlier()).isTrue();
     assertThat(learner.types("a")).contains("nothing was answered");
     assertThat(after("task").asks()).isTrue();
-    assertThat(lab.home().resolve("lesson/made.bin")).doesNotExist();
+    assertThat(LessonSession.folderIn(lab).resolve("made.bin")).doesNotExist();
   }
 
   @Test
@@ -154,9 +154,9 @@ final class LessonCardsTest {
   void inAnOldFormatABlockWaitsForTheEndOfALongText() throws IOException {
     start(
         1, "none", "## One\n" + "Text.\n\n".repeat(6) + "```lab\nsample 1 made.bin\n```\nAfter.\n");
-    assertThat(lab.home().resolve("lesson/made.bin")).doesNotExist();
+    assertThat(LessonSession.folderIn(lab).resolve("made.bin")).doesNotExist();
     assertThat(after("next").text()).isEqualTo("Text.\n\nText.");
-    assertThat(lab.home().resolve("lesson/made.bin")).exists();
+    assertThat(LessonSession.folderIn(lab).resolve("made.bin")).exists();
     assertThat(after("next").text()).isEqualTo("After.");
   }
 

@@ -386,11 +386,12 @@ class LessonSessionTest {
   void aSampleEndsWithItsLessonAndLeavesTheLearnersFilesAlone() throws IOException {
     types("sample 3; lesson start sums.md");
     assertThat(types("sample 5; sample 7 more.bin")).doesNotContain("already exists");
-    assertThat(home.resolve("lesson/sample.bin")).hasSize(5);
+    Path files = LessonSession.folderIn(lab);
+    assertThat(files.resolve("sample.bin")).hasSize(5);
     types("lesson quit");
 
     assertThat(home.resolve("sample.bin")).hasSize(3);
-    assertThat(List.of(home.resolve("more.bin"), home.resolve("lesson"))).noneMatch(Files::exists);
+    assertThat(List.of(home.resolve("more.bin"), files)).noneMatch(Files::exists);
   }
 
   @Test

@@ -110,12 +110,12 @@ class AttachServerTest {
 
   @Test
   void onlyTheOwnerCanReadWhereItIs() throws IOException {
-    for (String file : List.of("door", "token")) {
+    for (String file : List.of(".sandstore/attach-port", "token")) {
       assertThat(Files.getPosixFilePermissions(home.resolve(file)))
           .containsExactlyInAnyOrder(OWNER_READ, OWNER_WRITE);
     }
     lab.close();
-    assertThat(home.resolve("door")).doesNotExist();
+    assertThat(home.resolve(".sandstore/attach-port")).doesNotExist();
   }
 
   @Test

@@ -78,6 +78,7 @@ class LabTest {
     StoredCluster.fresh(spec).write(home.resolve("cluster.properties"));
     Files.createDirectories(home.resolve("node1/chunks"));
     Files.writeString(home.resolve("node1/chunks/a"), "bytes");
+    Files.createFile(home.resolve("node1.born"));
     Files.writeString(home.resolve("history"), "mine");
 
     assertThat(lab.lifecycle().stored()).contains(spec);
@@ -99,7 +100,7 @@ class LabTest {
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();
     assertThat(home.resolve("node1")).doesNotExist();
-    assertThat(home.resolve("pids")).isEmptyFile();
+    assertThat(home.resolve(".sandstore/pids")).isEmptyFile();
   }
 
   @Test

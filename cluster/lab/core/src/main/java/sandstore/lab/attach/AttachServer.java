@@ -41,14 +41,14 @@ public final class AttachServer {
       return;
     }
     try {
-      Token token = lab.lifecycle().home().token();
+      Token token = lab.workspaces().own().lifecycle().home().token();
       endpoint = new LabEndpoint(lab);
       server =
           GrpcServers.open(NodeId.LAB, 0, token, new LinkGate(), RpcTap.SILENT, executor)
               .addService(endpoint)
               .build()
               .start();
-      lab.lifecycle().home().setAttachPort(server.getPort());
+      lab.workspaces().own().lifecycle().home().setAttachPort(server.getPort());
     } catch (IOException e) {
       LOG.warn("no terminal can attach", e);
       close();

@@ -33,6 +33,7 @@ final class EventStreamCall {
   private long last;
 
   private Card card = Card.NONE;
+  private Lab shown;
   private boolean up;
   private boolean lost;
   private SurveyStamp sentSurvey = SurveyStamp.getDefaultInstance();
@@ -40,6 +41,7 @@ final class EventStreamCall {
   EventStreamCall(Lab lab, ServerCallStreamObserver<WatchResponse> terminal) {
     this.lab = lab;
     this.terminal = terminal;
+    this.shown = lab.workspaces().front();
   }
 
   synchronized void start(ScheduledExecutorService clock) {
@@ -89,7 +91,11 @@ final class EventStreamCall {
   private synchronized void poll() {
     lab.followContents();
     if (terminal.isReady()) {
-      if (lost) {
+      Lab front = lab.workspaces().front();
+      // The events of the user's cluster do not start again when a lesson ends.
+      boolean returned = !front.equals(shown) && front.equals(lab.workspaces().own());
+      shown = front;
+      if (lost || returned || (lab.cluster().isPresent() && lab.view().order() < last)) {
         sendSnapshot(lab.view());
       } else if (up != lab.cluster().isPresent()) {
         send(response());

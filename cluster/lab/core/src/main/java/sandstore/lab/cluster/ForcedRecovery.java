@@ -78,7 +78,7 @@ public record ForcedRecovery(
                 node ->
                     (view.hasNode(node, NodeView::hasBadMetadata)
                             && Files.isDirectory(home.folder(node)))
-                        || home.keptChunks(node).exist())
+                        || home.nodes().keptChunks(node).exist())
             .toList();
     var request =
         InspectRequest.newBuilder()
@@ -188,7 +188,7 @@ public record ForcedRecovery(
         cluster.processes().stop(node);
       }
     }
-    Path copy = home.recoveryFolder().resolve("1");
+    Path copy = home.nodes().recoveryFolder().resolve("1");
     for (int n = 2; Files.exists(copy); n++) {
       copy = copy.resolveSibling(Integer.toString(n));
     }
@@ -216,7 +216,7 @@ public record ForcedRecovery(
 
   private void evict(RecoveryPlan plan) throws IOException {
     for (NodeId node : plan.quarantined()) {
-      home.keptChunks(node).setAside();
+      home.nodes().keptChunks(node).setAside();
     }
     TreeMap<NodeId, NodeList.Member> members = new TreeMap<>(stateFile.nodeList().members());
     members.replaceAll(
@@ -228,7 +228,7 @@ public record ForcedRecovery(
                     : member.withVote(false).joiningAs(NodeList.PendingRole.VOTER));
     stateFile.change(before -> new NodeList(members));
     for (NodeId node : plan.lost()) {
-      home.retire(node, stateFile.nodeList().member(node).generation());
+      home.nodes().retire(node, stateFile.nodeList().member(node).generation());
     }
   }
 

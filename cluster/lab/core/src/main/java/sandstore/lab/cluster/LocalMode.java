@@ -110,7 +110,7 @@ final class LocalMode implements ClusterMode {
   private void completeRemovals() throws IOException {
     for (NodeId node : stateFile.nodeList().nodes()) {
       NodeList.Member member = stateFile.nodeList().member(node);
-      if (!member.wiped() && !member.voter() && home.isRetired(node, member.generation())) {
+      if (!member.wiped() && !member.voter() && home.nodes().isRetired(node, member.generation())) {
         stateFile.change(list -> list.without(node));
       }
     }
@@ -143,12 +143,15 @@ final class LocalMode implements ClusterMode {
   private void reportWithoutData(NodeId node) {
     Event.Builder event = Event.newBuilder();
     if (stateFile.nodeList().member(node).wiped()) {
-      event.getNodeWipedBuilder().setNode(node.name()).setKeptChunks(home.keptChunks(node).exist());
+      event
+          .getNodeWipedBuilder()
+          .setNode(node.name())
+          .setKeptChunks(home.nodes().keptChunks(node).exist());
     } else {
       event
           .getNodeExitedBuilder()
           .setNode(node.name())
-          .setCause(home.hasStarted(node) ? ExitCause.LOST_LOG : "it has never run");
+          .setCause(home.nodes().hasStarted(node) ? ExitCause.LOST_LOG : "it has never run");
     }
     labEvents.report(event);
   }

@@ -4,8 +4,11 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -13,16 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,42 +33,47 @@ import sandstore.wire.NodeId;
 import sandstore.wire.Token;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.file.DurableFiles;
+import sandstore.wire.file.HomeFile;
 import sandstore.wire.file.HomeIdentity;
-import sandstore.wire.file.KeptChunks;
 import sandstore.wire.settings.AddressFile;
 import sandstore.wire.settings.NodeSettings;
 
 /**
  * The folder with all files of one lab. The lab holds an exclusive lock on it while it is open.
  *
+ * <p>The folder can also hold files of the user, under any name. So the lab deletes and replaces
+ * only what is in its private folder, a {@link HomeFile} that it has written, and the {@link
+ * NodeFolders} that it has made.
+ *
  * <pre>
  * lab.lock            held by the lab; its text is the holder's process id
  * token               the secret of this home, readable by its owner only
- * door                the port for lab attach, readable by its owner only
- * cluster.properties  what cluster the folders below belong to
- * cluster.clock       the clock that the lab shares with the running nodes
+ * cluster.properties  what cluster the folders of the nodes belong to
  * addresses           where the running nodes listen, for client programs
  * serve.properties    the port and the keys of serve, readable by its owner only
  * remote/             the local files of lines that came over the network
- * pids                processes that were started and have not been seen to end
  * lab.log             the lab's own log
- * attached/lab.log    the log of the terminal that attached last
  * hosts/              the cluster file and the keys of up --on; reset keeps them
- * trials/             clusters on which lessons are being tried, each with a home of its own
- * before-recovery/    copies of the metadata that recover has replaced
- * nodeN.born          this node has served in this cluster
- * nodeN.generationG/  the folder of a removed generation of this node
- * nodeN.chunks/       the chunks of a quarantined node, between its wipe and its next start
- * nodeN/              one node: node.properties, orders, logs/, and what the node keeps
+ * .sandstore/         the private folder:
+ *   attach-port       the port for lab attach, readable by its owner only
+ *   cluster.clock     the clock that the lab shares with the running nodes
+ *   pids              processes that were started and have not been seen to end
+ *   history           the typed lines
+ *   attached.log      the log of the terminal that attached last
+ *   trials/           the homes of temporary clusters, as for a lesson
  * </pre>
  */
 public final class LabHome implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LabHome.class);
   private static final String LOCK = HomeIdentity.LOCK_FILE;
-  private static final String STARTED_SUFFIX = ".born";
-  private static final String ARCHIVE_SUFFIX = ".generation";
-  private static final String ATTACH_FILE = "door";
+  private static final String ATTACH_FILE = "attach-port";
+  private static final String HISTORY = "history";
   private static final String TOKEN = "token";
+  private static final int MAX_PID_BYTES = 19;
+
+  /** The lab's own log. */
+  public static final HomeFile LOG_FILE =
+      new HomeFile("lab.log", "^[-0-9T:. ]+ (TRACE|DEBUG|INFO|WARN|ERROR) +\\[");
 
   private final Path root;
   private final FileChannel lock;
@@ -87,20 +94,67 @@ public final class LabHome implements AutoCloseable {
   public static LabHome open(Path folder) throws IOException, HomeInUseException {
     Path root = folder.toAbsolutePath().normalize();
     makeFolder(root);
-    FileChannel channel = FileChannel.open(root.resolve(LOCK), CREATE, READ, WRITE);
-    if (tryLock(channel) == null) {
+    Path lockFile = root.resolve(LOCK);
+    FileChannel channel = FileChannel.open(lockFile, CREATE, READ, WRITE);
+    try {
+      boolean locked = tryLock(channel) != null;
+      String holder = holderIn(channel, lockFile);
+      if (!locked) {
+        throw new HomeInUseException(root, holder);
+      }
+      makePrivateFolder(root);
+      // These ports belong to a killed lab, or to the lab whose home was copied.
+      Files.deleteIfExists(privateFile(root, ATTACH_FILE));
+      Files.deleteIfExists(AddressFile.FILE.in(root));
+    } catch (IOException | HomeInUseException | RuntimeException e) {
       channel.close();
-      throw new HomeInUseException(root, Files.readString(root.resolve(LOCK)).strip());
+      throw e;
     }
-    // These ports belong to a killed lab, or to the lab whose home was copied.
-    Files.deleteIfExists(root.resolve(ATTACH_FILE));
-    Files.deleteIfExists(root.resolve(AddressFile.NAME));
     channel.truncate(0);
     channel.write(
         StandardCharsets.US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
     LabHome home = new LabHome(root, channel);
     home.removeTrials();
     return home;
+  }
+
+  /** Reads through the channel, because closing another one would release the lock. */
+  private static String holderIn(FileChannel channel, Path file) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_PID_BYTES + 1);
+    channel.read(bytes, 0);
+    String text = StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
+    if (!text.matches("[0-9\\x00]*\\s?")) { // a power failure can leave zeros
+      throw notOwn(file);
+    }
+    return text.strip();
+  }
+
+  /** The refusal to use a name that a file of the user has. */
+  static UsageException notOwn(Path file) {
+    return new UsageException(
+        "the lab needs the name " + file + ", but did not make that file; nothing was changed",
+        "move it away, or choose another home: lab --home DIR");
+  }
+
+  /** A home without this folder has its typed lines beside the token. They are copied. */
+  private static void makePrivateFolder(Path root) throws IOException {
+    makeFolder(root.resolve(HomeFile.PRIVATE_FOLDER));
+    Path earlier = root.resolve(HISTORY);
+    if (!Files.exists(historyFile(root))
+        && Files.isRegularFile(earlier)
+        && Files.exists(root.resolve(TOKEN))) {
+      Files.copy(earlier, historyFile(root));
+    }
+  }
+
+  /** A file or folder in the private folder of a home. */
+  public static Path privateFile(Path home, String name) {
+    return home.resolve(HomeFile.PRIVATE_FOLDER).resolve(name);
+  }
+
+  /** The file with the typed lines. */
+  public static Path historyFile(Path home) {
+    return privateFile(home, HISTORY);
   }
 
   /** Removes the trials that a killed lab left. */
@@ -163,9 +217,9 @@ public final class LabHome implements AutoCloseable {
     }
   }
 
-  /** The parent of the homes of lesson trials. It may not exist. */
+  /** The parent of the homes of temporary clusters. It may not exist. */
   public static Path trials(Path home) {
-    return home.resolve("trials");
+    return privateFile(home, "trials");
   }
 
   /** Throws {@link UsageException} unless the home {@link #isInPlace}. */
@@ -174,9 +228,9 @@ public final class LabHome implements AutoCloseable {
     return root.resolve("cluster.properties");
   }
 
-  /** Holds the metadata that forced recoveries have replaced. */
-  public Path recoveryFolder() {
-    return root.resolve("before-recovery");
+  /** The data of the cluster. */
+  public NodeFolders nodes() {
+    return new NodeFolders(this);
   }
 
   public Path tokenFile() {
@@ -188,7 +242,7 @@ public final class LabHome implements AutoCloseable {
   }
 
   Path pidFile() {
-    return root.resolve("pids");
+    return privateFile(root, "pids");
   }
 
   public Path folder(NodeId node) {
@@ -227,7 +281,7 @@ public final class LabHome implements AutoCloseable {
     try {
       return new Token(Files.readString(file).strip());
     } catch (IllegalArgumentException e) {
-      throw new IOException(file + " is damaged; remove it", e);
+      throw new IOException(file + " is not a token of the lab; move it away", e);
     }
   }
 
@@ -236,7 +290,7 @@ public final class LabHome implements AutoCloseable {
     if (!lock.isOpen()) {
       throw new IOException(root + " is not held any more");
     }
-    replaceSecret(root.resolve(ATTACH_FILE), Integer.toString(port));
+    replaceSecret(privateFile(root, ATTACH_FILE), Integer.toString(port));
   }
 
   /** Like {@link #replace}, and only its owner can read it. */
@@ -248,7 +302,7 @@ public final class LabHome implements AutoCloseable {
   }
 
   private static Path temporary(Path file) {
-    return file.resolveSibling(file.getFileName() + ".next");
+    return file.resolveSibling("." + file.getFileName() + ".sandstore-next");
   }
 
   /** The port and the token that {@code lab attach} needs. */
@@ -262,12 +316,12 @@ public final class LabHome implements AutoCloseable {
   public static Optional<AttachAddress> attachAddress(Path folder) throws IOException {
     String port;
     try {
-      port = Files.readString(folder.resolve(ATTACH_FILE)).strip();
+      port = Files.readString(privateFile(folder, ATTACH_FILE)).strip();
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
     if (!port.matches("[0-9]{1,5}")) {
-      throw new IOException(folder.resolve(ATTACH_FILE) + " is damaged");
+      throw new IOException(privateFile(folder, ATTACH_FILE) + " is damaged");
     }
     return Optional.of(new AttachAddress(Integer.parseInt(port), token(folder.resolve(TOKEN))));
   }
@@ -292,23 +346,6 @@ public final class LabHome implements AutoCloseable {
     }
     Set<PosixFilePermission> mode = PosixFilePermissions.fromString(permissions);
     return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(mode)};
-  }
-
-  /**
-   * Whether this node has run in this cluster before. The marker is outside the node's folder, so
-   * that an emptied folder does not look new.
-   */
-  public boolean hasStarted(NodeId node) {
-    return Files.exists(startedFile(node));
-  }
-
-  public void markStarted(NodeId node) throws IOException {
-    Files.write(startedFile(node), new byte[0]);
-    DurableFiles.forceName(startedFile(node));
-  }
-
-  private Path startedFile(NodeId node) {
-    return root.resolve(node + STARTED_SUFFIX);
   }
 
   /**
@@ -341,86 +378,10 @@ public final class LabHome implements AutoCloseable {
     }
   }
 
-  /** Marks the folder of a removed node, so that no process starts on it again. */
-  public void retire(NodeId node, long generation) throws IOException {
-    requireInPlace();
-    if (!Files.isDirectory(folder(node))) {
-      Files.deleteIfExists(startedFile(node));
-      return;
-    }
-    replace(
-        folder(node).resolve(NodeSettings.RETIRED_FILE),
-        ("generation " + generation + "\n").getBytes(StandardCharsets.US_ASCII));
-  }
-
-  /** Whether {@link #retire} has marked the node's folder with this generation. */
-  public boolean isRetired(NodeId node, long generation) throws IOException {
-    Path retired = folder(node).resolve(NodeSettings.RETIRED_FILE);
-    return Files.exists(retired)
-        && Files.readString(retired).strip().equals("generation " + generation);
-  }
-
-  /** The chunks that the node gets back at its next start. */
-  public KeptChunks keptChunks(NodeId node) {
-    return new KeptChunks(folder(node));
-  }
-
-  /**
-   * Renames a retired folder to {@code nodeN.generationG}, so that the next generation starts
-   * empty.
-   */
-  public void archive(NodeId node) throws IOException {
-    Path retired = folder(node).resolve(NodeSettings.RETIRED_FILE);
-    if (Files.exists(retired)) {
-      String generation = Files.readString(retired).strip().replaceAll("[^0-9]", "");
-      Path archive = root.resolve(node + ARCHIVE_SUFFIX + generation);
-      for (int copy = 2; Files.exists(archive); copy++) {
-        archive = root.resolve(node + ARCHIVE_SUFFIX + generation + "-" + copy);
-      }
-      Files.move(folder(node), archive);
-      Files.deleteIfExists(startedFile(node));
-      DurableFiles.forceName(folder(node));
-    }
-  }
-
-  /** Removes a node's folder and all in it; does nothing if there is none. */
-  public void remove(NodeId node) throws IOException {
-    requireInPlace();
-    Files.deleteIfExists(startedFile(node));
-    removeTree(folder(node));
-  }
-
-  /** Removes every node's folder and the record of the cluster; token and logs stay. */
-  public void removeCluster() throws IOException {
-    Files.deleteIfExists(clusterFile());
-    removeTree(recoveryFolder());
-    try (Stream<Path> entries = Files.list(root)) {
-      for (Path entry : entries.toList()) {
-        String name = entry.getFileName().toString();
-        int aside = Math.max(name.indexOf(ARCHIVE_SUFFIX), name.indexOf(KeptChunks.SUFFIX));
-        if (aside > 0 && new NodeId(name.substring(0, aside)).isNode()) {
-          removeTree(entry);
-          continue;
-        }
-        NodeId node =
-            new NodeId(
-                name.endsWith(STARTED_SUFFIX)
-                    ? name.substring(0, name.length() - STARTED_SUFFIX.length())
-                    : name);
-        if (node.isNode()) {
-          remove(node);
-        }
-      }
-    }
-  }
-
-  private static void removeTree(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (Stream<Path> tree = Files.walk(folder)) {
-        for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
+  /** Removes a folder and all in it; does nothing if there is none. Follows no link. */
+  public static void removeTree(Path folder) throws IOException {
+    if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 
@@ -430,7 +391,7 @@ public final class LabHome implements AutoCloseable {
   @Override
   public synchronized void close() throws IOException {
     if (lock.isOpen() && isInPlace()) { // otherwise the file may belong to another lab
-      Files.deleteIfExists(root.resolve(ATTACH_FILE));
+      Files.deleteIfExists(privateFile(root, ATTACH_FILE));
     }
     lock.close();
   }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import sandstore.wire.ProcFiles;
 
 /**
  * Records the running node processes in a file, and kills those that an earlier lab left.
@@ -47,7 +46,7 @@ public final class OrphanReaper {
         String[] parts = line.split(" home=", 2);
         ProcessIdentity.parse(parts[0])
             .flatMap(ProcessIdentity::alive)
-            .filter(p -> parts.length == 2 ? parts[1].equals(home.identity()) : runsInHome(p))
+            .filter(process -> parts.length == 2 && parts[1].equals(home.identity()))
             .ifPresent(left::add);
       }
     }
@@ -58,15 +57,6 @@ public final class OrphanReaper {
     recorded.clear();
     save();
     return left.size();
-  }
-
-  /** The file of an older lab has no identity. Then the process must run in this home. */
-  private boolean runsInHome(ProcessHandle process) {
-    try {
-      return Files.isSameFile(ProcFiles.path(process.pid(), "cwd/.."), home.root());
-    } catch (IOException withoutProc) {
-      return process.info().commandLine().orElse("").contains(" " + home.root().resolve("node"));
-    }
   }
 
   private static void awaitEnd(ProcessHandle process) throws IOException, InterruptedException {

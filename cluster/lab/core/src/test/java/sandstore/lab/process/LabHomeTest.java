@@ -60,7 +60,7 @@ class LabHomeTest {
   @Test
   void whatCannotBeReplacedStays() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "old");
-    Files.createSymbolicLink(folder.resolve("file.next"), Path.of("/dev/full"));
+    Files.createSymbolicLink(folder.resolve(".file.sandstore-next"), Path.of("/dev/full"));
     assumeTrue(Files.exists(Path.of("/dev/full")), "only Linux has a device that is always full");
 
     assertThatThrownBy(() -> LabHome.replace(file, new byte[] {1}))
@@ -68,7 +68,7 @@ class LabHomeTest {
             FileSystemException.class, e -> assertThat(e.getFile()).isEqualTo(file.toString()));
 
     assertThat(file).hasContent("old");
-    assertThat(folder.resolve("file.next")).doesNotExist();
+    assertThat(folder.resolve(".file.sandstore-next")).doesNotExist();
   }
 
   @Test
@@ -86,9 +86,9 @@ class LabHomeTest {
     Files.move(path, folder.resolve("elsewhere"));
     try (LabHome next = LabHome.open(path)) {
       next.setAttachPort(1);
-      assertThatThrownBy(moved::removeCluster).hasMessageContaining("was moved");
+      assertThatThrownBy(moved.nodes()::removeAll).hasMessageContaining("was moved");
       moved.close();
-      assertThat(path.resolve("door")).exists();
+      assertThat(LabHome.privateFile(path, "attach-port")).exists();
     }
   }
 

@@ -240,15 +240,11 @@ class NodeSpawnerTest {
     NodeProcess node = startOne();
     node.listening().join();
     List<String> record = Files.readAllLines(labHome.pidFile());
-    List<String> ofOlderLab = List.of(record.get(0).replaceFirst(" home=.*", ""));
     try (LabHome copy = LabHome.open(other)) {
-      for (List<String> lines : List.of(record, ofOlderLab)) {
-        Files.write(copy.pidFile(), lines);
-        assertThat(new OrphanReaper(copy).reap()).isZero();
-      }
+      Files.write(copy.pidFile(), record);
+      assertThat(new OrphanReaper(copy).reap()).isZero();
     }
     assertThat(node.alive()).isTrue();
-    Files.write(labHome.pidFile(), ofOlderLab);
     assertThat(new OrphanReaper(labHome).reap()).isOne();
   }
 

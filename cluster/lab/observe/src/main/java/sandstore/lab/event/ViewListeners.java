@@ -7,6 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.view.ClusterView;
@@ -26,6 +27,13 @@ public final class ViewListeners {
 
   private final Set<Subscription> live = ConcurrentHashMap.newKeySet();
 
+  private volatile @Nullable ViewListeners next;
+
+  /** Also delivers the later events to these listeners; null ends that. */
+  public void forwardTo(@Nullable ViewListeners others) {
+    next = others;
+  }
+
   /** Adds a listener that needs each event at once. Close the returned handle to remove it. */
   public Subscription add(BiConsumer<LabEvent, ClusterView> listener) {
     Subscription handle = addDeferrable(listener);
@@ -37,7 +45,8 @@ public final class ViewListeners {
   }
 
   boolean needLiveEvents() {
-    return !live.isEmpty();
+    ViewListeners others = next;
+    return !live.isEmpty() || (others != null && others.needLiveEvents());
   }
 
   /** Like {@link #add}, but the heartbeats of an idle cluster may arrive some seconds late. */
@@ -78,6 +87,10 @@ public final class ViewListeners {
     Update update = new Update(event, after);
     for (BlockingQueue<Update> queue : queues) {
       var unused = queue.offer(update); // refused when full, by design
+    }
+    ViewListeners others = next;
+    if (others != null) {
+      others.publish(event, after);
     }
   }
 }

@@ -69,6 +69,7 @@ public final class RunningServer implements LabServer {
   final ServerBinding binding;
   final Optional<SSLContext> tls;
   private final Lab lab;
+  private final Lab store;
   private final Set<String> enabled = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<HostNames> names = new CompletableFuture<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -84,13 +85,15 @@ public final class RunningServer implements LabServer {
   RunningServer(Lab lab, ServerBinding binding) throws IOException {
     this.lab = lab;
     this.binding = binding;
-    settings = new ServerSettings(lab.home());
+    // What a program stores must not go to the cluster of a lesson, unless the lesson serves it.
+    store = lab.equals(lab.workspaces().following()) ? lab.workspaces().own() : lab;
+    settings = new ServerSettings(store.lifecycle().home().root());
     tls = binding.tls();
     RequestMetrics counts = new RequestMetrics();
     metrics = new MetricsPage(lab, counts);
     listener = listen(binding.port() == null ? settings.port() : binding.port());
-    requests = new RequestReporter(lab, counts);
-    api = new RestApi(lab, requests::served);
+    requests = new RequestReporter(store, counts);
+    api = new RestApi(lab, store, requests::served);
     s3 = new S3Handler(requests, ServerSettings.PAIRS.stream().map(settings::pair).toList());
     names.complete(
         new HostNames(tls.isPresent() ? "https" : "http", binding.names(), listener.port()));
@@ -204,7 +207,7 @@ public final class RunningServer implements LabServer {
           S3Error.ACCESS_DENIED.because(
               "Host or Origin is not a name of this server. Start it with --host NAME."));
     } else if (kind.equals("ready")) {
-      new Readiness(lab).handle(exchange);
+      new Readiness(store).handle(exchange);
     } else if (!enabled.contains(kind)) {
       refuse(
           exchange,
@@ -285,7 +288,8 @@ public final class RunningServer implements LabServer {
   public List<String> status() {
     List<String> lines = new ArrayList<>();
     addresses().forEach((kind, address) -> lines.add("serving " + kind + " at " + address));
-    lab.cluster()
+    store
+        .cluster()
         .flatMap(RunningServer::uploads)
         .filter(folder -> folder.getFilesBelow() > 0)
         .ifPresent(

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
+import sandstore.lab.Lab;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
@@ -132,8 +133,9 @@ public final class ServeCommand implements ImmediateCommand {
   public void run(CommandContext context) throws IOException {
     requireOneOf(what, new Kinds());
     requireOneOf(pair, ServerSettings.PAIRS);
+    Lab lab = servingLab(context);
     if (what.equals("stop")) {
-      Optional<RunningServer> running = RunningServer.of(context.lab());
+      Optional<RunningServer> running = RunningServer.of(lab);
       running.ifPresent(RunningServer::close);
       context.result(
           new ClientSettings.Served(Map.of()),
@@ -156,8 +158,8 @@ public final class ServeCommand implements ImmediateCommand {
       throw new UsageException(
           "--plain is for the page in a room, without --tls", "serve web --bind 0.0.0.0 --plain");
     }
-    boolean own = RunningServer.of(context.lab()).isEmpty();
-    RunningServer server = start(context);
+    boolean own = RunningServer.of(lab).isEmpty();
+    RunningServer server = start(context, lab);
     if (own && !context.isTrusted()) { // the server of a lesson ends with its cluster
       context
           .lab()
@@ -187,6 +189,17 @@ public final class ServeCommand implements ImmediateCommand {
     if (stay) {
       awaitStop(server, own);
     }
+  }
+
+  /** A lesson has a server of its own, for its lines and for the S3 of its cluster. */
+  private Lab servingLab(CommandContext context) {
+    Lab lab = context.lab();
+    boolean ofLesson =
+        !lab.equals(lab.workspaces().own())
+            && (!context.isTrusted()
+                || what.equals("s3")
+                || (what.equals("stop") && RunningServer.of(lab).isPresent()));
+    return ofLesson ? lab : lab.workspaces().following();
   }
 
   private boolean isForRoom() {
@@ -232,7 +245,7 @@ public final class ServeCommand implements ImmediateCommand {
     }
   }
 
-  private RunningServer start(CommandContext context) throws IOException {
+  private RunningServer start(CommandContext context, Lab lab) throws IOException {
     if (!context.isTrusted() && (bind != null || !hosts.isEmpty())) {
       throw new UsageException(
           "a lesson may serve only this machine", "let the learner type --bind and --host");
@@ -244,11 +257,11 @@ public final class ServeCommand implements ImmediateCommand {
             : new ServerBinding(
                 address(), port, hosts, Optional.ofNullable(certificates).map(context::local));
     wanted.requireTlsBeyondLoopback();
-    synchronized (context.lab().server()) {
-      RunningServer running = RunningServer.of(context.lab()).orElse(null);
+    synchronized (lab.server()) {
+      RunningServer running = RunningServer.of(lab).orElse(null);
       if (running == null) {
-        running = new RunningServer(context.lab(), wanted);
-        context.lab().server().set(running);
+        running = new RunningServer(lab, wanted);
+        lab.server().set(running);
       } else if (!isForRoom() && differs(running, wanted)) {
         throw new UsageException(
             "the server runs at " + running.names().address() + " with other options",

@@ -17,6 +17,7 @@ import sandstore.gateway.http.Exchange;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.file.HomeFile;
 
 /** The port and the keys of a home. They stay the same from one start to the next. */
 public final class ServerSettings {
@@ -26,6 +27,8 @@ public final class ServerSettings {
   static final List<String> TOKENS =
       List.of("api", "api-reader", "metrics", "mcp", "mcp-act", "web", "web-reader");
 
+  private static final HomeFile FILE =
+      new HomeFile("serve.properties", "(^\\W*port|token\\.api|s3\\.main\\.id)\\s*[=:]");
   private static final int MAX_BYTES = 1 << 16;
 
   private final Path file;
@@ -33,7 +36,7 @@ public final class ServerSettings {
 
   /** Reads the file, and makes the keys that it lacks. */
   ServerSettings(Path home) throws IOException {
-    file = home.resolve("serve.properties");
+    file = FILE.in(home);
     if (Files.exists(file)) {
       values.load(new StringReader(TextFile.read(file, MAX_BYTES).text().replace("\\", "\\\\")));
     }

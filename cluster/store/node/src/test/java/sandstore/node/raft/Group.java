@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Server;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,6 +171,7 @@ final class Group implements AutoCloseable {
   /** Creates a clock for the members that start from now on. */
   ClusterClock shareClock() throws IOException {
     clockFile = folder.resolve(NodeSettings.CLOCK_FILE);
+    Files.createDirectories(clockFile.getParent());
     return ClusterClock.create(clockFile);
   }
 

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.proto.Address;
 import sandstore.wire.NodeId;
+import sandstore.wire.file.HomeFile;
 
 /**
  * The file through which programs find the nodes of a running lab. The lab replaces it whenever a
@@ -23,8 +24,10 @@ import sandstore.wire.NodeId;
  */
 public record AddressFile(
     long pid, Collection<Address> nodes, Optional<Path> certificates, String home) {
-  /** The name of the file in the lab's home. */
-  public static final String NAME = "addresses";
+  private static final String HEADING = "where the nodes of this lab listen now";
+
+  /** The file in the lab's home. */
+  public static final HomeFile FILE = new HomeFile("addresses", "^#" + HEADING + "|^pid=");
 
   private static final Pattern ADDRESS = Pattern.compile("(\\w+)=(\\S+):([1-9][0-9]{0,4})");
 
@@ -65,7 +68,7 @@ public record AddressFile(
     values.setProperty("home", home);
     certificates.ifPresent(c -> values.setProperty("certificates", c.toAbsolutePath().toString()));
     StringWriter text = new StringWriter();
-    values.store(text, "where the nodes of this lab listen now");
+    values.store(text, HEADING);
     nodes.forEach(n -> text.write(n.getNode() + "=" + n.getHost() + ":" + n.getPort() + "\n"));
     return text.toString();
   }

@@ -13,6 +13,7 @@ import java.util.Properties;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.file.HomeFile;
 
 /**
  * The settings with which a node starts. The lab writes them to {@code node.properties} in the
@@ -72,8 +73,8 @@ public record NodeSettings(
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String FAULT_CONFIG_FILE = "orders";
 
-  /** The file beside the token with the clock of a cluster that a lab runs. */
-  public static final String CLOCK_FILE = "cluster.clock";
+  /** The clock of a cluster that a lab runs, relative to the folder of the token. */
+  public static final String CLOCK_FILE = HomeFile.PRIVATE_FOLDER + "/cluster.clock";
 
   /** Marks the folder of a node that has left the cluster permanently. */
   public static final String RETIRED_FILE = "retired";

@@ -27,7 +27,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "cat",
     headerHeading = "Files",

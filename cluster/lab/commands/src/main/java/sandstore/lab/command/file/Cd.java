@@ -17,7 +17,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "cd",
     headerHeading = "Files",

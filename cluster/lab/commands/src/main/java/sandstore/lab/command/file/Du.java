@@ -27,7 +27,7 @@ import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "du",
     headerHeading = "Files",

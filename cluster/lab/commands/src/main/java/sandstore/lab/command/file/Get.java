@@ -37,7 +37,7 @@ import sandstore.proto.FileInfo;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "get",
     headerHeading = "Files",

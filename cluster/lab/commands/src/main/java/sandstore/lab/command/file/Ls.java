@@ -30,7 +30,7 @@ import sandstore.proto.ListResponse;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "ls",
     headerHeading = "Files",

@@ -26,7 +26,7 @@ import sandstore.proto.StatResponse;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
 @Command(
     name = "stat",
     headerHeading = "Files",

@@ -147,7 +147,7 @@ public final class Status implements LabCommand {
       text.addAll(nodesAndFaults(view, problems));
       details = addDetails(context.cluster(), view, document, text);
     }
-    LabServer server = context.lab().server().get();
+    LabServer server = context.lab().anyServer().orElse(null);
     if (server != null) {
       text.addAll(server.status());
     }

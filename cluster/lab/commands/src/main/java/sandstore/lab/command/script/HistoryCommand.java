@@ -12,6 +12,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
@@ -42,7 +43,7 @@ public final class HistoryCommand implements LabCommand {
   @Override
   public void run(CommandContext context) throws IOException {
     List<String> lines =
-        LocalFiles.lastLines(context.lab().home().resolve("history"), limit).stream()
+        LocalFiles.lastLines(LabHome.historyFile(context.lab().home()), limit).stream()
             .map(HistoryCommand::unescape)
             .toList();
     context.result(

@@ -1,6 +1,7 @@
 package sandstore.lab.cluster.control;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +14,12 @@ import sandstore.wire.settings.AddressFile;
 /** Keeps the {@link AddressFile} of a home up to date. */
 public final class AddressPublisher {
   private final LabHome home;
-  private final Path file;
   private final Optional<Path> certificates;
   private List<Address> written = List.of();
   private boolean closed;
 
   public AddressPublisher(LabHome home, Optional<Path> certificates) {
     this.home = home;
-    this.file = home.root().resolve(AddressFile.NAME);
     this.certificates = certificates;
   }
 
@@ -33,10 +32,11 @@ public final class AddressPublisher {
       String text =
           new AddressFile(ProcessHandle.current().pid(), nodes, certificates, home.identity())
               .format();
-      LabHome.replaceTransient(file, text.getBytes(StandardCharsets.UTF_8));
+      LabHome.replaceTransient(
+          AddressFile.FILE.in(home.root()), text.getBytes(StandardCharsets.UTF_8));
       written = nodes;
-    } catch (IOException e) {
-      LoggerFactory.getLogger(AddressPublisher.class).warn("failed to write {}", file, e);
+    } catch (IOException | UncheckedIOException e) {
+      LoggerFactory.getLogger(AddressPublisher.class).warn("failed to write the addresses", e);
     }
   }
 

@@ -119,9 +119,10 @@ public final class NodeProcesses implements NodeHosts {
           node + " is running already", "to kill it and start it again: restart " + node);
     }
     home.requireInPlace();
+    home.nodes().requireUsable(node);
     Files.createDirectories(home.folder(node));
-    home.keptChunks(node).restore();
     writeSettings(node);
+    home.nodes().keptChunks(node).restore();
     if (ports.containsKey(node)) {
       faults.expect(List.of(address(node, port(node))));
     }
@@ -206,7 +207,7 @@ public final class NodeProcesses implements NodeHosts {
             home.folder(node),
             home.tokenFile(),
             port(node),
-            !home.hasStarted(node),
+            !home.nodes().hasStarted(node),
             member.generation(),
             member.founder(),
             endpoints.listening(node),
@@ -236,7 +237,7 @@ public final class NodeProcesses implements NodeHosts {
 
   private void markStarted(NodeId node) {
     try {
-      home.markStarted(node);
+      home.nodes().markStarted(node);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -332,7 +333,7 @@ public final class NodeProcesses implements NodeHosts {
 
   @Override
   public void retire(NodeId node, long generation) throws IOException {
-    home.retire(node, generation);
+    home.nodes().retire(node, generation);
   }
 
   @Override
@@ -343,13 +344,13 @@ public final class NodeProcesses implements NodeHosts {
   @Override
   public boolean keepChunks(NodeId node) throws IOException {
     home.requireInPlace();
-    home.keptChunks(node).setAside();
-    return home.keptChunks(node).exist();
+    home.nodes().keptChunks(node).setAside();
+    return home.nodes().keptChunks(node).exist();
   }
 
   @Override
   public void wipe(NodeId node) throws IOException {
-    home.remove(node);
+    home.nodes().remove(node);
     incarnations.remove(node);
   }
 

@@ -114,7 +114,7 @@ public final class MembershipChanges {
   public Optional<String> remove(
       NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
       throws InterruptedException {
-    if (!force && !steps.stateFile().isJoined() && steps.home().keptChunks(node).exist()) {
+    if (!force && !steps.stateFile().isJoined() && steps.home().nodes().keptChunks(node).exist()) {
       throw new UsageException(
           node + " was not removed: its kept chunks may be the only copies",
           "run \"start " + node + "\" first, or add --force to give them up");

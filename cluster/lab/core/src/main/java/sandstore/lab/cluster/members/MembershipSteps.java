@@ -184,9 +184,17 @@ record MembershipSteps(
     return (voters / 2 + 1) + " of " + English.count(voters, "voter") + " must agree";
   }
 
+  void requireUsableFolder(NodeId node) {
+    try {
+      home.nodes().requireUsable(node);
+    } catch (IOException e) {
+      throw homeFailure("read the folder of " + node, e);
+    }
+  }
+
   void archiveFolder(NodeId node) {
     try {
-      home.archive(node);
+      home.nodes().archive(node);
     } catch (IOException e) {
       throw homeFailure("archive the old folder of " + node, e);
     }

@@ -68,6 +68,7 @@ record NodeJoin(
     String chosenZone = zoneFor(node, zone);
     stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1, 1); // refuses too many
     control.requireCertificate(node);
+    steps.requireUsableFolder(node);
     report.accept("quorum before the change: " + steps.quorum());
     long generation = steps.protocol(node).admit(table, chosenZone, false);
     start(node, chosenZone, generation, !learner, report);

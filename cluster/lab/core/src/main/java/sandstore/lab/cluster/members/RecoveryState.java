@@ -47,7 +47,7 @@ public record RecoveryState(
 
   public void keepOrphans(boolean keep) throws IOException, InterruptedException {
     if (keep) {
-      DurableFiles.forceName(Files.createDirectories(home.recoveryFolder()));
+      DurableFiles.forceName(Files.createDirectories(home.nodes().recoveryFolder()));
       LabHome.replace(marker(), new byte[0]);
     } else {
       Files.deleteIfExists(marker());
@@ -64,6 +64,6 @@ public record RecoveryState(
   }
 
   private Path marker() {
-    return home.recoveryFolder().resolve("unconfirmed");
+    return home.nodes().unconfirmedRecoveryFile();
   }
 }

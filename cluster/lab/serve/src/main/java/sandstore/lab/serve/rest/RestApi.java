@@ -25,15 +25,18 @@ public final class RestApi {
 
   private final Semaphore streams = new Semaphore(MAX_STREAMS);
   private final Lab lab;
+  private final Lab store;
   private final ObjLongConsumer<RequestServed> reporter;
 
   static final String JSON = "application/json";
 
   /**
+   * @param store has the files below {@code /files}
    * @param reporter gets each request for a file, and its nanoseconds
    */
-  public RestApi(Lab lab, ObjLongConsumer<RequestServed> reporter) {
+  public RestApi(Lab lab, Lab store, ObjLongConsumer<RequestServed> reporter) {
     this.lab = lab;
+    this.store = store;
     this.reporter = reporter;
   }
 
@@ -83,7 +86,7 @@ public final class RestApi {
       } else {
         try (var memory = RequestMemory.OF_PROCESS.newShare()) {
           FileResource file =
-              FileResource.of(lab, exchange, path.substring("/files".length()), memory);
+              FileResource.of(store, exchange, path.substring("/files".length()), memory);
           new FileRequest(file, reporter).handle();
         }
       }
