@@ -1,6 +1,9 @@
 package sandstore.lab;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,9 +31,15 @@ public final class IdleShutdown implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("idle-guard"));
 
-  private final ClientRequestCounts requests = new ClientRequestCounts();
+  private final Map<Lab, Use> uses = new HashMap<>();
   private final LongSupplier nanos;
-  private long usedNanos;
+  private final long startNanos;
+
+  /** When a client last used the cluster of one workspace. */
+  private final class Use {
+    final ClientRequestCounts requests = new ClientRequestCounts();
+    long lastNanos = startNanos;
+  }
 
   /**
    * Starts to watch the lab.
@@ -51,20 +60,26 @@ public final class IdleShutdown implements AutoCloseable {
     this.lab = lab;
     this.limit = limit;
     this.nanos = nanos;
-    this.usedNanos = nanos.getAsLong();
+    this.startNanos = nanos.getAsLong();
   }
 
-  /** Stops the cluster if it has been idle for too long. Not thread-safe. */
+  /** Stops each cluster that has been idle for too long. Not thread-safe. */
   public void poll() {
+    List<Lab> workspaces = lab.workspaces().all();
+    uses.keySet().retainAll(workspaces);
+    workspaces.forEach(one -> poll(one, uses.computeIfAbsent(one, any -> new Use())));
+  }
+
+  private void poll(Lab lab, Use use) {
     try {
       Optional<Cluster> cluster = lab.cluster();
       if (cluster.isEmpty() || lab.lifecycle().joined().isPresent()) {
         return;
       }
-      if (requests.haveChanged(cluster.get())) {
-        usedNanos = nanos.getAsLong();
+      if (use.requests.haveChanged(cluster.get())) {
+        use.lastNanos = nanos.getAsLong();
       }
-      if (nanos.getAsLong() - usedNanos < limit.toNanos()
+      if (nanos.getAsLong() - use.lastNanos < limit.toNanos()
           || lab.idleTime().compareTo(limit) < 0
           || lab.jobs().running()) {
         return;
