@@ -50,6 +50,17 @@ final class ArchitectureTest {
   }
 
   @ArchTest
+  static void aCommandStartsAProgramOnlyWithTheRightToRunOne(JavaClasses classes) {
+    ProgramStarts starts = new ProgramStarts(classes);
+    assertThat(starts.starters())
+        .extracting(method -> method.getOwner().getSimpleName())
+        .contains(
+            "CommandProcess", "PortForward", "HdfsSide", "ProgramProcess", "RuleCompiler", "Up");
+    assertThat(starts.starters().stream().flatMap(one -> starts.unguardedWayTo(one).stream()))
+        .isEmpty();
+  }
+
+  @ArchTest
   static final ArchRule ONLY_RAFT_KNOWS_JRAFT =
       noClasses()
           .that()

@@ -4,10 +4,10 @@ package sandstore.shell.web;
 import com.google.common.base.CharMatcher;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import sandstore.lab.CommandCatalog;
+import sandstore.lab.CommandSource;
 import sandstore.lab.CurrentFolder;
 import sandstore.lab.Lab;
-import sandstore.lab.Rights;
+import sandstore.lab.Permissions;
 import sandstore.shell.input.Completion;
 import sandstore.shell.input.FolderListing;
 import sandstore.shell.input.RemoteFolder;
@@ -62,7 +62,7 @@ final class PageCompletion {
         .filter(
             name ->
                 lab.spec(name)
-                    .filter(spec -> CommandCatalog.rights(spec).remote() != Rights.Remote.REFUSED)
+                    .filter(spec -> Permissions.allows(CommandSource.Access.PAGE, spec))
                     .isPresent())
         .toList();
   }

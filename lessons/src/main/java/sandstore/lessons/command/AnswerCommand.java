@@ -1,10 +1,13 @@
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -12,7 +15,8 @@ import sandstore.lab.Rights;
 import sandstore.lessons.engine.input.CardSequence;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE)
 @Command(
     name = "answer",
     headerHeading = "Lessons",

@@ -111,13 +111,13 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   Lesson checked(String word, boolean others) throws IOException, LessonException {
     Lesson lesson = find(word);
     if (others || LessonCatalog.isFile(word)) {
-      Linter.requirePlayable(lesson, context.lab()::findError, knownIds());
+      Linter.requirePlayable(lesson, context.lab()::findErrorInLesson, knownIds());
     }
     return lesson;
   }
 
   private List<LintError> mistakes(Lesson lesson) {
-    return Linter.lint(lesson, context.lab()::findError, knownIds());
+    return Linter.lint(lesson, context.lab()::findErrorInLesson, knownIds());
   }
 
   /** A lesson of an older format plays in spite of its slips, as it always has. */

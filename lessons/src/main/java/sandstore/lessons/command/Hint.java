@@ -1,9 +1,12 @@
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -12,7 +15,8 @@ import sandstore.lab.reply.Reply;
 import sandstore.lessons.engine.driver.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE)
 @Command(
     name = "hint",
     headerHeading = "Lessons",

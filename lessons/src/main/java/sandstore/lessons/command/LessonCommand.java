@@ -1,5 +1,9 @@
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.PAGE;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,11 +12,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -39,7 +43,11 @@ import sandstore.lessons.script.LessonException;
  * completes a subcommand only directly after the command's name.
  */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE, actions = "list start check reset quit", options = "--again --present --leader")
+@Allow(
+    to = {LESSON, READ_ONLY},
+    actions = "list")
 @Command(
     name = "lesson",
     headerHeading = "Lessons",
@@ -109,8 +117,6 @@ public final class LessonCommand implements ImmediateCommand {
       List.of(
           "list", "start", "check", "reset", "quit", "export", "submit", "grade", "handout", "pack",
           "site", "new", "lint", "preview", "test");
-
-  private static final Set<String> IN_THE_PAGE = Set.of("list", "start", "check", "reset", "quit");
 
   /** For completion. */
   static final class Actions implements Iterable<String> {
@@ -228,7 +234,7 @@ public final class LessonCommand implements ImmediateCommand {
   private void runAction(CommandContext context)
       throws InterruptedException, IOException, LessonException {
     if (context.isRemote()) {
-      requireOnlyPlays();
+      requireNoFile();
     }
     LessonOutput output = new LessonOutput(context, force);
     switch (action) {
@@ -276,11 +282,8 @@ public final class LessonCommand implements ImmediateCommand {
     }
   }
 
-  /** The other actions read local files, or run the lines of a file. */
-  private void requireOnlyPlays() {
-    if (!IN_THE_PAGE.contains(action)
-        || source != null
-        || lessons.stream().anyMatch(LessonCatalog::isFile)) {
+  private void requireNoFile() {
+    if (lessons.stream().anyMatch(LessonCatalog::isFile)) {
       throw new UsageException(
           "the page can only play the lab's own lessons",
           "start yours once at the lab's prompt; the course map then has it");

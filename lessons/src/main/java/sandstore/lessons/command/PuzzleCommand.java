@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -35,7 +37,8 @@ import sandstore.lessons.script.Puzzle;
 
 /** Plays, tests and grades puzzles. They run on the engine of lessons. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE, actions = "list start check reset quit", options = "--seed")
 @Command(
     name = "puzzle",
     headerHeading = "Lessons",
@@ -62,14 +65,12 @@ public final class PuzzleCommand implements ImmediateCommand {
   @ResultKind("lessons")
   record Puzzles(List<Course.LessonFields> puzzles) {}
 
-  private static final List<String> IN_THE_PAGE =
-      List.of("list", "start", "check", "reset", "quit");
-
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Iterables.concat(
-              IN_THE_PAGE, List.of("new", "lint", "test", "pack", "submit", "grade"))
+      return List.of(
+              "list", "start", "check", "reset", "quit", "new", "lint", "test", "pack", "submit",
+              "grade")
           .iterator();
     }
   }
@@ -130,10 +131,7 @@ public final class PuzzleCommand implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    if (context.isRemote()
-        && (!IN_THE_PAGE.contains(action)
-            || source != null
-            || names.stream().anyMatch(LessonCatalog::isFile))) {
+    if (context.isRemote() && names.stream().anyMatch(LessonCatalog::isFile)) {
       throw new UsageException(
           "the page can only play the lab's own puzzles", "type this line at the lab's prompt");
     }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -12,7 +15,8 @@ import sandstore.lessons.engine.driver.LessonSession;
 
 /** Restores the start of the present task. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE)
 @Command(
     name = "retry",
     headerHeading = "Lessons",

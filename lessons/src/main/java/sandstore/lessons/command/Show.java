@@ -1,7 +1,10 @@
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -9,7 +12,8 @@ import sandstore.lab.Rights;
 import sandstore.lessons.engine.driver.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE)
 @Command(
     name = "show",
     headerHeading = "Lessons",

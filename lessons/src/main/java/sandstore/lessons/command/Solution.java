@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.command;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -10,7 +13,8 @@ import sandstore.lab.Rights;
 import sandstore.lessons.engine.driver.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE)
 @Command(
     name = "solution",
     headerHeading = "Lessons",

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.course;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -14,7 +18,8 @@ import sandstore.lab.reply.TextTable;
 
 /** Gives the course map. A terminal and the page draw it; scripts get it as text. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = {LESSON, PAGE})
 @Command(
     name = "course",
     headerHeading = "Lessons",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.drill;
 
+import static sandstore.lab.Allow.Caller.PAGE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CommandSearch;
 import sandstore.lab.ImmediateCommand;
@@ -27,7 +30,8 @@ import sandstore.rules.RaftRule;
 
 /** Starts and ends the drill, and shows its scores. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Rights
+@Allow(to = PAGE, options = "--seed --rule --present")
 @Command(
     name = "drill",
     headerHeading = "Lessons",

@@ -21,22 +21,6 @@ public final class Linter {
   private static final Set<String> VIEWS =
       Set.of("all", "overview", "log", "messages", "chunks", "events", "metrics");
 
-  /** Commands that control a lesson. A lesson cannot type them. */
-  private static final Set<String> PLAYING =
-      Set.of(
-          "lesson",
-          "puzzle",
-          "exercise",
-          "retry",
-          "drill",
-          "next",
-          "back",
-          "hint",
-          "task",
-          "skip",
-          "answer",
-          "solution");
-
   private static final int MOST_LINES_OF_PROSE = 40;
 
   private final Lesson lesson;
@@ -51,7 +35,7 @@ public final class Linter {
   /**
    * Returns all errors, in the order of the file.
    *
-   * @param mistakeIn returns why a command cannot run at all
+   * @param mistakeIn returns why a lesson cannot run a line
    * @param others ids of all lessons that can be prerequisites
    */
   public static List<LintError> lint(
@@ -194,16 +178,6 @@ public final class Linter {
 
   private void literalCommand(TypedLine line) {
     String quoted = "`" + line.text() + "`: ";
-    if (line.statements().stream()
-        .limit(1)
-        .anyMatch(first -> PLAYING.contains(first.name()) && !first.runs("lesson list"))) {
-      wrong(line.line(), quoted + "a lesson must not run lesson commands");
-    }
-    if (line.text()
-        .replaceAll("['\"\\\\]", "")
-        .matches("(?s).*(\\s\\p{Pd}{1,2}rules(\\s|=)|;\\s*exercise\\b).*")) {
-      wrong(line.line(), quoted + "a lesson must not start a program");
-    }
     mistakeIn
         .apply(line.text())
         .map(e -> quoted + e.message() + (e.hint().isEmpty() ? "" : "; " + e.hint()))

@@ -84,7 +84,7 @@ class HostileLessonTest {
     List<LintError> mistakes;
     try {
       Lesson lesson = LessonReader.read("evil.md", text);
-      mistakes = Linter.lint(lesson, lab::findError, Set.of("first-hour"));
+      mistakes = Linter.lint(lesson, lab::findErrorInLesson, Set.of("first-hour"));
     } catch (LessonException e) {
       mistakes = e.mistakes();
     }

@@ -40,7 +40,8 @@ class LinterTest {
   }
 
   private List<String> lint(String text) throws LessonException {
-    return Linter.lint(LessonReader.read("s.md", text), lab::findError, Set.of("first-hour"))
+    return Linter.lint(
+            LessonReader.read("s.md", text), lab::findErrorInLesson, Set.of("first-hour"))
         .stream()
         .map(LintError::toString)
         .toList();
@@ -54,7 +55,7 @@ class LinterTest {
   @Test
   void lessonsThatComeWithTheLabHaveNoMistakes() throws IOException, LessonException {
     for (Lesson lesson : LessonCatalog.graded()) {
-      assertThat(Linter.lint(lesson, lab::findError, LessonCatalog.ids()))
+      assertThat(Linter.lint(lesson, lab::findErrorInLesson, LessonCatalog.ids()))
           .as(lesson.file())
           .isEmpty();
     }
@@ -71,8 +72,8 @@ class LinterTest {
         "mark: node {leader} | mark: node {leadr} | 48:1: mark: there is no name leadr",
         "mark: node {leader} | moment: term | 48:1: moment: ",
         "kill all | kill | 55:1: `kill`: ",
-        "kill all | lesson start elections | 55:1: `lesson start elections`: a lesson must not run lesson commands",
-        "kill all | next | 55:1: `next`: a lesson must not run lesson commands",
+        "kill all | lesson start elections | 55:1: `lesson start elections`: a lesson cannot run lesson start",
+        "kill all | next | 55:1: `next`: a lesson cannot run next",
         "predict id=what-happens | predict id=what-happens about=vote | 27:1: what-happens is about vote",
         "leader != '' && leader != 'node1' | nodes.all(a, nodes.all(b, nodes.all(c, nodes.all(d, a != b)))) | 40:",
         "leader != '' && leader != 'node1' | leadr != '' | 40:22: check: there is no name leadr; did you mean leader?",

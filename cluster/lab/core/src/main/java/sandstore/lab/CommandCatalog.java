@@ -58,11 +58,6 @@ public final class CommandCatalog {
     }
   }
 
-  /** Whether the command changes nothing, except local files that the user names for output. */
-  static boolean isReadOnly(CommandSpec command) {
-    return rights(command).effect() == Rights.Effect.OBSERVES;
-  }
-
   /** The rights that a command declares; the defaults of {@link Rights} if it declares none. */
   public static Rights rights(CommandSpec command) {
     Rights declared = command.userObject().getClass().getAnnotation(Rights.class);

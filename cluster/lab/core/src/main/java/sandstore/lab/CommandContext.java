@@ -290,9 +290,10 @@ public final class CommandContext {
     return currentFolder().resolve(typedPath);
   }
 
-  /** Whether the user typed the line, and not a lesson or a client on the network. */
+  /** Whether the line comes from the user's prompt or script, also if a lesson suggested it. */
   public boolean isTrusted() {
-    return source.access() == CommandSource.Access.FULL;
+    return source.access() == CommandSource.Access.FULL
+        || source.access() == CommandSource.Access.SUGGESTED;
   }
 
   /**
@@ -300,7 +301,7 @@ public final class CommandContext {
    * suggested it.
    */
   public void requireRightToRunPrograms() {
-    if (!isTrusted() || isInLesson()) {
+    if (source.access() != CommandSource.Access.FULL || isInLesson()) {
       throw new UsageException(
           "this line would start a program, so it is refused in a lesson and over the network",
           "type it at the lab's prompt, after lesson quit");
@@ -340,7 +341,7 @@ public final class CommandContext {
   }
 
   private boolean isConfined() {
-    return isRemote() || source.access() == CommandSource.Access.CONFINED;
+    return isRemote() || source.access().isLesson();
   }
 
   /** A bare name can mean a file of the active lesson. */

@@ -1,5 +1,6 @@
 package sandstore.lab;
 
+import com.google.common.collect.ImmutableSet;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -44,22 +45,43 @@ public record CommandSource(
     }
   }
 
-  /** What the commands of a source may do. */
+  /** What the commands of a source may do. All but the user need {@link Permissions}. */
   public enum Access {
-    FULL,
-    /** They may use no local file outside the working folder. */
-    CONFINED,
+    /** The user's prompt or script. */
+    FULL(),
+    /** The lines of a lesson. They may use no local file outside the working folder. */
+    CONFINED(Allow.Caller.LESSON),
+    /** Like {@link #CONFINED}, for a line of a lesson that the user has accepted or typed. */
+    SUGGESTED(Allow.Caller.LESSON),
     /** They may change nothing. */
-    READ_ONLY,
-    /** Like {@link #CONFINED}, with the limits of {@link RemoteLimits}. */
-    REMOTE,
+    READ_ONLY(Allow.Caller.READ_ONLY),
+    /** They came over the network, and may use no local file outside the working folder. */
+    REMOTE(Allow.Caller.REMOTE),
     /** Like {@link #REMOTE}, and they may play a lesson. */
-    PAGE,
+    PAGE(Allow.Caller.REMOTE, Allow.Caller.PAGE),
     /** Like {@link #REMOTE}, and they may write nothing, not even a local file. */
-    REMOTE_READ_ONLY;
+    REMOTE_READ_ONLY();
+
+    private final ImmutableSet<Allow.Caller> callers;
+
+    Access(Allow.Caller... callers) {
+      this.callers = ImmutableSet.copyOf(callers);
+    }
+
+    boolean is(Allow.Caller caller) {
+      return caller == Allow.Caller.ALL || callers.contains(caller);
+    }
 
     boolean isRemote() {
       return this == REMOTE || this == PAGE || this == REMOTE_READ_ONLY;
+    }
+
+    boolean isReadOnly() {
+      return this == READ_ONLY || this == REMOTE_READ_ONLY;
+    }
+
+    boolean isLesson() {
+      return is(Allow.Caller.LESSON);
     }
   }
 
@@ -84,6 +106,19 @@ public record CommandSource(
   /** A source without standard input. */
   public CommandSource(Path workingFolder, Access access, Consumer<Reply> replies) {
     this(workingFolder, access, Optional.empty(), false, replies);
+  }
+
+  /** A copy for a line that a lesson has suggested, which works in the lesson's folder. */
+  CommandSource suggestedIn(Path folder) {
+    return new CommandSource(
+        folder,
+        Access.SUGGESTED,
+        Optional.empty(),
+        json,
+        replies,
+        currentFolder,
+        waitsForClock,
+        surface);
   }
 
   CommandSource withJson(boolean asJson) {

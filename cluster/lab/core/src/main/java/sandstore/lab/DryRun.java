@@ -45,9 +45,7 @@ record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Acce
       return false;
     }
     try {
-      if (access.isRemote()) {
-        RemoteLimits.check(parser, access);
-      }
+      Permissions.require(access, parser);
       List<String> nodes =
           parser.getParseResult().matchedArgs().stream()
               .filter(argument -> NODE_LABELS.contains(argument.paramLabel()))
@@ -55,10 +53,7 @@ record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Acce
               .toList();
       CommandCatalog.requireNeeds(parser.getCommandSpec(), context.lab());
       parser.<LabCommand>getCommand().requireApplicable(context);
-      return nodes.containsAll(words)
-          && (nodes.isEmpty() || !context.ends(nodes).isEmpty())
-          && (access != CommandSource.Access.READ_ONLY
-              || CommandCatalog.isReadOnly(parser.getCommandSpec()));
+      return nodes.containsAll(words) && (nodes.isEmpty() || !context.ends(nodes).isEmpty());
     } catch (UsageException e) {
       return false;
     }

@@ -76,7 +76,17 @@ public interface Lab extends LabSession {
    * Finds the first error of a line without running it: an unknown command, a missing argument, an
    * open quote. The state of the cluster does not matter.
    */
-  Optional<CommandResult> findError(String line);
+  default Optional<CommandResult> findError(String line) {
+    return findError(line, CommandSource.Access.FULL);
+  }
+
+  /** The same, and also what a source with this access must not do. */
+  Optional<CommandResult> findError(String line, CommandSource.Access access);
+
+  /** The same for a line of a lesson. */
+  default Optional<CommandResult> findErrorInLesson(String line) {
+    return findError(line, CommandSource.Access.CONFINED);
+  }
 
   /** The number of lines that all sources have submitted. */
   long lineCount();

@@ -1,5 +1,9 @@
 package sandstore.lab;
 
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+
 /**
  * One command of the language. The lab creates an instance for each statement, and picocli sets its
  * annotated fields before {@link #run}.
@@ -26,6 +30,23 @@ public interface LabCommand {
   /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
   default boolean allowsDashArguments() {
     return false;
+  }
+
+  /** The local files and folders that the parsed arguments name, for {@code lesson lint}. */
+  default List<String> localNames(CommandSpec parsed) {
+    return parsed.args().stream()
+        .filter(argument -> argument.paramLabel().matches("LOCAL|FILE|OUT|DIR"))
+        .flatMap(argument -> argument.originalStringValues().stream())
+        .toList();
+  }
+
+  /**
+   * The line that the command runs with its caller's rights, for {@code lesson lint}.
+   *
+   * @param typed its arguments, with their quotes
+   */
+  default Optional<String> innerLine(List<String> typed) {
+    return Optional.empty();
   }
 
   /**

@@ -61,8 +61,9 @@ final class LineRunner {
       }
       lab.cluster().ifPresent(Cluster::keepLive);
       LineRunner bound = lab.isBound() ? this : lab.workspaces().front().runner();
+      CommandSource from = withRightsFor(typed, source);
       CommandResult result =
-          statement.background() ? bound.startJob(statement, source) : bound.run(statement, source);
+          statement.background() ? bound.startJob(statement, from) : bound.run(statement, from);
       leaveLessonIfOver(Optional.empty(), source);
       // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
@@ -71,6 +72,16 @@ final class LineRunner {
       }
     }
     return CommandResult.OK;
+  }
+
+  /** One key accepts a line that a lesson suggests, so that line has the lesson's rights. */
+  private CommandSource withRightsFor(Statement typed, CommandSource source) {
+    return lab.extension()
+        .active()
+        .filter(lesson -> source.access() == CommandSource.Access.FULL)
+        .flatMap(lesson -> lesson.folderOfSuggestion(typed))
+        .map(source::suggestedIn)
+        .orElse(source);
   }
 
   /** Only the user's own lines end a lesson; see {@link SessionExtension#isOver}. */
@@ -136,7 +147,8 @@ final class LineRunner {
       return complete(Prepared.ended(unknownCommand(statement)), statement.inForeground(), source);
     }
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
-      CommandResult refusal = CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
+      CommandResult refusal =
+          CommandOutcomes.refused(Permissions.refusal(source.access(), "a job"));
       return complete(Prepared.ended(refusal), statement, source);
     }
     Statement foreground = statement.inForeground();
@@ -163,14 +175,6 @@ final class LineRunner {
       return prepare(helpFor(statement), source);
     }
     Optional<CommandLine> found = catalog.find(statement.name());
-    if (source.access() == CommandSource.Access.READ_ONLY
-        && found.filter(c -> CommandCatalog.isReadOnly(c.getCommandSpec())).isEmpty()) {
-      return Prepared.ended(
-          new CommandResult(
-              2,
-              "this terminal is read-only, and cannot run " + Style.sanitize(statement.name()),
-              "help Looking lists what it can run; lab attach without --read-only allows all"));
-    }
     if (found.isEmpty()) {
       Optional<String> line = lab.extension().front().flatMap(e -> e.rewrite(statement.source()));
       if (line.isPresent()) {
@@ -209,6 +213,7 @@ final class LineRunner {
             statement,
             source,
             context -> {
+              Permissions.require(source.access(), parser.getCommandSpec());
               StatementArguments.parse(parser, statement);
               requirePermission(parser, statement, source);
               ClockUse use = parser.<LabCommand>getCommand().clockUse(context);
@@ -226,9 +231,7 @@ final class LineRunner {
   }
 
   private void requirePermission(CommandLine parser, Statement statement, CommandSource source) {
-    if (source.access().isRemote()) {
-      RemoteLimits.check(parser, source.access());
-    }
+    Permissions.require(source.access(), parser);
     Optional<UsageException> veto =
         lab.extension()
             .veto(parser.getCommandSpec())
@@ -249,9 +252,7 @@ final class LineRunner {
       throw new UsageException(
           statement.name() + " needs the clock at normal speed; type \"clock run\" first");
     }
-    if (use == ClockUse.JOB
-        && clock.isStopped()
-        && source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
+    if (use == ClockUse.JOB && clock.isStopped() && source.access().isReadOnly()) {
       throw new UsageException(
           "the clock is stopped, and a read-only caller cannot start a job; repeat "
               + statement.name()
@@ -325,28 +326,48 @@ final class LineRunner {
     return changes.addTo(withOtherMeanings(statement, failure));
   }
 
-  /** The first syntax or usage error of the line. Runs nothing. */
-  Optional<CommandResult> findError(String line) {
+  /** The first syntax or usage error of the line, for a source with this access. Runs nothing. */
+  Optional<CommandResult> findError(String line, CommandSource.Access access) {
     try {
       return CommandLineParser.parse(line).stream()
-          .flatMap(s -> findError(copied.normalize(s)).map(s::withAmbiguityHint).stream())
+          .flatMap(s -> findError(copied.normalize(s), access).map(s::withAmbiguityHint).stream())
           .findFirst();
     } catch (UsageException e) {
       return Optional.of(CommandOutcomes.refused(e));
     }
   }
 
-  private Optional<CommandResult> findError(Statement statement) {
+  private Optional<CommandResult> findError(Statement statement, CommandSource.Access access) {
     Optional<CommandLine> found = catalog.find(statement.name());
     if (found.isEmpty()) {
       return Optional.of(unknownCommand(statement));
     }
+    CommandLine parser = found.get();
     try {
-      StatementArguments.parse(found.get(), statement);
-      return Optional.empty();
+      Permissions.require(access, parser.getCommandSpec());
+      StatementArguments.parse(parser, statement);
     } catch (ParameterException e) {
       return Optional.of(
-          new CommandOutcomes(lab, statement.name()).misuse(found.get(), clarify(statement, e)));
+          new CommandOutcomes(lab, statement.name()).misuse(parser, clarify(statement, e)));
+    }
+    if (access == CommandSource.Access.FULL) {
+      return Optional.empty();
+    }
+    Permissions.require(access, parser);
+    LabCommand command = parser.getCommand();
+    if (access.isLesson()) {
+      command.localNames(parser.getCommandSpec()).forEach(LineRunner::requireOwnFile);
+    }
+    return command
+        .innerLine(StatementArguments.of(statement).map(Word::typed).toList())
+        .flatMap(inner -> findError(inner, access));
+  }
+
+  private static void requireOwnFile(String name) {
+    if (name.matches("(?s)[/~].*|(.*/)?\\.\\.(/.*)?")) {
+      throw new UsageException(
+          "a lesson cannot use a local file outside of its own folder: " + Style.sanitize(name),
+          "name it without folders");
     }
   }
 

@@ -176,8 +176,8 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public Optional<CommandResult> findError(String line) {
-    return runner.findError(line);
+  public Optional<CommandResult> findError(String line, Access access) {
+    return runner.findError(line, access);
   }
 
   @Override

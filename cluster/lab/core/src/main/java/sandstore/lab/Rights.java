@@ -6,17 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Declares where a {@link LabCommand} may run. A command without this annotation is refused over
- * the network and in a read-only terminal.
- */
+/** Declares what a {@link LabCommand} changes and needs. {@link Allow} says who may run it. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Rights {
-  /** The key that a line from REST, MCP or the web page needs. */
-  Remote remote() default Remote.REFUSED;
-
-  /** What the command changes. Read-only terminals and lessons decide by it. */
+  /** What the command changes. Lessons and the stopped clock decide by it. */
   Effect effect() default Effect.OTHER;
 
   /**
@@ -39,26 +33,11 @@ public @interface Rights {
     RULES
   }
 
-  /** Which keys may run a command over the network. */
-  enum Remote {
-    /** None. For commands that print or make keys, or start programs. */
-    REFUSED,
-    /** Only the web page's acting key. A person takes a lesson there; a program must not answer. */
-    ACTING_PAGE,
-    /** Only the key that may act. */
-    ACTING_KEY,
-    /** Also a read-only key. The command writes nothing, not even a local file. */
-    ANY_KEY
-  }
-
   /** What a command does to the cluster. */
   enum Effect {
-    /**
-     * It shows the cluster's state, and may write it to a local file. It runs in a read-only
-     * terminal.
-     */
+    /** It shows the cluster's state, and may write it to a local file. */
     OBSERVES,
-    /** It reads files of the store. It runs in a read-only terminal. */
+    /** It reads files of the store. */
     READS_FILES,
     /** It changes files of the store. A lesson refuses it while a question is open. */
     WRITES_FILES,

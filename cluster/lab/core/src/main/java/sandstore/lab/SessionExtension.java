@@ -40,6 +40,14 @@ public interface SessionExtension extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * If the statement is one that the extension can suggest, returns the folder that holds its local
+   * files. The statement then has the rights of a lesson, whoever typed it.
+   */
+  default Optional<Path> folderOfSuggestion(Statement statement) {
+    return Optional.empty();
+  }
+
   /** Where {@code sample} writes a file of this name, if the extension removes it when it ends. */
   default Optional<Path> sampleFile(String name) {
     return Optional.empty();

@@ -17,7 +17,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "compare",
     headerHeading = "Scripts",
@@ -71,6 +71,7 @@ public final class Compare implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
+    context.requireRightToRunPrograms();
     Comparison.Table table =
         new Comparison(
                 Figures.settings(context, "compare"),

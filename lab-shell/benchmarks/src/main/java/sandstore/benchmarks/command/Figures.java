@@ -23,7 +23,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "figures",
     headerHeading = "Scripts",
@@ -80,6 +80,7 @@ public final class Figures implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
+    context.requireRightToRunPrograms();
     List<BenchmarkSuite> suites =
         BenchmarkSuite.all().stream()
             .filter(s -> only == null ? s.runsByDefault() : s.name().equals(only))

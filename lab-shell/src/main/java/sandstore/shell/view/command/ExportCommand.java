@@ -1,5 +1,8 @@
 package sandstore.shell.view.command;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -22,7 +26,10 @@ import sandstore.shell.web.ReplayFile;
 
 /** Writes a view as a picture or a film. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--size --theme --from --to --no-contents --force")
 @Command(
     name = "export",
     headerHeading = "Looking",

@@ -1,5 +1,7 @@
 package sandstore.shell.view.command;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.util.List;
@@ -7,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSession;
@@ -28,7 +31,8 @@ import sandstore.shell.view.screen.Frame;
  * view instead. That may be another process than the lab's.
  */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--once --size --ascii --theme")
 @Command(
     name = "watch",
     headerHeading = "Looking",

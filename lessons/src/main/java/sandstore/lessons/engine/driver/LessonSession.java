@@ -34,6 +34,7 @@ import sandstore.lessons.engine.input.Audience;
 import sandstore.lessons.engine.input.CardSequence;
 import sandstore.lessons.engine.input.CommandVetoes;
 import sandstore.lessons.engine.input.ForgottenOption;
+import sandstore.lessons.engine.input.SuggestedLines;
 import sandstore.lessons.engine.input.TypedAnswer;
 import sandstore.lessons.engine.machine.Input;
 import sandstore.lessons.engine.machine.Input.Change;
@@ -65,6 +66,7 @@ public final class LessonSession implements CardSequence {
   private final LessonDriver driver;
   private final LessonSteps steps;
   private final LessonRecap recap;
+  private final SuggestedLines suggestions;
   private final ForgottenOption forgottenOption = new ForgottenOption();
 
   /** The user has typed {@code down} after the end of the lesson. */
@@ -88,6 +90,7 @@ public final class LessonSession implements CardSequence {
     this.audience = driver.audience;
     this.driver = driver;
     this.steps = driver.steps;
+    this.suggestions = new SuggestedLines(lesson);
     this.recap = new LessonRecap(lesson, driver.texts, driver.cards);
   }
 
@@ -408,6 +411,11 @@ public final class LessonSession implements CardSequence {
   @Override
   public Optional<Path> file(String name, boolean userHasIt) {
     return driver.folder.file(name, userHasIt);
+  }
+
+  @Override
+  public Optional<Path> folderOfSuggestion(Statement statement) {
+    return Optional.of(folderIn(lab)).filter(folder -> suggestions.contains(statement));
   }
 
   @Override

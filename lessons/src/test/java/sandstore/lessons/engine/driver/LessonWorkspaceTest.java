@@ -160,6 +160,22 @@ class LessonWorkspaceTest {
   }
 
   @Test
+  void aSuggestedLineReachesOnlyTheLessonsFiles() throws IOException {
+    Path thesis = Files.writeString(folder.resolve("thesis.txt"), "mine");
+    Path secret = Files.writeString(folder.resolve("secret.txt"), "mine");
+    String offers = "type stored: get /thesis.txt\ntype stored: put secret.txt /mine\n";
+    Files.writeString(
+        folder.resolve("store.md"), LESSON.replace("check stored", offers + "check stored"));
+    lab.runOrThrow("lesson start store.md; put --text lesson /thesis.txt");
+
+    lab.runOrThrow("get /thesis.txt");
+    assertThat(thesis).hasContent("mine");
+    assertThat(LessonSession.folderIn(lab).resolve("thesis.txt")).hasContent("lesson");
+    assertThat(lab.run("put secret.txt /mine", reply -> {}).status()).isEqualTo(2);
+    assertThat(user.types("put " + secret + " /chosen; cat /chosen")).endsWith("mine");
+  }
+
+  @Test
   void aClusterThatAReleasedLessonLeftIsTheUsers() throws IOException {
     lab.runOrThrow("up basic; put --text thesis /thesis; down");
     Files.writeString(

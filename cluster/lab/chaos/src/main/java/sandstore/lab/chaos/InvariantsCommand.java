@@ -1,5 +1,8 @@
 package sandstore.lab.chaos;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
@@ -9,6 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -23,7 +27,8 @@ import sandstore.lab.syntax.UsageException;
 
 /** Lists the invariants and their states. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "invariants",
     headerHeading = "Proving",

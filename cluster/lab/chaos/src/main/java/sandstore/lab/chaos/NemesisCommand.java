@@ -1,5 +1,8 @@
 package sandstore.lab.chaos;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -39,7 +43,10 @@ import sandstore.wire.settings.TopologyKind;
 
 /** Starts and stops a schedule of faults. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--seed --for --save --force")
 @Command(
     name = "nemesis",
     headerHeading = "Proving",

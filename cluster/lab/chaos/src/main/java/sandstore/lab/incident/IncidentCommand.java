@@ -1,5 +1,8 @@
 package sandstore.lab.incident;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.ClusterNeed;
@@ -28,9 +32,10 @@ import sandstore.wire.text.English;
 
 /** An on-call exercise: the user must find a hidden fault. */
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    needs = {ClusterNeed.SOFAJRAFT, ClusterNeed.OWN_NODES})
+@Rights(needs = {ClusterNeed.SOFAJRAFT, ClusterNeed.OWN_NODES})
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--seed --because")
 @Command(
     name = "incident",
     headerHeading = "Proving",

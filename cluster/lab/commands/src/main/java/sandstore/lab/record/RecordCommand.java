@@ -1,11 +1,15 @@
 package sandstore.lab.record;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -19,7 +23,11 @@ import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--force")
+@Allow(to = LESSON, options = "--follow --force")
 @Command(
     name = "record",
     headerHeading = "Looking",

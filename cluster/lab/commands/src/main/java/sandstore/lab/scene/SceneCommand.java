@@ -1,5 +1,8 @@
 package sandstore.lab.scene;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -7,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -18,9 +22,9 @@ import sandstore.lab.reply.Style;
 /** Plays situations from papers. */
 @AutoService(LabCommand.class)
 @Rights(
-    remote = Rights.Remote.ACTING_KEY,
     effect = Rights.Effect.FAULT,
     needs = {ClusterNeed.SOFAJRAFT, ClusterNeed.OWN_NODES})
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "scene",
     headerHeading = "Network",

@@ -80,7 +80,7 @@ class AttachServerTest {
   @Test
   void aReadOnlyTerminalChangesNothing() throws Exception {
     try (AttachedLab attached = AttachedLab.connect(home, folder, true)) {
-      for (String line : List.of("up raft", "mkdir /a", "sample 1KiB", "next", "kill node1 &")) {
+      for (String line : List.of("up raft", "mkdir /a", "sample 1KiB", "get /a", "kill node1 &")) {
         CommandResult refused = attached.run(line, replies::add);
         if (line.endsWith("&")) {
           await().until(() -> texts().contains("is read-only"));

@@ -1,5 +1,8 @@
 package sandstore.lab.serve;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import com.google.common.base.Strings;
 import com.google.common.collect.Maps;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -20,7 +24,11 @@ import sandstore.lab.command.file.LocalSource;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options =
+        "--text --if-none-match --if-match --invocation --versions --version-id --multipart --form")
 @Command(
     name = "s3",
     headerHeading = "Files",

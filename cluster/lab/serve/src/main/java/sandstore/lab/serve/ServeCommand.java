@@ -1,5 +1,7 @@
 package sandstore.lab.serve;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.Lab;
@@ -23,7 +26,8 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
+@Allow(to = LESSON, options = "--port --config --key")
 @Command(
     name = "serve",
     headerHeading = "Cluster",
@@ -246,10 +250,6 @@ public final class ServeCommand implements ImmediateCommand {
   }
 
   private RunningServer start(CommandContext context, Lab lab) throws IOException {
-    if (!context.isTrusted() && (bind != null || !hosts.isEmpty())) {
-      throw new UsageException(
-          "a lesson may serve only this machine", "let the learner type --bind and --host");
-    }
     var wanted =
         isForRoom()
             ? new ServerBinding(

@@ -29,7 +29,7 @@ import sandstore.wire.settings.TopologyKind;
 
 /** Runs many trials, and reports a bound on the failure rate. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "soak",
     headerHeading = "Proving",

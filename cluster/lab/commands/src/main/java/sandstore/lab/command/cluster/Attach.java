@@ -1,7 +1,12 @@
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -10,7 +15,8 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(to = {LESSON, REMOTE, READ_ONLY})
 @Command(
     name = "attach",
     headerHeading = "Cluster",

@@ -30,7 +30,7 @@ import sandstore.wire.TlsCredentials;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "certs",
     headerHeading = "Cluster",

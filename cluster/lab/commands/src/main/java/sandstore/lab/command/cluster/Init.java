@@ -10,7 +10,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "init",
     headerHeading = "Cluster",

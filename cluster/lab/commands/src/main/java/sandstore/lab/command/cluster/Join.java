@@ -27,7 +27,7 @@ import sandstore.wire.error.ErrorText;
 import sandstore.wire.standalone.ClusterFile;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights
 @Command(
     name = "join",
     headerHeading = "Cluster",
@@ -59,6 +59,7 @@ public final class Join implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
     open(context, context.local(file));
     report(context, "join", "joined");
   }

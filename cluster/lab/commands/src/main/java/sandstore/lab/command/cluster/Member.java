@@ -1,5 +1,9 @@
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -29,9 +34,11 @@ import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
+@Rights(needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--zone --learner --force")
+@Allow(to = READ_ONLY, arguments = 0)
 @Command(
     name = "member",
     headerHeading = "Cluster",

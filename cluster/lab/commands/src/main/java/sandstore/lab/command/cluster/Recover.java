@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -27,10 +31,12 @@ import sandstore.wire.text.English;
 /** Shows a {@link RecoveryPlan}, and carries it out. */
 @AutoService(LabCommand.class)
 @Rights(
-    remote = Rights.Remote.ACTING_KEY,
     effect = Rights.Effect.FAULT,
     destructive = true,
     needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--force --confirm")
 @Command(
     name = "recover",
     headerHeading = "Cluster",

@@ -1,8 +1,12 @@
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -10,7 +14,8 @@ import sandstore.lab.Rights;
 import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, destructive = true)
+@Rights(destructive = true)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "reset",
     headerHeading = "Cluster",

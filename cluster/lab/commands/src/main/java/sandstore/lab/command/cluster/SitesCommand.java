@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
@@ -13,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
@@ -38,7 +43,11 @@ import sandstore.wire.text.English;
 
 /** Shows and changes the sites of a cluster. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--client --s3 --home --rtt --bandwidth")
+@Allow(to = READ_ONLY, arguments = 1)
 @Command(
     name = "sites",
     headerHeading = "Cluster",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.cluster;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
@@ -46,7 +50,11 @@ import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options =
+        "--nodes --zones --sites --witness --rtt --bandwidth --replicas --placement --chunk-size --pace --tls --lasting --survivors")
 @Command(
     name = "up",
     headerHeading = "Cluster",

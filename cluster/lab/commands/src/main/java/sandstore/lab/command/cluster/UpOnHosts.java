@@ -48,9 +48,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
 
   /** Starts them. A cluster that exists keeps its settings. */
   void run(ClusterSpec spec) throws IOException, InterruptedException {
-    if (context.isRemote() || !context.isTrusted()) {
-      throw new UsageException("only the lab's own prompt or script may use ssh");
-    }
+    context.requireRightToRunPrograms();
     context.lab().lifecycle().requireDown();
     Path folder = context.lab().home().resolve("hosts");
     Path unfounded = folder.resolve("unfounded");

@@ -1,5 +1,8 @@
 package sandstore.lab.command.disk;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -33,7 +37,10 @@ import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, destructive = true)
+@Rights(effect = Rights.Effect.FAULT, destructive = true)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--how --fragment --stale --at --timeout")
 @Command(
     name = "corrupt",
     headerHeading = "Disks",

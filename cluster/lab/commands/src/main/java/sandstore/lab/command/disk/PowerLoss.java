@@ -1,11 +1,15 @@
 package sandstore.lab.command.disk;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -19,11 +23,8 @@ import sandstore.wire.text.English;
 import sandstore.wire.unsynced.PowerFailure;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.PROCESSES,
-    destructive = true)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.PROCESSES, destructive = true)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "powerloss",
     headerHeading = "Disks",

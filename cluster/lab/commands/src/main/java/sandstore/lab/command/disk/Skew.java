@@ -1,11 +1,15 @@
 package sandstore.lab.command.disk;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -16,10 +20,8 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "skew",
     headerHeading = "Disks",

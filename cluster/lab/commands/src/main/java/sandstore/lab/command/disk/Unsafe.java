@@ -1,5 +1,9 @@
 package sandstore.lab.command.disk;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -24,10 +29,9 @@ import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(to = {LESSON, REMOTE})
+@Allow(to = READ_ONLY, arguments = 0)
 @Command(
     name = "unsafe",
     headerHeading = "Disks",

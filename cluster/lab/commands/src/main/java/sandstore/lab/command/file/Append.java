@@ -1,15 +1,21 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -23,7 +29,10 @@ import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--text --at --timeout")
 @Command(
     name = "append",
     headerHeading = "Files",
@@ -53,6 +62,11 @@ public final class Append implements LabCommand {
   private @Nullable String text;
 
   @Mixin private CallOptions options = new CallOptions();
+
+  @Override
+  public List<String> localNames(CommandSpec parsed) {
+    return text == null ? List.of(first) : List.of();
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {

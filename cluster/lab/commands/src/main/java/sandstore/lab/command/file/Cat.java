@@ -1,5 +1,7 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -27,7 +30,8 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
+@Rights(effect = Rights.Effect.READS_FILES)
+@Allow(to = ALL, options = "--range --version --stale --at --timeout")
 @Command(
     name = "cat",
     headerHeading = "Files",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
@@ -17,6 +19,7 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -34,7 +37,8 @@ import sandstore.wire.member.NodeAbilities;
 import sandstore.wire.member.NodeAbility;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--human-readable")
 @Command(
     name = "df",
     headerHeading = "Files",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -27,7 +30,8 @@ import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
+@Rights(effect = Rights.Effect.READS_FILES)
+@Allow(to = ALL, options = "--summarize --human-readable --stale --at --timeout")
 @Command(
     name = "du",
     headerHeading = "Files",

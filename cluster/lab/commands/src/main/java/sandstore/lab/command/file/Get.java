@@ -1,5 +1,8 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Spec;
 import sandstore.client.Call;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -37,7 +41,11 @@ import sandstore.proto.FileInfo;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.READS_FILES)
+@Rights(effect = Rights.Effect.READS_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options =
+        "--range --from --sha256 --version --recursive --no-target-directory --force --stale --at --timeout")
 @Command(
     name = "get",
     headerHeading = "Files",

@@ -1,10 +1,14 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -13,7 +17,10 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.ResultKind;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--parents --at --timeout")
 @Command(
     name = "mkdir",
     headerHeading = "Files",

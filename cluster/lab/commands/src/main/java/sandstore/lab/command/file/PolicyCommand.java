@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.math.BigDecimal;
@@ -13,6 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -45,7 +50,12 @@ import sandstore.wire.member.NodeCondition;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options =
+        "--copies --code --compress --no-compress --chunk-size --versions --no-copies --no-versions --no-chunk-size --async --no-async --dedup --no-dedup --default --inherit --convert --at --timeout")
+@Allow(to = READ_ONLY, arguments = 1, options = "--at --timeout")
 @Command(
     name = "policy",
     headerHeading = "Files",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Spec;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -40,7 +44,11 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options =
+        "--recursive --no-target-directory --text --if-etag --copies --code --compress --no-compress --chunk-size --at --timeout")
 @Command(
     name = "put",
     headerHeading = "Files",
@@ -125,9 +133,7 @@ public final class Put implements LabCommand {
       throw new UsageException(
           "LOCAL is missing", "put LOCAL [REMOTE], or put --text STRING REMOTE");
     }
-    List<String> words =
-        new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
-    words.addAll(more);
+    List<String> words = arguments();
     boolean hasTarget = words.size() > 1 && !isSource(context, words.get(words.size() - 1));
     String target = hasTarget ? words.remove(words.size() - 1) : ".";
     if (targetIsCopy && !hasTarget) {
@@ -153,6 +159,19 @@ public final class Put implements LabCommand {
     try (LocalSource source = LocalSource.open(context, first)) {
       put(context, source, to, name);
     }
+  }
+
+  private List<String> arguments() {
+    List<String> words =
+        new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
+    words.addAll(more);
+    return words;
+  }
+
+  @Override
+  public List<String> localNames(CommandSpec parsed) {
+    List<String> words = text == null ? arguments() : List.of();
+    return words.size() > 1 ? words.subList(0, words.size() - 1) : words;
   }
 
   /**

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -12,7 +15,8 @@ import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL)
 @Command(
     name = "pwd",
     headerHeading = "Files",

@@ -1,5 +1,9 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -20,7 +25,11 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Quota;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--files --bytes --off --at --timeout")
+@Allow(to = READ_ONLY, arguments = 1, options = "--at --timeout")
 @Command(
     name = "quota",
     headerHeading = "Files",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingOutputStream;
@@ -13,6 +16,7 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -27,7 +31,10 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--kind")
 @Command(
     name = "sample",
     headerHeading = "Files",

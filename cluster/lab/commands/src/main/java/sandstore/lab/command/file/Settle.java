@@ -1,5 +1,8 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.client.StoreClient;
 import sandstore.client.StoreClient.OpenQuestion;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -23,7 +27,10 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.UnknownOutcome;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Rights(effect = Rights.Effect.WRITES_FILES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--at --timeout")
 @Command(
     name = "settle",
     headerHeading = "Files",

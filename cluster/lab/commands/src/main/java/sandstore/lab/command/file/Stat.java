@@ -1,5 +1,7 @@
 package sandstore.lab.command.file;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -26,7 +29,8 @@ import sandstore.proto.StatResponse;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.READS_FILES)
+@Rights(effect = Rights.Effect.READS_FILES)
+@Allow(to = ALL, options = "--stale --at --timeout")
 @Command(
     name = "stat",
     headerHeading = "Files",

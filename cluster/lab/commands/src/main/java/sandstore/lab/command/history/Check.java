@@ -1,5 +1,9 @@
 package sandstore.lab.command.history;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -48,6 +53,11 @@ import sandstore.wire.error.ErrorText;
 import sandstore.wire.text.English;
 
 /** Judges a saved history. */
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--format --init --failed-cas --save --save-format --html --force")
+@Allow(to = LESSON, options = "--format --init --failed-cas --save --save-format --html --force")
+@Allow(to = READ_ONLY, options = "--format --init --failed-cas")
 @Command(
     name = "check",
     headerHeading = "Proving",
@@ -69,7 +79,7 @@ import sandstore.wire.text.English;
       "Related words: verify, validate, consistency."
     })
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
 public final class Check implements ImmediateCommand {
   private static final int WIDTH = 100;
   private static final int MIN_WIDTH = 60;

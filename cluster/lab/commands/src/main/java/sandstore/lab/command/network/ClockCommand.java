@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -32,7 +37,9 @@ import sandstore.wire.settings.TopologyKind;
 
 /** The command {@code clock}. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, needs = ClusterNeed.OWN_NODES)
+@Rights(needs = ClusterNeed.OWN_NODES)
+@Allow(to = {LESSON, REMOTE})
+@Allow(to = READ_ONLY, arguments = 0)
 @Command(
     name = "clock",
     headerHeading = "Cluster",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
@@ -19,7 +23,10 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(effect = Rights.Effect.FAULT)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--until")
 @Command(
     name = "deliver",
     headerHeading = "Network",

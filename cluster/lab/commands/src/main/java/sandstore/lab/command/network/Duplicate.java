@@ -1,18 +1,22 @@
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--seed")
 @Command(
     name = "duplicate",
     headerHeading = "Network",

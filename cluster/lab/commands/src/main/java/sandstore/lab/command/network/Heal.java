@@ -1,5 +1,8 @@
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -29,10 +33,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "heal",
     headerHeading = "Network",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -15,10 +19,8 @@ import sandstore.proto.HoldRule;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "hold",
     headerHeading = "Network",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.network;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -24,10 +28,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "partition",
     headerHeading = "Network",

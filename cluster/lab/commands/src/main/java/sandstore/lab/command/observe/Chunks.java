@@ -1,5 +1,7 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -52,7 +55,8 @@ import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--stale --at --timeout")
 @Command(
     name = "chunks",
     headerHeading = "Looking",

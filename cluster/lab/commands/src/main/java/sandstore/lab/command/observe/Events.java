@@ -1,5 +1,9 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.Allow.Caller.ALL;
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+
 import com.google.auto.service.AutoService;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,6 +14,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -22,7 +27,11 @@ import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--all --node --grep --limit")
+@Allow(
+    to = {LESSON, READ_ONLY},
+    options = "--follow --all --node --grep --limit")
 @Command(
     name = "events",
     headerHeading = "Looking",

@@ -1,5 +1,7 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -26,7 +29,8 @@ import sandstore.proto.Event;
 import sandstore.wire.rpc.RpcKinds;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--kind --node --limit")
 @Command(
     name = "messages",
     headerHeading = "Looking",

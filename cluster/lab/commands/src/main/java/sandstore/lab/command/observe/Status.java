@@ -1,5 +1,6 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.Allow.Caller.ALL;
 import static sandstore.lab.view.NodeView.roleWord;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabServer;
@@ -63,7 +65,8 @@ import sandstore.wire.member.NodeCondition;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL)
 @Command(
     name = "status",
     headerHeading = "Looking",

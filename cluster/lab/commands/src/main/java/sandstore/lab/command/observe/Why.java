@@ -1,5 +1,7 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -7,6 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -24,7 +27,8 @@ import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL, options = "--at")
 @Command(
     name = "why",
     headerHeading = "Looking",

@@ -1,5 +1,8 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import com.google.common.base.Throwables;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -23,7 +27,8 @@ import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT, needs = ClusterNeed.RAFT)
+@Rights(effect = Rights.Effect.FAULT, needs = ClusterNeed.RAFT)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "elect",
     headerHeading = "Processes",

@@ -1,9 +1,13 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -11,10 +15,8 @@ import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.PROCESSES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.PROCESSES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "kill",
     headerHeading = "Processes",

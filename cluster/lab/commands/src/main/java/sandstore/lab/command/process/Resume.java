@@ -1,18 +1,20 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.view.NodeView;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.PROCESSES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.PROCESSES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "resume",
     headerHeading = "Processes",

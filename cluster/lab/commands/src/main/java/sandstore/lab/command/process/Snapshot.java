@@ -1,5 +1,8 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -22,9 +26,9 @@ import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(
-    remote = Rights.Remote.ACTING_KEY,
     effect = Rights.Effect.FAULT,
     needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "snapshot",
     headerHeading = "Processes",

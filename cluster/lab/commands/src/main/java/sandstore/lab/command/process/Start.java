@@ -1,9 +1,13 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -16,10 +20,8 @@ import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.PROCESSES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.PROCESSES)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "start",
     headerHeading = "Processes",

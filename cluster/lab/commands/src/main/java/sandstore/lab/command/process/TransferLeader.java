@@ -1,8 +1,12 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
@@ -15,9 +19,9 @@ import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(
-    remote = Rights.Remote.ACTING_KEY,
     effect = Rights.Effect.FAULT,
     needs = {ClusterNeed.RAFT, ClusterNeed.SOFAJRAFT})
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "transfer",
     headerHeading = "Processes",

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
@@ -19,7 +23,8 @@ import sandstore.lab.syntax.UsageException;
 
 /** Takes back the newest command of the {@link FaultHistory}. */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Rights(effect = Rights.Effect.FAULT)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "undo",
     headerHeading = "Processes",

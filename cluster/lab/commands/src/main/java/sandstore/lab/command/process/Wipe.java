@@ -1,10 +1,14 @@
 package sandstore.lab.command.process;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import sandstore.lab.Allow;
 import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -14,11 +18,8 @@ import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    destructive = true,
-    needs = ClusterNeed.SOFAJRAFT)
+@Rights(effect = Rights.Effect.FAULT, destructive = true, needs = ClusterNeed.SOFAJRAFT)
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "wipe",
     headerHeading = "Processes",

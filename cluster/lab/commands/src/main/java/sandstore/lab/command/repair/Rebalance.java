@@ -1,10 +1,14 @@
 package sandstore.lab.command.repair;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -22,7 +26,8 @@ import sandstore.wire.UnknownOutcome;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(to = {LESSON, REMOTE})
 @Command(
     name = "rebalance",
     headerHeading = "Copies",

@@ -1,5 +1,9 @@
 package sandstore.lab.command.repair;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
@@ -24,7 +29,11 @@ import sandstore.proto.RepairSettings;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--rate --grace")
+@Allow(to = READ_ONLY, arguments = 0)
 @Command(
     name = "repair",
     headerHeading = "Copies",

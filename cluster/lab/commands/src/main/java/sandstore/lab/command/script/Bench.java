@@ -1,6 +1,8 @@
 package sandstore.lab.command.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
 import com.google.common.primitives.Bytes;
@@ -17,6 +19,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.Call;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -36,7 +39,10 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--threads --size --seconds --warm-up --csv --file --force")
 @Command(
     name = "bench",
     headerHeading = "Scripts",

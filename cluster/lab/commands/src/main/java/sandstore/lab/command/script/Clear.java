@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.script;
 
+import static sandstore.lab.Allow.Caller.ALL;
+
 import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.ScreenResult;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = ALL)
 @Command(
     name = "clear",
     headerHeading = "Scripts",

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.script;
 
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -17,7 +20,8 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED, effect = Rights.Effect.OBSERVES)
+@Rights(effect = Rights.Effect.OBSERVES)
+@Allow(to = READ_ONLY)
 @Command(
     name = "history",
     headerHeading = "Scripts",

@@ -1,15 +1,23 @@
 package sandstore.lab.command.script;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.READ_ONLY;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
 import sandstore.lab.ClockUse;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
+import sandstore.lab.CommandSource;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Permissions;
 import sandstore.lab.Rights;
 import sandstore.lab.StartedJobs;
 import sandstore.lab.reply.CommandResult;
@@ -18,7 +26,10 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.ACTING_KEY)
+@Rights
+@Allow(
+    to = {LESSON, REMOTE, READ_ONLY},
+    options = "--quiet")
 @Command(
     name = "repeat",
     headerHeading = "Scripts",
@@ -66,9 +77,7 @@ public final class Repeat implements LabCommand {
       throw new UsageException(
           "repeat runs a command 1 to " + MAX_TIMES + " times", "repeat 10 mkdir /d$i");
     }
-    List<String> typed = context.typed();
-    int command = typed.get(0).equals("--quiet") ? 2 : 1;
-    String line = String.join(" ", typed.subList(command, typed.size()));
+    String line = command(context.typed());
     Consumer<Reply> replies =
         reply -> {
           if (!quiet || StartedJobs.isAboutJob(reply)) {
@@ -92,15 +101,23 @@ public final class Repeat implements LabCommand {
     context.result(new Repeated(times), times == 1 ? "done once" : "done " + times + " times");
   }
 
+  @Override
+  public Optional<String> innerLine(List<String> typed) {
+    return Optional.of(command(typed).replace("$i", "1"));
+  }
+
+  private static String command(List<String> typed) {
+    return String.join(" ", typed.subList(typed.get(0).equals("--quiet") ? 2 : 1, typed.size()));
+  }
+
   private static boolean mayChange(CommandContext context, String command) {
     return context
         .lab()
         .spec(command)
-        .map(CommandCatalog::rights)
         .filter(
-            rights ->
-                rights.remote() == Rights.Remote.ANY_KEY
-                    || rights.effect() == Rights.Effect.OBSERVES)
+            spec ->
+                Permissions.allows(CommandSource.Access.REMOTE_READ_ONLY, spec)
+                    || CommandCatalog.rights(spec).effect() == Rights.Effect.OBSERVES)
         .isEmpty();
   }
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.edge;
 
+import static sandstore.lab.Allow.Caller.LESSON;
+import static sandstore.lab.Allow.Caller.REMOTE;
+
 import com.google.auto.service.AutoService;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
@@ -12,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.gateway.s3.S3Handler;
+import sandstore.lab.Allow;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -31,10 +35,10 @@ import sandstore.wire.text.English;
 
 /** Adds a fault of S3 requests, or lists them. */
 @AutoService(LabCommand.class)
-@Rights(
-    remote = Rights.Remote.ACTING_KEY,
-    effect = Rights.Effect.FAULT,
-    faults = Rights.Faults.RULES)
+@Rights(effect = Rights.Effect.FAULT, faults = Rights.Faults.RULES)
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--op --key --after --count --rate --seed")
 @Command(
     name = "inject",
     headerHeading = "Network",

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import sandstore.lab.CommandCatalog;
-import sandstore.lab.RemoteLimits;
+import sandstore.lab.CommandSource.Access;
+import sandstore.lab.Permissions;
 import sandstore.lab.Rights;
 import sandstore.lab.StartedJobs;
 import sandstore.lab.attach.ConfinedSession;
@@ -35,10 +37,13 @@ final class CommandTool implements McpTool {
   CommandTool(CommandSpec command) {
     this.command = command;
     for (ArgSpec spec : command.args()) {
-      ToolParameter parameter = ToolParameter.of(spec);
-      parameters.put(parameter.name(), parameter);
+      if (!(spec instanceof OptionSpec option)
+          || Permissions.allows(Access.REMOTE, command, option)) {
+        ToolParameter parameter = ToolParameter.of(spec);
+        parameters.put(parameter.name(), parameter);
+      }
     }
-    parameters.keySet().removeAll(Set.of("follow", "local", "long"));
+    parameters.keySet().removeAll(Set.of("local", "long"));
     parameters.values().removeIf(parameter -> parameter.spec().hidden());
     if (command.name().equals("put")) {
       parameters.remove("recursive");
@@ -63,7 +68,7 @@ final class CommandTool implements McpTool {
 
   @Override
   public boolean readOnly() {
-    return RemoteLimits.onlyReads(command);
+    return Permissions.allows(Access.REMOTE_READ_ONLY, command);
   }
 
   @Override

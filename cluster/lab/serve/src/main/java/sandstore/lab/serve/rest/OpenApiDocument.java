@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import sandstore.lab.CommandSource.Access;
 import sandstore.lab.Lab;
-import sandstore.lab.RemoteLimits;
+import sandstore.lab.Permissions;
 
 /**
  * Describes the API in OpenAPI 3. The paths are a resource file; each command that may run over the
@@ -27,7 +28,7 @@ final class OpenApiDocument {
         document.withObject("/paths/~1api~1run/post/requestBody/content/text~1plain/examples");
     for (String name : lab.commands()) {
       CommandSpec command = lab.spec(name).orElseThrow();
-      if (RemoteLimits.allows(command)) {
+      if (Permissions.allows(Access.REMOTE, command)) {
         String line =
             Stream.of(command.usageMessage().footer())
                 .filter(l -> l.startsWith("  " + name))
@@ -39,7 +40,7 @@ final class OpenApiDocument {
             .put("summary", String.join(" ", command.usageMessage().description()))
             .put("description", arguments(command))
             .put("value", line)
-            .put("x-read-only", RemoteLimits.onlyReads(command));
+            .put("x-read-only", Permissions.allows(Access.REMOTE_READ_ONLY, command));
       }
     }
     return json.writerWithDefaultPrettyPrinter().writeValueAsBytes(document);
