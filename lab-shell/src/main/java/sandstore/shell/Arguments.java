@@ -95,6 +95,9 @@ final class Arguments {
       description = "replay: write a .png, .svg, .txt, .cast or .html file, and exit.")
   @Nullable String export;
 
+  @Option(names = "--force", description = "replay: let --export replace an unrelated file.")
+  boolean force;
+
   @Option(
       names = "--why",
       paramLabel = "QUESTION",

@@ -22,7 +22,7 @@ record ReplayMode(ProgramCall call, Path home) {
           call.out(),
           new ReplayCommand.Target(
               call.local(arguments().export),
-              false,
+              arguments().force,
               new PathRedactor(List.of(home), List.of(call.workingFolder()))),
           arguments().size,
           arguments().theme);

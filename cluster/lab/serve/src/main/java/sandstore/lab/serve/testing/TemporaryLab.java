@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -130,11 +133,9 @@ public final class TemporaryLab implements AutoCloseable {
    */
   public String keepEvidence(Path folder) {
     try {
-      Files.copy(
-          lab.home().resolve(REQUEST_LOG),
-          folder.resolve(REQUEST_LOG),
-          StandardCopyOption.REPLACE_EXISTING);
-      Files.deleteIfExists(folder.resolve("replay.html"));
+      OutputFile.replacing(folder.resolve(REQUEST_LOG))
+          .without(new PathRedactor(List.of(lab.home()), List.of(lab.settings().workingFolder())))
+          .write(new String(Files.readAllBytes(lab.home().resolve(REQUEST_LOG)), UTF_8));
     } catch (IOException e) {
       return "the request log cannot be kept: " + ErrorText.of(e);
     }
@@ -142,7 +143,7 @@ public final class TemporaryLab implements AutoCloseable {
         run(
             "record --force "
                 + CommandLineParser.quoted(folder + "/run.rec")
-                + "; export "
+                + "; export --force "
                 + CommandLineParser.quoted(folder + "/replay.html"),
             reply -> {});
     return folder
