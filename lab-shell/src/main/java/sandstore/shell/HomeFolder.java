@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.process.LabHome;
 import sandstore.wire.error.FileErrors;
 
@@ -33,7 +34,7 @@ final class HomeFolder {
     String fromEnvironment = environment.getOrDefault(VARIABLE, "");
     Path usual =
         fromEnvironment.isEmpty() ? Path.of(userHome, ".sandstore-lab") : Path.of(fromEnvironment);
-    Path home = withoutTilde(asked == null ? usual : asked, userHome).toAbsolutePath().normalize();
+    Path home = LocalPaths.withoutDots(withoutTilde(asked == null ? usual : asked, userHome));
     if (!DecodedText.isText(home.toString())) {
       throw new StartException("the name of " + home + " is not text in UTF-8" + ANOTHER);
     }

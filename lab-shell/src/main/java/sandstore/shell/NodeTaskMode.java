@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.deploy.NodeLaunch;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.process.DiskTask;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -77,7 +78,7 @@ final class NodeTaskMode implements MachineMode {
 
   @Override
   public int run(ProgramCall call) throws StartException, IOException {
-    Path whole = call.workingFolder().resolve(folder).normalize();
+    Path whole = LocalPaths.withoutDots(call.workingFolder().resolve(folder));
     if (managed && launch(whole).staysRemoved()) {
       NodeLaunch removed = launch(whole);
       Path certificate = removed.file().credentials(removed.node().id()).certificate();

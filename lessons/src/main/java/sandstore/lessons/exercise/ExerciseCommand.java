@@ -259,6 +259,7 @@ public final class ExerciseCommand implements ImmediateCommand {
 
   private void test(CommandContext context, Exercise exercise)
       throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
     Path file = file(context, exercise);
     if (!Files.isRegularFile(file)) {
       throw new UsageException(

@@ -37,7 +37,7 @@ public final class CommandContext {
 
   /** Runs the lines that a command submits. */
   interface Runner {
-    CommandResult run(String line, CommandSource source);
+    CommandResult run(Lab lab, String line, CommandSource source);
   }
 
   private final Lab lab;
@@ -62,7 +62,7 @@ public final class CommandContext {
 
   /** The context of the same statement in the workspace that is in front now. */
   public CommandContext inFront() {
-    return lab.workspaces().front().runner().contextOf(statement, source);
+    return new CommandContext(lab.workspaces().front(), runner, statement, source, changes);
   }
 
   /**
@@ -389,12 +389,12 @@ public final class CommandContext {
 
   /** Runs another line, whose replies go to the same user. Errors are in the result. */
   public CommandResult run(String line) {
-    return runner.run(line, source);
+    return runner.run(lab, line, source);
   }
 
   /** Runs another line, and sends its replies to the consumer. */
   public CommandResult run(String line, Consumer<Reply> replies) {
-    return runner.run(line, source.withReplies(replies));
+    return runner.run(lab, line, source.withReplies(replies));
   }
 
   /**

@@ -1,8 +1,10 @@
 package sandstore.lab;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -22,6 +24,48 @@ import sandstore.wire.UnknownOutcome;
  * interface, so they do not depend on the class that runs them.
  */
 public interface Lab extends LabSession {
+  /**
+   * The user's own cluster, and that of a lesson. A lesson has a temporary home, so it cannot
+   * change the user's cluster, which keeps running.
+   *
+   * <ul>
+   *   <li>The workspace <i>in front</i> is the lesson's, or else the user's. Terminals show it, and
+   *       their commands reach it.
+   *   <li>A command gets a lab that is bound to the workspace in which it began. So a job, a
+   *       workload or a nemesis stays with its cluster when another one comes to the front.
+   * </ul>
+   */
+  interface Workspaces {
+    /** Says that the user's workspace is in front again. */
+    String BACK = "commands reach your own cluster again";
+
+    /** The lab that is bound to the user's cluster. */
+    Lab own();
+
+    /** The lab that is bound to the workspace that is in front now. */
+    Lab front();
+
+    /** The lab that always uses the workspace in front. */
+    Lab following();
+
+    /** The bound lab of each workspace, the one in front first. */
+    List<Lab> all();
+
+    /** Whether the user has a cluster of her own, up or not. */
+    boolean hasOwnCluster();
+
+    /** Brings an empty workspace for a lesson to the front. It replaces that of another lesson. */
+    Lab enterLesson() throws IOException;
+
+    /**
+     * Ends a lesson, deletes its cluster, and brings the user's workspace to the front.
+     *
+     * @param lesson what {@link #enterLesson} has returned
+     * @return false if that lesson has ended already
+     */
+    boolean leave(Lab lesson);
+  }
+
   LabSettings settings();
 
   /** The user's cluster, and that of a lesson. All other methods use one of them. */

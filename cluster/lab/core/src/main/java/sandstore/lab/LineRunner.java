@@ -30,11 +30,11 @@ import sandstore.lab.view.ClockView;
  * &}, or becomes a job at a stop of the clock.
  */
 final class LineRunner {
-  private final LocalLab lab;
+  private final Lab lab;
   private final CommandCatalog catalog;
   private final CopiedCommand copied;
 
-  LineRunner(LocalLab lab, CommandCatalog catalog) {
+  LineRunner(Lab lab, CommandCatalog catalog) {
     this.lab = lab;
     this.catalog = catalog;
     this.copied = new CopiedCommand(catalog);
@@ -60,7 +60,7 @@ final class LineRunner {
         leaveLessonIfOver(catalog.spec(statement.name()), source);
       }
       lab.cluster().ifPresent(Cluster::keepLive);
-      LineRunner bound = lab.isBound() ? this : lab.workspaces().front().runner();
+      LineRunner bound = isBound() ? this : new LineRunner(lab.workspaces().front(), catalog);
       CommandSource from = withRightsFor(typed, source);
       CommandResult result =
           statement.background() ? bound.startJob(statement, from) : bound.run(statement, from);
@@ -72,6 +72,14 @@ final class LineRunner {
       }
     }
     return CommandResult.OK;
+  }
+
+  private CommandResult runIn(Lab bound, String line, CommandSource source) {
+    return new LineRunner(bound, catalog).run(line, source);
+  }
+
+  private boolean isBound() {
+    return !lab.equals(lab.workspaces().following());
   }
 
   /** One key accepts a line that a lesson suggests, so that line has the lesson's rights. */
@@ -87,14 +95,14 @@ final class LineRunner {
   /** Only the user's own lines end a lesson; see {@link SessionExtension#isOver}. */
   void leaveLessonIfOver(Optional<CommandSpec> next, CommandSource source) {
     boolean showsCards = source.surface() == CommandSource.Surface.CARDS;
-    Workspaces workspaces = lab.workspaces();
+    Lab.Workspaces workspaces = lab.workspaces();
     Lab front = workspaces.front();
-    if (!lab.isBound()
+    if (!isBound()
         && source.access() == CommandSource.Access.FULL
         && front.extension().active().filter(lesson -> lesson.isOver(next, showsCards)).isPresent()
         && workspaces.leave(front)
         && workspaces.hasOwnCluster()) {
-      source.replies().accept(new Reply.Note("the lesson has ended; " + Workspaces.BACK));
+      source.replies().accept(new Reply.Note("the lesson has ended; " + Lab.Workspaces.BACK));
     }
   }
 
@@ -137,8 +145,8 @@ final class LineRunner {
         catalog, new DryRun(catalog, contextOf(statement, source), source.access()));
   }
 
-  CommandContext contextOf(Statement statement, CommandSource source) {
-    return new CommandContext(lab, this::run, statement, source, new CompletedChanges());
+  private CommandContext contextOf(Statement statement, CommandSource source) {
+    return new CommandContext(lab, this::runIn, statement, source, new CompletedChanges());
   }
 
   private CommandResult startJob(Statement statement, CommandSource source) {
@@ -306,7 +314,7 @@ final class LineRunner {
     CommandContext context =
         new CommandContext(
             lab,
-            this::run,
+            this::runIn,
             statement,
             source.withJson(source.json() || statement.asksForJson()),
             changes);

@@ -53,7 +53,7 @@ public final class LocalLab implements Lab {
   }
 
   private final Common common;
-  private final Supplier<Workspaces> workspaces;
+  private final Supplier<WorkspaceSwitch> workspaces;
   private final Optional<Workspace> bound;
   private final LineRunner runner;
 
@@ -67,13 +67,14 @@ public final class LocalLab implements Lab {
     common = new Common(settings);
     bound = Optional.empty();
     runner = new LineRunner(this, common.catalog);
-    Workspaces both = new Workspaces(settings, this, workspace -> new LocalLab(this, workspace));
+    WorkspaceSwitch both =
+        new WorkspaceSwitch(settings, this, workspace -> new LocalLab(this, workspace));
     workspaces = () -> both;
   }
 
   private LocalLab(LocalLab following, Workspace workspace) {
     common = following.common;
-    workspaces = following::workspaces;
+    workspaces = () -> following.workspaces.get();
     bound = Optional.of(workspace);
     runner = new LineRunner(this, common.catalog);
   }
@@ -83,17 +84,8 @@ public final class LocalLab implements Lab {
     return workspaces.get();
   }
 
-  Workspace workspace() {
-    return bound.orElseGet(() -> workspaces().front().workspace());
-  }
-
-  /** Whether this lab stays with one workspace. */
-  boolean isBound() {
-    return bound.isPresent();
-  }
-
-  LineRunner runner() {
-    return runner;
+  private Workspace workspace() {
+    return bound.orElseGet(workspaces.get()::frontWorkspace);
   }
 
   @Override
@@ -118,7 +110,7 @@ public final class LocalLab implements Lab {
 
   @Override
   public AtomicReference<@Nullable LabServer> server() {
-    return bound.orElseGet(() -> workspaces().own().workspace()).server;
+    return bound.orElseGet(workspaces.get()::ownWorkspace).server;
   }
 
   @Override
@@ -278,10 +270,10 @@ public final class LocalLab implements Lab {
   @Override
   public void close() {
     common.beforeClose.run();
-    workspaces().close();
+    workspaces.get().close();
   }
 
   private ViewListeners listeners() {
-    return bound.map(workspace -> workspace.listeners).orElse(workspaces().frontListeners);
+    return bound.map(workspace -> workspace.listeners).orElse(workspaces.get().frontListeners);
   }
 }

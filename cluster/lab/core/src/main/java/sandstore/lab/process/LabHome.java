@@ -28,6 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
@@ -92,7 +93,7 @@ public final class LabHome implements AutoCloseable {
    * @throws HomeInUseException if a lab that runs has it
    */
   public static LabHome open(Path folder) throws IOException, HomeInUseException {
-    Path root = folder.toAbsolutePath().normalize();
+    Path root = LocalPaths.withoutDots(folder);
     makeFolder(root);
     Path lockFile = root.resolve(LOCK);
     FileChannel channel = FileChannel.open(lockFile, CREATE, READ, WRITE);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.wire.standalone;
 
+import com.google.common.collect.Iterables;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
@@ -148,10 +149,14 @@ public record ClusterFile(
    * @throws IOException with one line that names the file and the problem
    */
   public static ClusterFile read(Path fileOrFolder) throws IOException {
-    Path file =
+    Path named =
         (Files.isDirectory(fileOrFolder) ? fileOrFolder.resolve(NAME) : fileOrFolder)
-            .toAbsolutePath()
-            .normalize();
+            .toAbsolutePath();
+    // After a link, .. is the parent of the link's target.
+    Path file =
+        Iterables.contains(named, Path.of("..")) && Files.exists(named)
+            ? named.toRealPath()
+            : named.normalize();
     KeyValueFile values = new KeyValueFile(file);
     String cluster = values.text("cluster", "", "[a-zA-Z][a-zA-Z0-9]{0,39}", "c1f2e3");
     Set<NodeId> names = new TreeSet<>();
