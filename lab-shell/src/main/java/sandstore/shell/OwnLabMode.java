@@ -59,7 +59,7 @@ record OwnLabMode(ProgramCall call, Path home) {
     }
     if (!minutes.strip().matches("[0-9]{1,5}")) {
       throw new StartException(
-          "SANDSTORE_LAB_IDLE is minutes without a command after which the nodes end (30; 0:"
+          "SANDSTORE_LAB_IDLE is minutes without use after which the nodes end (30; 0:"
               + " never), not "
               + minutes.strip());
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import sandstore.lab.attach.AttachedConfinedSession;
 import sandstore.lab.serve.mcp.McpStdio;
 import sandstore.log.ConsoleLog;
@@ -38,10 +39,11 @@ public record McpProgram(Path home, boolean act) {
    */
   public String settings() {
     List<String> command = new ArrayList<>();
-    String java = System.getenv().getOrDefault("JAVA_HOME", "");
-    if (!java.isEmpty()) {
-      command.addAll(List.of("env", "JAVA_HOME=" + java));
-    }
+    Stream.of("LAB_JAVA_HOME", "JAVA_HOME")
+        .filter(variable -> !System.getenv().getOrDefault(variable, "").isEmpty())
+        .findFirst()
+        .ifPresent(
+            variable -> command.addAll(List.of("env", variable + "=" + System.getenv(variable))));
     command.addAll(List.of(launcher(), "mcp", "--home", home.toString()));
     if (act) {
       command.add("--act");

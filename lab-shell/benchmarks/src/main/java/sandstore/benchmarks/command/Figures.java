@@ -18,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.LabSettings;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -106,9 +107,9 @@ public final class Figures implements ImmediateCommand {
         figures.stream().map(MeasuredFigure::describe).toList());
   }
 
-  /** Settings of a second lab, whose home is a folder in the home of this one. */
+  /** Settings of a second lab, whose home is a temporary folder in the home of this one. */
   static LabSettings settings(CommandContext context, String folder) {
     LabSettings own = context.lab().settings();
-    return own.withFolders(own.home().resolve(folder), own.workingFolder());
+    return own.withFolders(LabHome.trials(own.home()).resolve(folder), own.workingFolder());
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
 import org.jline.terminal.Terminal;
@@ -73,7 +74,8 @@ public final class ReplayCommand {
    * @param question the words after {@code why}
    */
   public void why(PrintStream out, String question) {
-    List<String> words = List.of(question.strip().split("\\s+"));
+    List<String> words =
+        List.of(Normalizer.normalize(question, Normalizer.Form.NFC).strip().split("\\s+"));
     Explanation explanation =
         Questions.ask(words, Questions.upTo(recording, recording.orderAt(place())));
     out.println(explanation.says());

@@ -23,6 +23,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.settings.TopologyKind;
@@ -269,7 +270,8 @@ public final class SoakTrial {
     if (!plan.usesTls()) {
       return "";
     }
-    String keys = CommandLineParser.quoted(lab.home().resolve("soak-keys").toString());
+    String keys =
+        CommandLineParser.quoted(LabHome.trials(lab.home()).resolve("soak-keys").toString());
     lab.runOrThrow("certs " + keys + " --nodes " + CERTIFICATES + " --days 3650");
     return " --tls " + keys;
   }
