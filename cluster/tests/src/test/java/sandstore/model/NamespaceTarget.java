@@ -12,7 +12,9 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.client.PolicyClient;
@@ -36,6 +38,7 @@ import sandstore.proto.MakeFolder;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.Operation;
+import sandstore.proto.OperationResult;
 import sandstore.proto.Places;
 import sandstore.proto.Policy;
 import sandstore.proto.Remove;
@@ -45,8 +48,11 @@ import sandstore.proto.ReplaceReplicas;
 import sandstore.proto.SetBucketAttribute;
 import sandstore.proto.SetPolicy;
 import sandstore.proto.VersionsRequest;
+import sandstore.wire.ChangedPaths;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
@@ -71,6 +77,9 @@ final class NamespaceTarget implements ModelTarget {
   private Namespace namespace = Namespace.EMPTY;
   private long uploads;
   private final SiteGroups sites;
+
+  /** Sees each entry of a step before it is applied. */
+  Consumer<Operation> beforeEntry = entry -> {};
 
   /** With format 0, the entries are those of format 3. */
   NamespaceTarget(int format, boolean inSites) {
@@ -146,27 +155,71 @@ final class NamespaceTarget implements ModelTarget {
     return disk.keySet();
   }
 
-  private FileInfo apply(Operation.Builder entry) {
-    long index = namespace.lastIndex() + 1;
-    entry
-        .setSession(1)
-        .setSequence(index)
-        .setAcknowledgedBelow(index)
-        .setAtMillis(index)
+  Namespace namespace() {
+    return namespace;
+  }
+
+  /**
+   * Returns the entry with which a step would change the bucket, in a session of its own. The entry
+   * is not applied. Empty if the step is refused before it has one.
+   */
+  Optional<Operation> lose(ModelStep step) throws InterruptedException {
+    Namespace before = namespace;
+    Map<ChunkId, ModelBytes> stored = Map.copyOf(disk);
+    List<Operation> entries = new ArrayList<>();
+    beforeEntry =
+        entry -> {
+          if (ChangedPaths.of(entry).prefixes().stream().anyMatch(p -> p.startsWith(BUCKET))) {
+            entries.add(entry);
+            throw new UnknownOutcome(Failure.Code.TIMEOUT, "the entry is lost");
+          }
+        };
+    try {
+      var unused = runOnce(step, ModelBytes.of(Long.MAX_VALUE, step.number()), 1);
+    } catch (StoreException ended) {
+      // The entry is lost, or the step has none.
+    }
+    beforeEntry = entry -> {};
+    namespace = before;
+    disk.clear();
+    disk.putAll(stored);
+    Operation.Builder open = Operation.newBuilder();
+    open.getOpenSessionBuilder().setClient("late");
+    long session = deliver(open.build()).getSession();
+    return entries.stream().findFirst().map(entry -> stamped(entry.toBuilder(), session, 1));
+  }
+
+  private Operation stamped(Operation.Builder entry, long session, long sequence) {
+    return entry
+        .setSession(session)
+        .setSequence(sequence)
+        .setAcknowledgedBelow(sequence)
+        .setAtMillis(namespace.lastIndex() + 1)
         .setFormat(format)
         .clearSites()
-        .addAllSites(sites.sites());
-    Namespace.Step step = namespace.apply(entry.build(), index);
+        .addAllSites(sites.sites())
+        .build();
+  }
+
+  /** Applies an entry that has its ids. */
+  OperationResult deliver(Operation entry) {
+    Namespace.Step step = namespace.apply(entry, namespace.lastIndex() + 1);
     namespace = step.next();
     for (Namespace.Effect effect : step.effects()) {
       if (effect instanceof Namespace.Effect.Garbage garbage) {
         garbage.chunks().forEach(disk::remove);
       }
     }
-    if (step.result().hasFailure()) {
-      throw new DefiniteFailure(step.result().getFailure());
+    return step.result();
+  }
+
+  private FileInfo apply(Operation.Builder entry) {
+    beforeEntry.accept(entry.build());
+    OperationResult result = deliver(stamped(entry, 1, namespace.lastIndex() + 1));
+    if (result.hasFailure()) {
+      throw new DefiniteFailure(result.getFailure());
     }
-    return step.result().getFile();
+    return result.getFile();
   }
 
   @Override

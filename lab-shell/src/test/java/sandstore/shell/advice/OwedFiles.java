@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,15 +15,14 @@ import java.util.Set;
 final class OwedFiles {
   private final SetMultimap<String, String> written = HashMultimap.create();
   private final SetMultimap<String, String> allowed = HashMultimap.create();
-  private final SetMultimap<String, String> unknown = HashMultimap.create();
 
-  /** A write with an unknown outcome may take effect at any time, also after a newer write. */
+  /** A write with an unknown outcome may have happened. */
   void wrote(String file, String firstLine, int status) {
     written.put(file, firstLine);
     if (status == 0) {
       allowed.replaceValues(file, Set.of(firstLine));
-    } else if (status == 3) {
-      unknown.put(file, firstLine);
+    } else if (status == 3 && allowed.containsKey(file)) {
+      allowed.put(file, firstLine);
     }
   }
 
@@ -62,7 +60,7 @@ final class OwedFiles {
       assertThat(Set.copyOf(Files.readAllLines(local)))
           .as(file)
           .hasSize(1)
-          .isSubsetOf(Sets.union(allowed.get(file), unknown.get(file)));
+          .isSubsetOf(allowed.get(file));
     }
   }
 }

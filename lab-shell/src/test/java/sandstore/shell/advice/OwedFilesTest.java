@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class OwedFilesTest {
   @ParameterizedTest
-  @CsvSource({"overwritten, false", "unknown, true", "acknowledged, true", "failed, false"})
-  void aFileHasItsLastAcknowledgedContentOrThatOfAnUnknownWrite(
+  @CsvSource({"overwritten, false", "unknown, false", "acknowledged, true", "failed, false"})
+  void anOlderUnknownWriteMustNotReplaceAnAcknowledgedOne(
       String content, boolean accepted, @TempDir Path copy) throws IOException {
     OwedFiles owed = new OwedFiles();
     owed.wrote("/file", "overwritten", 0);

@@ -23,7 +23,8 @@ import sandstore.wire.transport.DaemonThreads;
  *
  * <p>A future fails with the {@link sandstore.wire.StoreException} that the blocking method throws.
  * {@code cancel(true)} interrupts the operation and cancels its calls. If it was proposed before,
- * it may have happened, and {@link StoreClient#openQuestions} lists it.
+ * it may have happened, and {@link StoreClient#openQuestions} lists it. It never takes effect after
+ * a write to the same path that begins after the cancellation.
  */
 public final class AsyncStore implements AutoCloseable {
   private final StoreClient store;
@@ -123,6 +124,7 @@ public final class AsyncStore implements AutoCloseable {
   private <T> CompletableFuture<T> submit(Operation<T> operation) throws InterruptedException {
     permits.acquire();
     Pending<T> pending = new Pending<>();
+    Caller caller = new Caller(() -> pending.isDone() || threads.isShutdown());
     // Releases the permit even if the future is cancelled before its task starts.
     var unused = pending.whenComplete((done, failure) -> permits.release());
     try {
@@ -130,7 +132,7 @@ public final class AsyncStore implements AutoCloseable {
           threads.submit(
               () -> {
                 try {
-                  pending.complete(operation.run());
+                  pending.complete(caller.serve(operation::run));
                 } catch (InterruptedException e) {
                   pending.cancel(false);
                 } catch (RuntimeException | Error e) {

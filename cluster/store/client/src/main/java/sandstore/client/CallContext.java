@@ -12,7 +12,8 @@ record CallContext(
     boolean stale,
     boolean hashed,
     boolean inline,
-    CallTrace trace) {
+    CallTrace trace,
+    Caller caller) {
   static CallContext start(Call call, ClusterClock clock) {
     return new CallContext(
         call.at(),
@@ -20,7 +21,8 @@ record CallContext(
         call.stale(),
         call.hashed(),
         call.inline() && call.at().isEmpty(),
-        new CallTrace(clock));
+        new CallTrace(clock),
+        Caller.current());
   }
 
   boolean oneNode() {

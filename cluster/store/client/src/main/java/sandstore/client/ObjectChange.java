@@ -27,6 +27,7 @@ import sandstore.wire.chunk.StoragePolicy;
  */
 public final class ObjectChange {
   private Operation operation;
+  private @Nullable SentWrite unknown;
   private @Nullable ProposeResponse applied;
 
   private ObjectChange(Operation.Builder operation) {
@@ -230,9 +231,15 @@ public final class ObjectChange {
   ProposeResponse send(MetadataUpdates updates, CallContext call) throws InterruptedException {
     if (applied == null) {
       applied =
-          operation.getSession() == 0
-              ? updates.propose(operation, call, (stamped, why) -> operation = stamped)
-              : updates.settle(operation, call);
+          unknown == null
+              ? updates.propose(
+                  operation,
+                  call,
+                  (stamped, write, why) -> {
+                    operation = stamped;
+                    unknown = write;
+                  })
+              : updates.settle(operation, unknown, call);
     }
     return applied;
   }

@@ -12,14 +12,17 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.MakeFolder;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
+import sandstore.wire.ChangedPaths;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -55,7 +58,13 @@ public final class ObjectClient {
 
   private CallContext call() {
     return new CallContext(
-        Optional.empty(), new Deadline(client.clock(), timeout, true), false, false, false, trace);
+        Optional.empty(),
+        new Deadline(client.clock(), timeout, true),
+        false,
+        false,
+        false,
+        trace,
+        Caller.current());
   }
 
   /** Returns the metadata and the attributes. */
@@ -125,6 +134,16 @@ public final class ObjectClient {
       }
     }
     throw new DefiniteFailure(Failure.Code.NOT_A_FOLDER, "no such bucket: " + bucket);
+  }
+
+  /**
+   * Call it before a read that can show that a change of a bucket is needless. An older change of
+   * this client could otherwise take effect after that read; see {@link WriteOrder}.
+   */
+  public void beforeBucketChange(String bucket) throws InterruptedException {
+    var make = MakeFolder.newBuilder().setPath(bucket);
+    updates.withdrawOlder(
+        ChangedPaths.of(Operation.newBuilder().setMakeFolder(make).build()), call());
   }
 
   /** Returns the form in which a put would store this object. */

@@ -51,6 +51,9 @@ import sandstore.wire.transport.DaemonThreads;
  * throws {@link InterruptedException} if it did not happen. If it may have happened, it throws
  * {@code UnknownOutcome} with code CANCELLED, and the interrupt flag is clear.
  *
+ * <p>An operation with an unknown outcome never takes effect after a newer write of this client to
+ * the same path; see {@link WriteOrder}.
+ *
  * <p>{@link AttemptHistory} describes the retries. A transfer uses at most 16 MiB of buffers, or
  * one chunk if that is larger. Compression and a degraded read can double that. So can one upload
  * at a time, if the JVM may use 256 MiB of heap or more. Thread-safe.
@@ -63,6 +66,9 @@ public final class StoreClient implements AutoCloseable {
    * @param why the message of the failure
    */
   public record OpenQuestion(Operation operation, String why) {}
+
+  /** How long a write waits for one node by default, before it tries the next. */
+  public static final Duration ATTEMPT_TIMEOUT = RetryLoop.ATTEMPT_LIMIT;
 
   private final ClientResources resources;
   private final RetryBudget budget = new RetryBudget();
@@ -80,7 +86,7 @@ public final class StoreClient implements AutoCloseable {
    */
   public StoreClient(
       String name, Channels channels, Supplier<List<NodeId>> nodes, Listener listener) {
-    this(name, channels, nodes, listener, RetryLoop.ATTEMPT_LIMIT);
+    this(name, channels, nodes, listener, ATTEMPT_TIMEOUT);
   }
 
   /**
@@ -95,6 +101,22 @@ public final class StoreClient implements AutoCloseable {
       Supplier<List<NodeId>> nodes,
       Listener listener,
       Duration attemptTimeout) {
+    this(name, channels, nodes, listener, attemptTimeout, new WriteOrder());
+  }
+
+  /**
+   * Creates a client that counts as one with other clients of the same cluster: its older writes
+   * never replace their newer ones, and theirs never replace its own.
+   *
+   * @param order the same instance for all these clients
+   */
+  public StoreClient(
+      String name,
+      Channels channels,
+      Supplier<List<NodeId>> nodes,
+      Listener listener,
+      Duration attemptTimeout,
+      WriteOrder order) {
     SilentNodes silent = new SilentNodes(channels, nodes);
     LeaderFinder finder = new LeaderFinder(nodes, silent);
     RetryLoop loop = new RetryLoop(channels, finder, budget, silent);
@@ -113,7 +135,8 @@ public final class StoreClient implements AutoCloseable {
             listener,
             BufferReservation.UNLIMITED);
     this.reads = new MetadataReads(loop);
-    this.updates = new MetadataUpdates(resources, sessions, unknownOperations, attemptTimeout);
+    this.updates =
+        new MetadataUpdates(resources, sessions, unknownOperations, order, attemptTimeout);
     this.recorder = new OperationRecorder(listener, channels.clock());
   }
 
@@ -421,7 +444,8 @@ public final class StoreClient implements AutoCloseable {
 
   /**
    * Resends an operation with its original ids. If it has happened, this returns the original
-   * result. If not, it happens now. In both cases it happens once.
+   * result. If not, it happens now, unless a newer write of this client has an overlapping path:
+   * then it fails with STALE_FENCE. It happens at most once.
    *
    * @throws StoreException definite if it did not happen; otherwise it still may have happened
    */
@@ -432,7 +456,9 @@ public final class StoreClient implements AutoCloseable {
         call,
         (context, entry) -> {
           try {
-            OperationResult result = updates.settle(question.operation(), context).getResult();
+            SentWrite write = unknownOperations.write(question);
+            OperationResult result =
+                updates.settle(question.operation(), write, context).getResult();
             unknownOperations.remove(question);
             return result;
           } catch (DefiniteFailure e) {

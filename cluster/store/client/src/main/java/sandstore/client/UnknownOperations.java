@@ -1,8 +1,9 @@
 package sandstore.client;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.Operation;
 import sandstore.wire.UnknownOutcome;
 
@@ -10,17 +11,22 @@ import sandstore.wire.UnknownOutcome;
 final class UnknownOperations {
   private static final int KEPT = 64;
 
-  private final Deque<StoreClient.OpenQuestion> open = new ArrayDeque<>();
+  private final Map<StoreClient.OpenQuestion, SentWrite> open = new LinkedHashMap<>();
 
-  synchronized void add(Operation stamped, UnknownOutcome why) {
+  synchronized void add(Operation stamped, SentWrite write, UnknownOutcome why) {
     if (open.size() == KEPT) {
-      open.removeFirst();
+      open.remove(open.keySet().iterator().next());
     }
-    open.addLast(new StoreClient.OpenQuestion(stamped, why.failure().getMessage()));
+    open.put(new StoreClient.OpenQuestion(stamped, why.failure().getMessage()), write);
   }
 
   synchronized List<StoreClient.OpenQuestion> all() {
-    return List.copyOf(open);
+    return List.copyOf(open.keySet());
+  }
+
+  /** Returns null if the question is not listed. */
+  synchronized @Nullable SentWrite write(StoreClient.OpenQuestion question) {
+    return open.get(question);
   }
 
   /** Returns the path of an operation; empty if it has none. */

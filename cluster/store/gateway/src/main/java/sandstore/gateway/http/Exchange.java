@@ -72,6 +72,10 @@ public final class Exchange {
   private boolean bodyEnded;
   private boolean broken;
   private boolean trusted;
+
+  /** Whether the socket may serve another request by now. */
+  private boolean released;
+
   private volatile TransferFaults faults = TransferFaults.NONE;
 
   Exchange(Connection connection, SilenceGuard guard) {
@@ -182,7 +186,15 @@ public final class Exchange {
 
   /** Ends the connection with a TCP reset. Nothing can be read or sent afterwards. */
   public void reset() throws IOException {
-    TcpReset.send(connection.exchange());
+    ExchangeSocket.reset(connection.exchange());
+  }
+
+  /**
+   * Whether the client no longer waits: it has its answer, or has closed the connection. Any thread
+   * can ask.
+   */
+  synchronized boolean isAbandoned() {
+    return released || ExchangeSocket.isClosedByClient(connection.exchange(), connection.isTls());
   }
 
   public boolean hasBegun() {
@@ -196,6 +208,7 @@ public final class Exchange {
    */
   public synchronized OutputStream begin(int status, long length) throws IOException {
     this.status = status;
+    released = length >= 0; // an answer of unknown length can begin before the write
     faults.beforeAnswer(length);
     boolean head = method().equals("HEAD");
     if (head && length >= 0 && status != 304) {
@@ -261,6 +274,9 @@ public final class Exchange {
   }
 
   void finish() throws IOException {
+    synchronized (this) {
+      released = true;
+    }
     drain();
     try (var wait = guard.forWrite()) {
       connection.close();

@@ -12,6 +12,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import sandstore.client.Caller;
 import sandstore.wire.transport.DaemonThreads;
 
 /** A listening HTTP server. */
@@ -90,11 +91,16 @@ public final class HttpListener implements AutoCloseable {
     Objects.requireNonNull(HEADER_WAIT.get()).close();
     Exchange exchange = new Exchange(connection, guard);
     try {
-      handler.handle(exchange);
+      new Caller(exchange::isAbandoned)
+          .serve(
+              () -> {
+                handler.handle(exchange);
+                return exchange;
+              })
+          .finish();
     } catch (InterruptedException e) {
       throw new IOException("the server stops", e);
     }
-    exchange.finish();
   }
 
   public int port() {

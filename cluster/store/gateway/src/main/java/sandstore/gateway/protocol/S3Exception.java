@@ -54,6 +54,7 @@ public final class S3Exception extends RuntimeException {
           S3Error.BUCKET_NOT_EMPTY.because(
               "The bucket still has files or older versions. The lab's ls also shows files that S3 cannot list.");
       case ETAG_MISMATCH -> conditionFailed();
+      case STALE_FENCE -> S3Error.OPERATION_ABORTED.because(failed);
       case BAD_PATH -> S3Error.KEY_TOO_LONG_ERROR.because(failed);
       case NO_SPACE -> S3Error.INSUFFICIENT_STORAGE.because(failed);
       case QUOTA_EXCEEDED -> S3Error.QUOTA_EXCEEDED.because(failed);

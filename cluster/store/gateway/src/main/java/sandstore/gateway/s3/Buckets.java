@@ -70,6 +70,7 @@ final class Buckets {
   static S3Response create(S3Request request) throws IOException, InterruptedException {
     String folder = request.target.folder();
     String region = requestedRegion(request);
+    request.objects.beforeBucketChange(folder);
     try {
       request.requireBucket();
       S3Error.BUCKET_ALREADY_OWNED_BY_YOU.unless(

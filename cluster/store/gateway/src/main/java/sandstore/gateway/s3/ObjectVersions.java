@@ -76,6 +76,7 @@ final class ObjectVersions {
       throw MissingFeatures.missing("MFA delete");
     }
     String folder = request.target.folder();
+    request.objects.beforeBucketChange(folder);
     StatResponse bucket = request.objects.bucket(folder);
     if (status.equals(status(bucket))) {
       return S3Response.OK;

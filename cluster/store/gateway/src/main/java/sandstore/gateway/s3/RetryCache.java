@@ -13,6 +13,8 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import sandstore.gateway.auth.BodyLookahead;
 import sandstore.gateway.protocol.S3Error;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.clock.RealTime;
 
@@ -168,6 +170,15 @@ final class RetryCache {
     } catch (UnknownOutcome e) {
       if (request.commit != null) {
         unsettled.put(register(identity, request), request.commit);
+      }
+      throw e;
+    } catch (DefiniteFailure e) {
+      if (e.code() == Failure.Code.STALE_FENCE) { // a retry would replace the newer write
+        unsettled.put(
+            register(identity, request),
+            retry -> {
+              throw e;
+            });
       }
       throw e;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.LogItem;
 import sandstore.proto.Operation;
+import sandstore.wire.Withdrawal;
 
 /** Decodes log entries for display. */
 public final class LogItemFormat {
@@ -64,7 +65,7 @@ public final class LogItemFormat {
     LogItem.Builder item = LogItem.newBuilder().setIndex(index).setTerm(term);
     try {
       Operation operation = Operation.parseFrom(payload);
-      item.setKind(kind(operation.getKindCase())).setOperation(operation);
+      item.setKind(kind(operation)).setOperation(operation);
       if (operation.getCommitFile().hasPacked()) {
         item.getOperationBuilder().getCommitFileBuilder().clearPacked();
       }
@@ -98,7 +99,11 @@ public final class LogItemFormat {
     return (item.getKind() + " " + target).strip();
   }
 
-  private static String kind(Operation.KindCase kind) {
+  private static String kind(Operation operation) {
+    if (Withdrawal.isOne(operation)) {
+      return "Withdrawal";
+    }
+    Operation.KindCase kind = operation.getKindCase();
     return kind == Operation.KindCase.KIND_NOT_SET
         ? "empty"
         : CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, kind.name());

@@ -11,6 +11,7 @@ import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.wire.NodeId;
+import sandstore.wire.Withdrawal;
 
 /**
  * Wraps a journal, and lets the user switch off linearizable reads and the deduplication of
@@ -47,10 +48,12 @@ public final class UnsafeJournal implements Journal {
 
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
+    // A withdrawal must not replace the stored answer, or the client would report a wrong outcome.
+    boolean forgetful = skipsDedup && !Withdrawal.isOne(operation);
     return journal.propose(
-        operation.getForgetful() == skipsDedup
+        operation.getForgetful() == forgetful
             ? operation
-            : operation.toBuilder().setForgetful(skipsDedup).build());
+            : operation.toBuilder().setForgetful(forgetful).build());
   }
 
   /** With local reads, returns the local state and does not mark it as stale. */

@@ -23,6 +23,7 @@ import sandstore.wire.HeldRpc;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.RpcTap.Rpc;
+import sandstore.wire.Withdrawal;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.transport.ActivityPoll;
@@ -105,7 +106,9 @@ public final class RpcReporter implements RpcTap, Closeable {
       return RpcDetail.newBuilder().setStored(result.getReplicas(0).getStored()).build();
     }
     boolean opensSession =
-        (message instanceof ProposeRequest request && request.getOperation().hasOpenSession())
+        (message instanceof ProposeRequest request
+                && request.getOperation().hasOpenSession()
+                && !Withdrawal.isOne(request.getOperation()))
             || (message instanceof ProposeResponse reply && reply.getResult().getSession() != 0);
     return opensSession
         ? RpcDetail.newBuilder().setOpensSession(true).build()

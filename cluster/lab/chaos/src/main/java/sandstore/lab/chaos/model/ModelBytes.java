@@ -17,7 +17,7 @@ public record ModelBytes(List<Part> parts) {
   /** The bytes of one write from {@code start} to just before {@code end}. */
   public record Part(long write, int start, int end) {}
 
-  static ModelBytes of(long write, int length) {
+  public static ModelBytes of(long write, int length) {
     return length == 0
         ? EMPTY
         : new ModelBytes(

@@ -1,5 +1,8 @@
 package sandstore.lab.cluster.clients;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -7,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.StoreClient;
+import sandstore.client.WriteOrder;
 import sandstore.lab.event.ClientEvents;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Orders;
@@ -31,6 +35,13 @@ import sandstore.wire.events.RpcReporter;
 public final class LabClients implements AutoCloseable {
   /** The timeout when the user delivers the messages. */
   private static final Duration MANUAL_TIMEOUT = Duration.ofMinutes(10);
+
+  /**
+   * The prompt and the S3 server act for one user, so they share the order of their writes. Each
+   * start of a cluster has its own instance of the token, and the keys are compared by identity.
+   */
+  private static final LoadingCache<Token, WriteOrder> ORDERS =
+      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(WriteOrder::new));
 
   private final Token token;
   private final Tls tls;
@@ -58,10 +69,9 @@ public final class LabClients implements AutoCloseable {
     gate = new LinkGate(clock);
     channels = new Channels(self, token, gate, calls, tls);
 
+    Duration timeout = manual ? MANUAL_TIMEOUT : StoreClient.ATTEMPT_TIMEOUT;
     own =
-        manual
-            ? new StoreClient(self.name(), channels, nodes, events, MANUAL_TIMEOUT)
-            : new StoreClient(self.name(), channels, nodes, events);
+        new StoreClient(self.name(), channels, nodes, events, timeout, ORDERS.getUnchecked(token));
   }
 
   public void apply(Orders config) {

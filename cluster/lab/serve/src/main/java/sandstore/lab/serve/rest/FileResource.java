@@ -73,7 +73,7 @@ record FileResource(
     return switch (e.code()) {
       case NOT_FOUND -> 404;
       case BAD_PATH, BAD_REQUEST -> 400;
-      case NOT_A_FOLDER, IS_A_FOLDER, NOT_EMPTY, ALREADY_EXISTS -> 409;
+      case NOT_A_FOLDER, IS_A_FOLDER, NOT_EMPTY, ALREADY_EXISTS, STALE_FENCE -> 409;
       case ETAG_MISMATCH -> 412;
       case NO_SPACE, QUOTA_EXCEEDED -> 507;
       case DATA_LOSS, CHUNK_CORRUPT, INTERNAL -> 500;

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.client;
+
+import org.jspecify.annotations.Nullable;
+import sandstore.proto.Operation;
+import sandstore.proto.ProposeResponse;
+import sandstore.wire.ChangedPaths;
+import sandstore.wire.Withdrawal;
+
+/** What {@link WriteOrder} knows about a write that has its ids. Thread-safe. */
+final class SentWrite {
+  final Operation withdrawal;
+  final ChangedPaths paths;
+  final Caller caller;
+
+  /** Whether it has ended with an unknown outcome. */
+  volatile boolean unknown;
+
+  /** Whether a newer write has an overlapping path. Then this one must not be sent again. */
+  volatile boolean overtaken;
+
+  /** The answer to its withdrawal; null until there is one. */
+  volatile @Nullable ProposeResponse answer;
+
+  SentWrite(Operation stamped, ChangedPaths paths, Caller caller) {
+    this.withdrawal = Withdrawal.of(stamped);
+    this.paths = paths;
+    this.caller = caller;
+  }
+}
