@@ -143,6 +143,9 @@ record FileReplacement(NamespaceDraft draft) {
     all.add(0, newest);
     List<OlderVersion> readable = all.stream().filter(OlderVersion::hasContent).toList();
     if (readable.size() > limit) {
+      if (limit == StoragePolicy.MAX_VERSIONS) {
+        draft.overflowingFile = key;
+      }
       long oldest = readable.get(limit - 1).file().etag();
       while (all.get(all.size() - 1).file().etag() != oldest) {
         draft.release(all.remove(all.size() - 1).file());
@@ -156,6 +159,9 @@ record FileReplacement(NamespaceDraft draft) {
     for (int i = all.size() - 1; i > 0 && all.size() > MAX_RECORDS; i--) {
       if (!all.get(i).hasContent() && (i == all.size() - 1 || all.get(i + 1).removedIndex() != 0)) {
         all.remove(i);
+        if (draft.tree.policy(CheckedPath.trusted(key)).versions() == StoragePolicy.MAX_VERSIONS) {
+          draft.overflowingFile = key;
+        }
       }
     }
     draft.versions = draft.versions.with(key, all, draft.tree);

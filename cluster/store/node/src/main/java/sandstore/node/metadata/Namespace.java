@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Origin;
+import sandstore.wire.ChangedPaths;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
@@ -142,6 +144,21 @@ public final class Namespace {
           "entry " + index + " comes after entry " + lastIndex + ", which is applied");
     }
     return new OperationApplier(this, operation, index).run();
+  }
+
+  /**
+   * Returns a file of which the operation would delete a version or a delete marker, because the
+   * file is at {@link StoragePolicy#MAX_VERSIONS}. It changes nothing, and ignores the session.
+   */
+  public Optional<String> overflowingFile(Operation operation) {
+    return new OperationApplier(this, operation, lastIndex + 1).overflowingFile();
+  }
+
+  /** The highest number of older versions and delete markers of a file at or below these paths. */
+  public int mostOlderVersions(ChangedPaths paths) {
+    return versions.isEmpty()
+        ? 0
+        : paths.prefixes().stream().mapToInt(versions::longestHistory).max().orElse(0);
   }
 
   /** Describes a file or folder. */

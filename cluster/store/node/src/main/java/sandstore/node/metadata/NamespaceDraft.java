@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.ChunkId;
@@ -57,6 +58,9 @@ final class NamespaceDraft {
 
   /** The etag of a current version that is not kept when it leaves the tree; 0 for none. */
   long replacedEtag;
+
+  /** A file that this entry takes a version from, in a folder that retains all versions. */
+  @Nullable String overflowingFile;
 
   private long nextInode;
 
@@ -107,6 +111,7 @@ final class NamespaceDraft {
     chunks = step.chunks;
     lagging = step.lagging;
     nextInode = step.nextInode;
+    overflowingFile = overflowingFile == null ? step.overflowingFile : overflowingFile;
     effects.addAll(step.effects);
   }
 

@@ -5,11 +5,14 @@ import static sandstore.node.metadata.Results.failed;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.Withdrawal;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
@@ -29,6 +32,7 @@ final class OperationApplier {
   private SessionTable sessions;
   private MemberTable members;
   private long nextInode;
+  private @Nullable String overflowingFile;
 
   OperationApplier(Namespace before, Operation operation, long index) {
     this.operation = operation;
@@ -53,6 +57,12 @@ final class OperationApplier {
             tree, versions, lagging, chunks, sessions, members, nextInode, index, nowMillis),
         result,
         List.copyOf(effects));
+  }
+
+  /** See {@link Namespace#overflowingFile}. */
+  Optional<String> overflowingFile() {
+    var unused = perform();
+    return Optional.ofNullable(overflowingFile);
   }
 
   private void reportExpired(long session) {
@@ -142,6 +152,7 @@ final class OperationApplier {
     chunks = draft.chunks;
     members = draft.members;
     nextInode = draft.nextInode();
+    overflowingFile = draft.overflowingFile;
     effects.addAll(draft.effects);
     return result;
   }
@@ -167,8 +178,7 @@ final class OperationApplier {
       case RETIRE_NODE -> ApplyMembers.retire(draft, operation.getRetireNode());
       case REPLACE_REPLICAS -> ApplyReplaceReplicas.apply(draft, operation.getReplaceReplicas());
       case SET_DRAINING -> ApplySetDraining.apply(draft, operation.getSetDraining());
-      case OPEN_SESSION, CLOSE_SESSION, KIND_NOT_SET ->
-          throw badRequest("not an operation within a session");
+      case OPEN_SESSION, CLOSE_SESSION, KIND_NOT_SET -> throw badRequest(Withdrawal.ANSWER);
     };
   }
 }

@@ -83,6 +83,17 @@ record VersionTable(
     return of(key).stream().filter(OlderVersion::hasContent).toList();
   }
 
+  /** The most records of one key at or below a path, which ends with a slash. */
+  int longestHistory(String prefix) {
+    String path = prefix.substring(0, prefix.length() - 1);
+    int longest =
+        of(path.endsWith(SELF) ? path.substring(0, path.length() - SELF.length()) : path).size();
+    for (History history : files.subMap(prefix, true, path + (char) ('/' + 1), false).values()) {
+      longest = Math.max(longest, history.versions().size());
+    }
+    return longest;
+  }
+
   long bytesBelow(CheckedPath path) {
     return files.isEmpty() ? 0 : bytesAt.getOrDefault(path.toString(), 0L);
   }

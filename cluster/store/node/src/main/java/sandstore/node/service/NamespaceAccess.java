@@ -34,8 +34,22 @@ import sandstore.wire.transport.DaemonThreads;
  * @param format the format that the lab has recorded in the home
  */
 public record NamespaceAccess(
-    NodeId self, Journal journal, LongSupplier clock, IntSupplier format, Supplier<SiteMap> sites) {
+    NodeId self,
+    Journal journal,
+    LongSupplier clock,
+    IntSupplier format,
+    Supplier<SiteMap> sites,
+    VersionLimit versionLimit) {
   private static final Executor READERS = Executors.newCachedThreadPool(new DaemonThreads("reads"));
+
+  public NamespaceAccess(
+      NodeId self,
+      Journal journal,
+      LongSupplier clock,
+      IntSupplier format,
+      Supplier<SiteMap> sites) {
+    this(self, journal, clock, format, sites, new VersionLimit(journal, READERS));
+  }
 
   /** Proposes an operation, stamped with the time of this node and the format of the home. */
   CompletableFuture<ProposeResponse> propose(Operation operation) {
@@ -63,7 +77,7 @@ public record NamespaceAccess(
             .clearSites()
             .addAllSites(sites.get().groups().sites())
             .setFormat(home < StoragePolicy.FORMAT ? 0 : home);
-    return journal
+    return versionLimit
         .propose(stamped.build())
         .thenApply(
             outcome ->

@@ -32,7 +32,9 @@ public record StoragePolicy(
    */
   public static final int EXACT_VERSIONS_FORMAT = 7;
 
+  /** A folder with this number retains all versions: at the limit, it refuses a further one. */
   public static final int MAX_VERSIONS = 1000;
+
   public static final int MIN_CHUNK_SIZE = 64 << 10;
   public static final int MAX_CHUNK_SIZE = 64 << 20;
   public static final StoragePolicy DEFAULT = new StoragePolicy(Redundancy.DEFAULT, false, 0, 0);
