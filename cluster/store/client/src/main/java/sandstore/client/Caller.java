@@ -3,6 +3,7 @@ package sandstore.client;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The party that waits for the writes of another thread, such as the client of an HTTP request. It
@@ -40,6 +41,20 @@ public final class Caller {
 
   boolean gaveUp() {
     return gaveUp.getAsBoolean();
+  }
+
+  /** Returns work for another thread, whose writes belong to the caller that this thread serves. */
+  public static <A, T> Function<A, T> carried(Function<A, T> work) {
+    Caller served = OF_THREAD.get();
+    return argument -> {
+      Caller outer = OF_THREAD.get();
+      OF_THREAD.set(served);
+      try {
+        return work.apply(argument);
+      } finally {
+        OF_THREAD.set(outer);
+      }
+    };
   }
 
   /** Work for a caller. */

@@ -189,12 +189,9 @@ public final class Exchange {
     ExchangeSocket.reset(connection.exchange());
   }
 
-  /**
-   * Whether the client no longer waits: it has its answer, or has closed the connection. Any thread
-   * can ask.
-   */
+  /** Whether the client has closed the connection before it had its answer. Any thread can ask. */
   synchronized boolean isAbandoned() {
-    return released || ExchangeSocket.isClosedByClient(connection.exchange(), connection.isTls());
+    return !released && ExchangeSocket.isClosedByClient(connection.exchange(), connection.isTls());
   }
 
   public boolean hasBegun() {
