@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import sandstore.client.Caller;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
@@ -277,7 +278,7 @@ final class LineRunner {
     CurrentFolder folder = source.folder();
     CommandSource own = source.in(folder).waitingForClock();
     Function<Consumer<Reply>, CommandResult> work =
-        sink -> complete(prepared, statement, own.withReplies(sink));
+        Caller.carried(sink -> complete(prepared, statement, own.withReplies(sink)));
     UnaryOperator<CommandResult> publishCd =
         result -> {
           source.currentFolder().compareAndSet(folder, own.folder());

@@ -61,19 +61,23 @@ enum Entrance {
   MCP(EnumSet.of(PUT, REMOVE)) {
     @Override
     Running start(Clients to, StoreChange change, String folder, String text, Duration timeout) {
-      String tool = change.line(folder, text).split(" ", 2)[0];
-      String body =
-          """
-          {"jsonrpc":"2.0","id":1,"method":"tools/call",
-           "params":{"name":"%s","arguments":{%s"remote":"%s/d/x","timeout":"%ss"}}}
-          """
-              .formatted(
-                  tool,
-                  change == REMOVE ? "" : "\"text\":\"" + text + "\",",
-                  folder,
-                  timeout.toSeconds());
+      String body = toolCall(change, folder, text, timeout);
       return timingOut(
           () -> to.lab().api("mcp-act", "POST", "/mcp", body, "content-type", "application/json"));
+    }
+  },
+
+  /** The client closes its connection, while the tool still runs. */
+  MCP_DISCONNECTED(MCP.changes) {
+    @Override
+    Running start(Clients to, StoreChange change, String folder, String text, Duration timeout)
+        throws IOException {
+      String key = "Bearer " + to.lab().server().settings.token("mcp-act");
+      return request(
+          to.lab(),
+          "POST /mcp",
+          Map.of("authorization", key, "content-type", "application/json"),
+          toolCall(change, folder, text, PATIENT));
     }
   },
 
@@ -156,6 +160,18 @@ enum Entrance {
   /** This entrance if it has the change. The prompt is the same client for all but a program. */
   Entrance orPromptFor(StoreChange change) {
     return changes.contains(change) ? this : PROMPT;
+  }
+
+  private static String toolCall(StoreChange change, String folder, String text, Duration timeout) {
+    return """
+    {"jsonrpc":"2.0","id":1,"method":"tools/call",
+     "params":{"name":"%s","arguments":{%s"remote":"%s/d/x","timeout":"%ss"}}}
+    """
+        .formatted(
+            change == REMOVE ? "rm" : "put",
+            change == REMOVE ? "" : "\"text\":\"" + text + "\",",
+            folder,
+            timeout.toSeconds());
   }
 
   private static String timeoutOption(Duration timeout) {

@@ -90,6 +90,7 @@ final class LateWriteTest {
     up("basic");
     at("CommitFile", Entrance.PROMPT, StoreChange.PUT, StoreChange.MOVE_PARENT);
     at("CommitFile", Entrance.REST, StoreChange.PUT, StoreChange.REMOVE);
+    at("CommitFile", Entrance.MCP_DISCONNECTED, StoreChange.PUT, StoreChange.PUT);
     at("Stat", Entrance.S3, StoreChange.PUT, StoreChange.PUT);
     at("Propose", Entrance.S3, StoreChange.REMOVE, StoreChange.PUT);
     at("Propose", Entrance.CANCELLED_FUTURE, StoreChange.MAKE_FOLDER, StoreChange.REMOVE);

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.client.Caller;
 import sandstore.lab.attach.ConfinedSession;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
@@ -66,7 +67,7 @@ final class ToolRunner implements AutoCloseable {
       McpTool tool, Map<String, Object> arguments, BooleanSupplier connected) {
     try {
       requireKnown(tool, arguments.keySet());
-      var work = tool.prepare(arguments);
+      var work = Caller.carried(tool.prepare(arguments));
       return await(tool, threads.submit(() -> run(work)), connected);
     } catch (UsageException e) {
       return ToolAnswer.failure(new CommandResult(2, String.valueOf(e.getMessage()), e.hint()));
