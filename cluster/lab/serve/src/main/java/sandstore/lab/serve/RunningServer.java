@@ -156,9 +156,7 @@ public final class RunningServer implements LabServer {
                 .orElseThrow(() -> new UsageException("only the lab's shell has the web page"))
                 .start(lab);
       }
-      if (enabled.add(kind) && kind.equals("s3")) {
-        s3.startSweeping();
-      }
+      enabled.add(kind);
     }
   }
 
@@ -295,7 +293,7 @@ public final class RunningServer implements LabServer {
         .ifPresent(
             folder ->
                 lines.add(
-                    "unfinished S3 uploads: %s of the files above (%s)"
+                    "unfinished S3 uploads: %s of the files above (%s); rm -r /%%uploads deletes them"
                         .formatted(folder.getFilesBelow(), ByteSizes.of(folder.getBytesBelow()))));
     return lines;
   }

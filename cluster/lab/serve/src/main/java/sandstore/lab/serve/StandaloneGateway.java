@@ -102,7 +102,6 @@ public final class StandaloneGateway implements AutoCloseable {
     }
     names = new HostNames(tls.isPresent() ? "https" : "http", hosts, listener.port());
     known.complete(names);
-    s3.startSweeping();
   }
 
   /** Such as {@code http://127.0.0.1:9000}. */

@@ -223,7 +223,7 @@ record TypedRequests(
     reply(request, "stored " + ByteSizes.of(source.length()), "");
   }
 
-  /** After a failure, the server removes the parts within a day. */
+  /** After a failure, the parts stay as an unfinished upload, which status counts. */
   void putInParts(LocalSource source) throws IOException, InterruptedException {
     byte[] begun = send(connect("POST", path() + "?uploads=", Map.of()), new byte[0]);
     String upload =

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
-import sandstore.gateway.s3.UploadFolders;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -322,16 +321,13 @@ final class AwsSdkTest {
   }
 
   @Test
-  void anUploadGoesWhenItIsAbortedOrADayOld() throws InterruptedException {
+  void anUploadStaysUntilItIsAborted() {
     String id = s3.createMultipartUpload(r -> r.bucket(bucket).key("a")).uploadId();
     s3.createMultipartUpload(r -> r.bucket(bucket).key("b"));
     s3.abortMultipartUpload(r -> r.bucket(bucket).key("a").uploadId(id));
-    for (int hours : new int[] {23, 25}) {
-      UploadFolders.removeOld(
-          lab.lab.cluster().orElseThrow().client(), Instant.now().plus(Duration.ofHours(hours)));
-      assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads())
-          .hasSize(hours < 24 ? 1 : 0);
-    }
+    assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads())
+        .extracting(upload -> upload.key())
+        .containsExactly("b");
   }
 
   @Test

@@ -111,7 +111,7 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
 
   private static S3Exception gone() {
     return S3Error.NO_SUCH_UPLOAD.because(
-        "There is no such upload. It may be completed, aborted, or older than a day.");
+        "There is no such upload. It may be completed or aborted.");
   }
 
   /** Runs an action on the parts. Another request may remove them meanwhile. */

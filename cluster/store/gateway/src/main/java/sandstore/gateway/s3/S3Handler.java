@@ -24,7 +24,6 @@ import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.transport.DaemonThreads;
-import sandstore.wire.transport.PeriodicTask;
 import sandstore.wire.transport.ShortText;
 
 /** Answers the requests of S3 clients, and reports each one. Thread-safe. */
@@ -41,7 +40,6 @@ public final class S3Handler implements AutoCloseable {
   private static final int MAX_RUNNING = 64;
 
   private static final int MAX_WAIT_SECONDS = 20;
-  private static final int SWEEP_MINUTES = 10;
   private static final int MAX_KEY_IN_EVENT = 300;
 
   private final S3Backend backend;
@@ -62,13 +60,6 @@ public final class S3Handler implements AutoCloseable {
     this.routes = new S3Routes(retries, minPartBytes);
     this.backend = backend;
     this.keys = List.copyOf(keys);
-  }
-
-  /** Removes uploads that are older than a day, now and every ten minutes. */
-  public void startSweeping() {
-    var unused =
-        PeriodicTask.withFixedDelay(
-            timer, this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
   }
 
   /** The names of all operations, sorted. */
@@ -241,16 +232,6 @@ public final class S3Handler implements AutoCloseable {
       request.memory.close();
       running.release();
       request.objects.trace().describe(event.setRepeated(request.repeated));
-    }
-  }
-
-  private void removeOldUploads() {
-    try {
-      UploadFolders.removeOld(backend.client(), Instant.now());
-    } catch (StoreException e) {
-      LOG.info("old uploads stay for now: {}", e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

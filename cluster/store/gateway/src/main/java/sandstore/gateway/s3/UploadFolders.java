@@ -1,7 +1,5 @@
 package sandstore.gateway.s3;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,7 +24,6 @@ import sandstore.wire.object.ObjectKeys;
 @RealTime("the id of an upload contains the time of day")
 public final class UploadFolders {
   private static final Logger LOG = LoggerFactory.getLogger(UploadFolders.class);
-  private static final Duration LIFETIME = Duration.ofDays(1);
 
   private static final Call CLEAN_UP = new Call(Optional.empty(), S3Handler.TIMEOUT, false);
 
@@ -60,18 +57,6 @@ public final class UploadFolders {
     return uploads;
   }
 
-  /**
-   * Removes the uploads that began more than a day before this time. The id has the time, because
-   * the clocks of nodes can be skewed.
-   */
-  public static void removeOld(StoreClient store, Instant now) throws InterruptedException {
-    for (FileInfo upload : all(store, CLEAN_UP)) {
-      if (HexFormat.fromHexDigitsToLong(id(upload), 0, 16) < now.minus(LIFETIME).toEpochMilli()) {
-        tidy(store, upload.getPath());
-      }
-    }
-  }
-
   static List<FileInfo> children(StoreClient store, String folder, Call call)
       throws InterruptedException {
     List<FileInfo> entries = new ArrayList<>();
@@ -97,7 +82,7 @@ public final class UploadFolders {
 
   /**
    * Removes a folder after a change that has succeeded. A failure must not hide that success; the
-   * folder then goes after a day.
+   * folder then stays until a client aborts its upload.
    */
   static void tidy(StoreClient store, String folder) throws InterruptedException {
     try {

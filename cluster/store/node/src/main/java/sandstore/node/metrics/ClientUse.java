@@ -6,11 +6,9 @@ import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ConduitRequest;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.LatencyReport;
-import sandstore.proto.ListRequest;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.ProbeRequest;
 import sandstore.wire.NodeId;
-import sandstore.wire.object.ObjectKeys;
 
 /** Decides which requests show that a client uses the store. Pure. */
 final class ClientUse {
@@ -27,11 +25,10 @@ final class ClientUse {
     return SERVICES.contains(service) && !caller.isNode() && !caller.equals(NodeId.LAB);
   }
 
-  /** An unused client still watches slow nodes, and a gateway searches for old uploads. */
+  /** An unused client still watches slow nodes. */
   static boolean isBackground(Object request) {
     return request instanceof LatencyReport
         || request instanceof ProbeRequest
-        || request instanceof ConduitRequest
-        || (request instanceof ListRequest list && list.getPath().startsWith(ObjectKeys.UPLOADS));
+        || request instanceof ConduitRequest;
   }
 }

@@ -11,7 +11,6 @@ import sandstore.proto.ListRequest;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.ProbeRequest;
 import sandstore.wire.NodeId;
-import sandstore.wire.object.ObjectKeys;
 import sandstore.wire.server.CallerId;
 
 final class ClientUseTest {
@@ -29,10 +28,7 @@ final class ClientUseTest {
     ListRequest root = ListRequest.newBuilder().setPath("/").build();
     assertThat(
             List.<Object>of(
-                root,
-                ListRequest.newBuilder().setPath(ObjectKeys.UPLOADS).build(),
-                LatencyReport.getDefaultInstance(),
-                ProbeRequest.getDefaultInstance()))
+                root, LatencyReport.getDefaultInstance(), ProbeRequest.getDefaultInstance()))
         .filteredOn(request -> !ClientUse.isBackground(request))
         .containsExactly(root);
   }
