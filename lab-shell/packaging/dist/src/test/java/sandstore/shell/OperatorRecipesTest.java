@@ -26,8 +26,7 @@ final class OperatorRecipesTest extends JoinedLab {
     found(2);
     ok("mkdir /shop; mkdir /empty; put --text tea /shop/order; put --text dot /.hidden");
 
-    ok(
-        "get -r / backup; rm -r /shop; rm -r /empty; rm /.hidden; put -r backup/* /; put -r backup/.* /");
+    ok("get -r / backup; rm -r /shop; rm -r /empty; rm /.hidden; put -r -T backup /");
     assertThat(ok("cat /shop/order; cat /.hidden; ls /")).contains("tea", "dot", "empty");
 
     ok("wait nodes.all(n, n.files == 2) within 60s; kill node2");

@@ -74,6 +74,7 @@ public final class FailedQuestion extends Question {
           IS_A_FOLDER,
           BAD_PATH,
           ETAG_MISMATCH,
+          STALE_FENCE,
           QUOTA_EXCEEDED ->
           true;
       default -> false;

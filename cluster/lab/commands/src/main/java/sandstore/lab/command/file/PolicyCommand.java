@@ -88,7 +88,8 @@ public final class PolicyCommand implements LabCommand {
   @Option(
       names = "--versions",
       paramLabel = "N",
-      description = "keep this many older versions of each file, at most 1000")
+      description =
+          "keep this many older versions of each file; at the maximum, 1000, a write is refused instead of deleting one")
   private @Nullable Integer versions;
 
   @Option(
