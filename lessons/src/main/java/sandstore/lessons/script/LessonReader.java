@@ -95,7 +95,8 @@ public final class LessonReader {
   private void checkCharacters() {
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (line.length() > WIDEST) {
+      // The list of earlier editions grows with each release, and no reader sees it.
+      if (line.length() > WIDEST && !line.matches("replaces: \\[[0-9a-f, ]*]")) {
         wrong(i + 1, WIDEST, "a line has at most " + WIDEST + " characters");
       }
       for (int c = 0; c < line.length(); c++) {
