@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -77,13 +78,15 @@ class FileStoryTest {
       Map<String, Integer> chunks = new TreeMap<>();
       lab.ok(write(lab, random, chunks));
       for (int i = 0; i < faults.size(); i++) {
-        String node = followers.get(i);
-        String chunk =
+        String follower = followers.get(i);
+        // The placement is random, so this follower may have no chunk to damage.
+        String file =
             chunkFiles(lab).stream()
-                .filter(file -> file.startsWith(node))
-                .findFirst()
-                .orElseThrow()
-                .substring(node.length() + 1);
+                .max(Comparator.comparing(name -> name.startsWith(follower)))
+                .orElseThrow();
+        String holder = file.substring(0, follower.length());
+        String node = faults.get(i).contains("CHUNK") ? holder : follower;
+        String chunk = file.substring(holder.length() + 1);
         lab.ok(
             faults
                 .get(i)

@@ -42,7 +42,7 @@ public interface SessionExtension extends AutoCloseable {
 
   /**
    * If the statement is one that the extension can suggest, returns the folder that holds its local
-   * files. The statement then has the rights of a lesson, whoever typed it.
+   * files. The statement then has the rights of a lesson, also if the user typed it.
    */
   default Optional<Path> folderOfSuggestion(Statement statement) {
     return Optional.empty();

@@ -86,7 +86,6 @@ final class JoinedClusterTest extends JoinedLab {
 
     assertThat(refused("reset")).contains("never deletes");
     assertThat(refused("clock stop")).contains("clock needs the lab's own cluster");
-    assertThat(refused("lesson start first-hour")).contains("own cluster");
     assertThat(ok("pause node3; down")).contains("is still running");
     assertThat(nodes.verb(3, "status").output()).startsWith("state=running");
     assertThat(lab.lifecycle().stored()).isEmpty();

@@ -287,7 +287,13 @@ class LessonSessionTest {
     String reaching = LESSON.replace("Between.", "```lab\nsample 1 ../secret.txt\n```\n\nBetween.");
     Files.writeString(home.resolve("reaching.md"), reaching);
 
+    assertThat(lab.run("lesson start reaching.md", reply -> {}).status()).isEqualTo(2);
+    assertThat(lab.position()).isEmpty();
+
+    // The linter cannot know what a link in the lesson's folder leads to.
+    Files.writeString(home.resolve("reaching.md"), reaching.replace("../", "link/"));
     types("lesson start reaching.md");
+    Files.createSymbolicLink(LessonSession.folderIn(lab).resolve("link"), home);
     List<String> kinds = new ArrayList<>();
     CommandResult ending =
         lab.run("a", reply -> kinds.add(reply instanceof Reply.Result r ? r.kind() : ""));

@@ -19,6 +19,8 @@ import sandstore.client.Sandstore;
 import sandstore.lab.Lab;
 import sandstore.lab.Lab.Workspaces;
 import sandstore.lab.LocalLab;
+import sandstore.lab.attach.AttachServer;
+import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.Subscription;
 import sandstore.lab.process.LabHome;
@@ -123,6 +125,37 @@ class LessonWorkspaceTest {
       lab.runOrThrow("put --text x /during; lesson quit; put --text x /after");
       await().untilAsserted(() -> assertThat(committed).containsExactly("/during", "/after"));
     }
+  }
+
+  @Test
+  void anAttachedTerminalReturnsToTheUsersCluster() throws Exception {
+    lab.runOrThrow("up basic; put --text a /a; put --text b /b");
+    new AttachServer(lab).open();
+    try (AttachedLab attached = AttachedLab.connect(lab.home(), folder, true)) {
+      lab.runOrThrow("lesson start store.md");
+      await().until(() -> hasFiles(attached, 0));
+      lab.runOrThrow("lesson quit");
+      await().until(() -> hasFiles(attached, 2));
+      lab.runOrThrow("put --text c /c");
+      await().until(() -> hasFiles(attached, 3));
+
+      assertThat(attached.run("ls /; stat /a; cat /a", reply -> {}).status()).isZero();
+    }
+  }
+
+  private static boolean hasFiles(AttachedLab attached, int files) {
+    return attached.view().nodes().values().stream().anyMatch(node -> node.files() == files);
+  }
+
+  @Test
+  void aLessonHasItsOwnS3Server() {
+    lab.runOrThrow("up basic; serve s3 --port 0; s3 mb s3://mine; lesson start store.md");
+    lab.runOrThrow("serve s3; s3 mb s3://lesson");
+    lab.workspaces().own().runOrThrow("s3 put s3://mine/backup --text user");
+    assertThat(user.types("ls /")).contains("lesson").doesNotContain("mine");
+
+    assertThat(user.types("lesson quit; s3 get s3://mine/backup")).contains("user");
+    assertThat(user.types("ls /")).doesNotContain("lesson");
   }
 
   @Test

@@ -323,11 +323,12 @@ final class AwsSdkTest {
   @Test
   void anUploadStaysUntilItIsAborted() {
     String id = s3.createMultipartUpload(r -> r.bucket(bucket).key("a")).uploadId();
-    s3.createMultipartUpload(r -> r.bucket(bucket).key("b"));
+    String other = s3.createMultipartUpload(r -> r.bucket(bucket).key("b")).uploadId();
     s3.abortMultipartUpload(r -> r.bucket(bucket).key("a").uploadId(id));
     assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads())
         .extracting(upload -> upload.key())
         .containsExactly("b");
+    s3.abortMultipartUpload(r -> r.bucket(bucket).key("b").uploadId(other));
   }
 
   @Test

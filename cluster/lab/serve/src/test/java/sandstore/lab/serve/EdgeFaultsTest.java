@@ -110,9 +110,10 @@ class EdgeFaultsTest {
     String own = lab.s3("GET", "/demo/k?acl", "").body();
     assertThat(lab.s3("PUT", "/demo/k?acl", own).status()).isEqualTo(200);
     assertThat(lab.s3("PUT", "/demo/none?acl", own).status()).isEqualTo(404);
-    assertThat(lab.s3("PUT", "/demo/k?acl", own.replace("FULL_CONTROL", "READ")).status())
-        .isEqualTo(501);
-    assertThat(lab.ok("why request")).contains("an ACL other than private");
+    var refused = lab.s3("PUT", "/demo/k?acl", own.replace("FULL_CONTROL", "READ"));
+    assertThat(refused.status()).isEqualTo(501);
+    assertThat(lab.ok("why request " + refused.header("x-amz-request-id")))
+        .contains("an ACL other than private");
   }
 
   @Test

@@ -47,16 +47,6 @@ public final class UploadFolders {
     return folder.getPath().substring(folder.getPath().lastIndexOf('/') + 1);
   }
 
-  /** The folders of all unfinished uploads. */
-  private static List<FileInfo> all(StoreClient store, Call call) throws InterruptedException {
-    List<FileInfo> uploads = new ArrayList<>();
-    for (FileInfo bucket : children(store, ObjectKeys.UPLOADS, call)) {
-      uploads.addAll(children(store, bucket.getPath(), call));
-    }
-    uploads.removeIf(upload -> !isId(id(upload)));
-    return uploads;
-  }
-
   static List<FileInfo> children(StoreClient store, String folder, Call call)
       throws InterruptedException {
     List<FileInfo> entries = new ArrayList<>();
