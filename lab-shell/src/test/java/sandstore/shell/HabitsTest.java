@@ -125,7 +125,7 @@ class HabitsTest {
   @Test
   void aReadOnlyTerminalIsNotAdvisedToAct() {
     CommandSource source = new CommandSource(folder, CommandSource.Access.READ_ONLY, reply -> {});
-    assertThat(lab.runFrom(source, "kill -9 node2").hint()).startsWith("help Looking");
+    assertThat(lab.runFrom(source, "kill -9 node2").hint()).isEqualTo("lab attach without --read-only allows all");
   }
 
   @Test

@@ -3,6 +3,7 @@ package sandstore.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -118,10 +119,19 @@ class ReleasedHomesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"basic", "replicated"})
-  void aHomeIsWhole(String topology) throws Exception {
+  void aHomeIsWholeBesideFilesOfTheUser(String topology) throws Exception {
     unpack(topology);
     List<String> script = new ArrayList<>(List.of("up " + topology));
     script.addAll(lines("check.lab"));
+    script.add("down; reset");
+    List<Path> ofUser =
+        Stream.of("addresses", "door", "trials/a.csv", "lesson/plan.md", "node7/notes.txt")
+            .map(folder.resolve("home")::resolve)
+            .toList();
+    for (Path file : ofUser) {
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, "mine");
+    }
 
     LabProcess.Answer answer = run(script);
 
@@ -129,6 +139,8 @@ class ReleasedHomesTest {
     assertThat(answer.status()).isZero();
     assertThat(answer.out().lines()).contains("hello", "two-three", "deep", "after");
     copyIsWhole();
+    assertThat(ofUser).allSatisfy(file -> assertThat(file).hasContent("mine"));
+    assertThat(folder.resolve("home/node1")).doesNotExist();
   }
 
   /** The same for Raft, with all that programs may rely on, on the one cluster. */

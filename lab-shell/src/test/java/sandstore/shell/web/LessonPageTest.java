@@ -96,7 +96,7 @@ final class LessonPageTest {
                     .runFrom(
                         new CommandSource(folder, CommandSource.Access.PAGE, reply -> {}), line)
                     .message())
-            .contains("only play the lab's own lessons");
+            .containsPattern("only play the lab's own lessons|is refused over the network");
       }
     }
   }

@@ -65,7 +65,7 @@ public final class PuzzleText {
             next ->
                 text.add("next puzzle: `puzzle start " + next.id() + "` (" + next.title() + ")"),
             () -> text.add("next: `drill` or `exercise list`"));
-    text.add("you can keep using the cluster until `puzzle quit`");
+    text.add("you can still try faults on this cluster; `puzzle quit` deletes it");
     return text;
   }
 }

@@ -49,7 +49,7 @@ public final class LessonSummary {
             .map(LessonSummary::recommended)
             .orElse("next: `puzzle list`, `drill` or `exercise list`"));
     if (lesson.setup().up().isPresent()) {
-      text.add("you can keep using the cluster until `lesson quit`");
+      text.add("you can still try faults on this cluster; `lesson quit` deletes it");
     }
     return text;
   }
