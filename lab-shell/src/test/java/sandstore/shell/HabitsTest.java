@@ -125,7 +125,8 @@ class HabitsTest {
   @Test
   void aReadOnlyTerminalIsNotAdvisedToAct() {
     CommandSource source = new CommandSource(folder, CommandSource.Access.READ_ONLY, reply -> {});
-    assertThat(lab.runFrom(source, "kill -9 node2").hint()).isEqualTo("lab attach without --read-only allows all");
+    assertThat(lab.runFrom(source, "kill -9 node2").hint())
+        .isEqualTo("lab attach without --read-only allows all");
   }
 
   @Test

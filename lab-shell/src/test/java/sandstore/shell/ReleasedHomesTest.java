@@ -3,7 +3,6 @@ package sandstore.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import com.google.common.hash.Hashing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +123,7 @@ class ReleasedHomesTest {
     unpack(topology);
     List<String> script = new ArrayList<>(List.of("up " + topology));
     script.addAll(lines("check.lab"));
-    script.add("down; reset");
+    script.add("reset");
     List<Path> ofUser =
         Stream.of("addresses", "door", "trials/a.csv", "lesson/plan.md", "node7/notes.txt")
             .map(folder.resolve("home")::resolve)
