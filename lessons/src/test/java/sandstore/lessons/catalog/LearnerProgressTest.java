@@ -13,6 +13,16 @@ class LearnerProgressTest {
   @TempDir Path home;
 
   @Test
+  void leavesAListOfTheUserAlone() throws IOException {
+    Path list = Files.writeString(home.resolve("lessons.txt"), "# my plan\ndone homework\n");
+    Files.createDirectory(home.resolve(".sandstore"));
+    LearnerProgress.in(home).at("elections", 2);
+
+    assertThat(list).hasContent("# my plan\ndone homework\n");
+    assertThat(LearnerProgress.in(home).screen("elections")).isEqualTo(2);
+  }
+
+  @Test
   void isAFileThatOneCanReadAndEdit() throws IOException {
     Path file = home.resolve("lessons.txt");
     Files.writeString(file, "# mine\nsomething of a later version\nat elections 1\n");

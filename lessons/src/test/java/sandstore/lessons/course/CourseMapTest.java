@@ -58,7 +58,7 @@ class CourseMapTest {
     "'', lesson start first-hour",
     "done first-hour;at cap 2, lesson start cap",
     "at cap 2;done first-hour, lesson start elections",
-    "done last-words, puzzle start silent-damage",
+    "done last-words 2026-03-01 hints 0, puzzle start silent-damage",
     "at my-own-lesson 2, lesson start first-hour"
   })
   void theSelectionFollowsWhatWasPlayedLast(String progress, String line) throws IOException {
