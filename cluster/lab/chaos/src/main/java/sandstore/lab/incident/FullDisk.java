@@ -1,8 +1,12 @@
 package sandstore.lab.incident;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import sandstore.lab.cluster.Cluster;
+import sandstore.proto.Event;
+import sandstore.proto.Failure;
 import sandstore.proto.NodeRule;
+import sandstore.wire.error.FileErrors;
 
 /** The disk of a follower is full. */
 @AutoService(Incident.class)
@@ -13,8 +17,20 @@ public final class FullDisk extends Incident {
 
   @Override
   boolean isShownBy(IncidentTrace trace, String place) {
-    String text = trace.event().toString();
-    return text.contains("No space left") && text.contains('"' + place + '"');
+    Event event = trace.event();
+    boolean refusedChunk =
+        event.getChunkWritten().getReplicasList().stream()
+            .anyMatch(
+                copy -> copy.getNode().equals(place) && copy.getCode() == Failure.Code.NO_SPACE);
+    // The operating system gives Java no error number, only its text.
+    String error =
+        event.getDiskFailed().getProblem()
+            + event.getRpcFailed().getReason()
+            + event.getNodeExited().getCause();
+    boolean about =
+        List.of(event.getNode(), event.getRpcFailed().getTo(), event.getNodeExited().getNode())
+            .contains(place);
+    return refusedChunk || (about && FileErrors.mentionsNoSpace(error));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
+import sandstore.proto.Failure;
 import sandstore.proto.MemberAdmitted;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.PeerSuspected;
@@ -56,6 +57,16 @@ class IncidentEvidenceTest {
         by("node2").setRpcFailed(RpcFailed.newBuilder().setReason("No space left on device"));
     assertThat(shows("full-disk", "node2", failed)).isTrue();
     assertThat(shows("full-disk", "node3", failed)).isFalse();
+    Event.Builder refused = by("client");
+    refused.getChunkWrittenBuilder().addReplicasBuilder().setNode("node3").setStored(true);
+    refused
+        .getChunkWrittenBuilder()
+        .addReplicasBuilder()
+        .setNode("node2")
+        .setCode(Failure.Code.NO_SPACE)
+        .setProblem("this node's disk is full");
+    assertThat(shows("full-disk", "node2", refused)).isTrue();
+    assertThat(shows("full-disk", "node3", refused)).isFalse();
     assertThat(shows("full-disk", "node2", suspects("node2", "node3"))).isFalse();
   }
 
