@@ -38,7 +38,7 @@ public interface NodeHosts {
   /**
    * Protects the chunks of an exited node from {@link #wipe}. It gets them back when it starts.
    *
-   * @return false if it has no chunks, or if its host cannot keep them and no file needs them
+   * @return false if it is known to have no chunks
    */
   boolean keepChunks(NodeId node) throws IOException, InterruptedException;
 

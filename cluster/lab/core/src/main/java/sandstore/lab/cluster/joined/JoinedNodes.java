@@ -28,8 +28,6 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.cluster.control.ClusterParts;
 import sandstore.lab.cluster.control.FaultPublisher;
-import sandstore.lab.cluster.control.LeaderCall;
-import sandstore.lab.cluster.control.NodeCalls;
 import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.CertificateExpiries;
 import sandstore.lab.cluster.hosts.NodeHosts;
@@ -47,8 +45,6 @@ import sandstore.proto.HelloResponse;
 import sandstore.proto.KnownMember;
 import sandstore.proto.NodeLeft;
 import sandstore.proto.Orders;
-import sandstore.proto.TableRequest;
-import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.Hellos;
@@ -299,26 +295,8 @@ public final class JoinedNodes implements NodeHosts {
 
   @Override
   public boolean keepChunks(NodeId id) throws InterruptedException {
-    try {
-      var unused = control(id).command().lines(List.of(), "keep-chunks");
-      return true;
-    } catch (UsageException e) {
-      if (!String.valueOf(e.getMessage()).contains("has no verb")) {
-        throw e;
-      }
-    }
-    TableResponse table =
-        new LeaderCall(context.feed(), new NodeCalls(context.channels()))
-            .read(
-                "checking the chunks of " + id,
-                stub -> stub.table(TableRequest.getDefaultInstance()));
-    if (table.getHoldingsList().stream()
-        .anyMatch(held -> held.getNode().equals(id.name()) && held.getOnlyCopies() > 0)) {
-      throw new UsageException(
-          id + " was not wiped: it has the only copy of some chunks",
-          "deploy this version to its host; wipe then keeps the chunks");
-    }
-    return false;
+    var unused = control(id).command().lines(List.of(), "keep-chunks");
+    return true;
   }
 
   @Override
