@@ -1,48 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import sandstore.lab.health.Problem;
+import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
-/** Joins the clauses of a sentence, and merges those that say the same about different nodes. */
+/** Merges the problems that say the same about different nodes. */
 final class NodeClauses {
-  private static final Pattern ABOUT_ONE_NODE =
-      Pattern.compile("(node\\d+)(( is |: its | has )[^;]*)");
-
   private NodeClauses() {}
 
-  static String join(List<String> clauses, int clusterSize) {
-    Map<String, List<String>> subjects = new LinkedHashMap<>();
-    for (String clause : clauses) {
-      Matcher parts = ABOUT_ONE_NODE.matcher(clause);
-      if (parts.matches()) {
-        subjects.computeIfAbsent(parts.group(2), key -> new ArrayList<>()).add(parts.group(1));
-      } else {
-        subjects.put(clause, List.of());
-      }
-    }
-    return subjects.entrySet().stream()
-        .map(entry -> merged(entry.getValue(), entry.getKey(), clusterSize))
-        .collect(Collectors.joining("; "));
+  static List<String> of(
+      Stream<Problem> problems, int clusterSize, Function<Problem, String> clause) {
+    ListMultimap<String, Problem> alike =
+        MultimapBuilder.linkedHashKeys().arrayListValues().build();
+    problems.forEach(
+        one -> alike.put(one.ofEachNode().isEmpty() ? clause.apply(one) : one.ofEachNode(), one));
+    return Multimaps.asMap(alike).values().stream()
+        .map(same -> merged(same, clusterSize, clause.apply(same.get(0))))
+        .toList();
   }
 
-  private static String merged(List<String> nodes, String predicate, int clusterSize) {
-    if (nodes.size() < 2) {
-      return String.join("", nodes) + predicate;
+  private static String merged(List<Problem> same, int clusterSize, String first) {
+    if (same.size() == 1 || same.get(0).ofEachNode().isEmpty()) {
+      return first;
     }
-    if (nodes.size() == clusterSize) {
-      return ("each node" + predicate).replace("node: its ", "");
-    }
-    if (predicate.matches(" is \\w+")) {
-      return English.and(nodes) + predicate.replace(" is ", " are ");
-    }
-    return "%s%s (also %s)"
-        .formatted(nodes.get(0), predicate, English.and(nodes.subList(1, nodes.size())));
+    List<NodeId> others = same.stream().skip(1).flatMap(one -> one.nodes().stream()).toList();
+    return same.size() == clusterSize
+        ? same.get(0).ofEachNode()
+        : first + " (also " + English.and(others) + ")";
   }
 }

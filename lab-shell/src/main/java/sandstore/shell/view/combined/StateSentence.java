@@ -56,17 +56,15 @@ public final class StateSentence {
         leaders.size() > 1
             ? NodeNames.of(leaders) + " claim to lead"
             : view.leader().map(StateSentence::leadership).orElse("no node leads");
-    Stream<String> causes =
-        problems.stream().filter(problem -> CAUSES.contains(problem.kind())).map(Problem::headline);
-    return NodeClauses.join(Stream.concat(Stream.of(leader), causes).toList(), view.nodes().size());
+    Stream<Problem> causes = problems.stream().filter(problem -> CAUSES.contains(problem.kind()));
+    List<String> clauses = new ArrayList<>(List.of(leader));
+    clauses.addAll(NodeClauses.of(causes, view.nodes().size(), Problem::headline));
+    return String.join("; ", clauses);
   }
 
   static String of(ClusterView view, HealthHeadlines health) {
-    List<String> clauses = new ArrayList<>();
-    List<String> lesser = new ArrayList<>();
-    for (Problem problem : health.problems()) {
-      (HealthHeadlines.isHarmful(problem) ? clauses : lesser).add(clause(view, problem));
-    }
+    List<String> clauses = new ArrayList<>(clauses(view, health, true));
+    List<String> lesser = clauses(view, health, false);
     if (health.problems().stream().map(Problem::kind).noneMatch(ABOUT_THE_LEADER::contains)) {
       view.leader().map(StateSentence::leadership).ifPresent(clauses::add);
     }
@@ -86,7 +84,14 @@ public final class StateSentence {
     if (healthy && clauses.size() == health.problems().size() + 1 && nodes > 1) {
       clauses.add((nodes == 2 ? "both" : "all " + nodes) + " nodes run");
     }
-    return NodeClauses.join(clauses, nodes);
+    return String.join("; ", clauses);
+  }
+
+  private static List<String> clauses(ClusterView view, HealthHeadlines health, boolean harmful) {
+    return NodeClauses.of(
+        health.problems().stream().filter(problem -> HealthHeadlines.isHarmful(problem) == harmful),
+        view.nodes().size(),
+        problem -> clause(view, problem));
   }
 
   /** Drops the last clauses that do not fit, unless that would leave half of the columns empty. */

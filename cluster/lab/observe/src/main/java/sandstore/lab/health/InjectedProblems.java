@@ -193,7 +193,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             : "its timestamps and leases are wrong";
     return Stream.of(
         Problem.fault(ProblemKind.INJECTED_FAULT, headline, effect)
-            .on(List.of(node))
+            .on(node, node.isNode() ? Style.sanitize(NodeFault.ofEachNode(rest.build())) : "")
             .fixedBy("heal"));
   }
 

@@ -127,7 +127,10 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
 
   private static Problem problem(
       ProblemKind kind, NodeCondition condition, List<NodeId> nodes, String effect) {
-    return Problem.fault(kind, condition.describe(nodes), effect).on(nodes);
+    Problem problem = Problem.fault(kind, condition.describe(nodes), effect);
+    return nodes.size() == 1
+        ? problem.on(nodes.get(0), "each node " + condition.predicate(true))
+        : problem.on(nodes);
   }
 
   private List<String> exitCauses(List<NodeId> nodes) {
@@ -257,12 +260,10 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
 
   private Problem draining(NodeId node) {
     boolean drained = view.repairState().drained().contains(node);
+    String state = drained ? " is drained" : " is draining";
     Problem problem =
-        Problem.fault(
-                ProblemKind.DRAINING,
-                node + (drained ? " is drained" : " is draining"),
-                "it accepts no new chunks")
-            .on(List.of(node))
+        Problem.fault(ProblemKind.DRAINING, node + state, "it accepts no new chunks")
+            .on(node, "each node" + state)
             .because(drained ? List.of() : obstaclesOfRepair());
     String removal =
         drained && new ModeLimits(view).canRemove(node)

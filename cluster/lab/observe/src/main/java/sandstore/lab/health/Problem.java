@@ -21,6 +21,7 @@ import sandstore.wire.NodeId;
  * @param remedy the commands to type, in order
  * @param discards the data that following the advice gives up, as a noun phrase; empty if none
  * @param nodes the nodes that have or cause the problem
+ * @param ofEachNode for a problem of one node: the headline if all nodes had it; else empty
  * @param outage what fails, if the kind is {@code NO_WRITES}
  */
 @JsonPropertyOrder(alphabetic = true)
@@ -33,6 +34,7 @@ public record Problem(
     List<String> remedy,
     String discards,
     List<NodeId> nodes,
+    @JsonIgnore String ofEachNode,
     @JsonIgnore Outage outage) {
   static final String TO_FIX = "to fix it";
 
@@ -54,7 +56,7 @@ public record Problem(
   }
 
   Problem(ProblemKind kind, String headline, String consequence) {
-    this(kind, headline, consequence, List.of(), "", List.of(), "", List.of(), Outage.BY_KIND);
+    this(kind, headline, consequence, List.of(), "", List.of(), "", List.of(), "", Outage.BY_KIND);
   }
 
   /** A fault whose sentence is its headline, followed by its effect. */
@@ -94,12 +96,35 @@ public record Problem(
 
   Problem on(List<NodeId> affected) {
     return new Problem(
-        kind, headline, consequence, causes, advice, remedy, discards, affected, outage);
+        kind,
+        headline,
+        consequence,
+        causes,
+        advice,
+        remedy,
+        discards,
+        affected,
+        ofEachNode,
+        outage);
+  }
+
+  Problem on(NodeId node, String headlineOfEachNode) {
+    return new Problem(
+        kind,
+        headline,
+        consequence,
+        causes,
+        advice,
+        remedy,
+        discards,
+        List.of(node),
+        headlineOfEachNode,
+        outage);
   }
 
   Problem stopping(Outage requests) {
     return new Problem(
-        kind, headline, consequence, causes, advice, remedy, discards, nodes, requests);
+        kind, headline, consequence, causes, advice, remedy, discards, nodes, ofEachNode, requests);
   }
 
   Problem because(List<String> more) {
@@ -112,6 +137,7 @@ public record Problem(
         remedy,
         discards,
         nodes,
+        ofEachNode,
         outage);
   }
 
@@ -125,6 +151,7 @@ public record Problem(
         commands,
         LastResort.discardedBy(commands),
         nodes,
+        ofEachNode,
         outage);
   }
 
@@ -134,7 +161,8 @@ public record Problem(
    * advice is set; {@link LastResort} then puts the remedy last.
    */
   Problem discarding(String data) {
-    return new Problem(kind, headline, consequence, causes, advice, remedy, data, nodes, outage);
+    return new Problem(
+        kind, headline, consequence, causes, advice, remedy, data, nodes, ofEachNode, outage);
   }
 
   Problem fixedBy(String command) {

@@ -67,9 +67,19 @@ public final class NodeFault {
 
   /** The same without the node's name. */
   public static String effects(NodeRule rule) {
+    return effects(rule, "its");
+  }
+
+  /** The same for a fault that all nodes have, such as {@code each disk fails}. */
+  public static String ofEachNode(NodeRule rule) {
+    String effects = effects(rule, "each");
+    return effects.equals(effects(rule)) ? "each node: " + effects : effects;
+  }
+
+  private static String effects(NodeRule rule, String whose) {
     StringJoiner words = new StringJoiner("; ");
     if (rule.getDiskFails()) {
-      words.add("its disk fails");
+      words.add(whose + " disk fails");
     }
     if (rule.getFsyncError() != 0) {
       words.add("one fsync of a chunk fails");
@@ -78,15 +88,17 @@ public final class NodeFault {
       // The rule does not follow the writes to a disk with room, so its number would be old.
       words.add(
           fillsDisk(rule)
-              ? "its disk is full, " + (rule.getDiskLeft() >> 10) + " KiB left"
-              : "its disk is limited");
+              ? whose + " disk is full, " + (rule.getDiskLeft() >> 10) + " KiB left"
+              : whose + " disk is limited");
     }
     if (rule.getDiskLimit() > 0) {
       words.add(
-          "its disk has a limit of " + English.count(rule.getDiskLimit(), "chunk/s", "chunks/s"));
+          whose
+              + " disk has a limit of "
+              + English.count(rule.getDiskLimit(), "chunk/s", "chunks/s"));
     }
     if (rule.getDiskSlowMillis() > 0) {
-      words.add("its disk is slow by " + rule.getDiskSlowMillis() + " ms");
+      words.add(whose + " disk is slow by " + rule.getDiskSlowMillis() + " ms");
     }
     for (SafetySetting setting : SafetySetting.values()) {
       if (setting.isOff(rule)) {
@@ -102,7 +114,7 @@ public final class NodeFault {
     }
     long skew = rule.getSkewMillis();
     if (skew != 0) {
-      words.add("its clock is " + offset(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
+      words.add(whose + " clock is " + offset(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
     }
     return words.length() == 0 ? "nothing is wrong with it" : words.toString();
   }

@@ -79,28 +79,30 @@ public enum NodeCondition {
 
   /** Returns a clause about one or more nodes, such as {@code node2 and node3 are draining}. */
   public String describe(List<NodeId> nodes) {
-    boolean one = nodes.size() == 1;
-    String predicate =
-        switch (this) {
-          case DEAD,
-              WIPED,
-              UNREACHABLE,
-              AWAY,
-              PAUSED,
-              STARTING,
-              QUARANTINED,
-              CUT_OFF,
-              CLIENT_CUT_OFF,
-              JOINING,
-              DRAINING,
-              SLOW ->
-              (one ? "is " : "are ") + label;
-          case DISK_FAILING -> one ? "has a failing disk" : "have failing disks";
-          case FSYNC_FAILED -> (one ? "needs" : "need") + " a restart after a failed fsync";
-          case DISK_FULL -> one ? "has a full disk" : "have full disks";
-          case WITNESS -> one ? "is a witness" : "are witnesses";
-          case LEARNER -> one ? "is a learner" : "are learners";
-        };
-    return English.and(nodes) + " " + predicate;
+    return English.and(nodes) + " " + predicate(nodes.size() == 1);
+  }
+
+  /** Returns that clause without its subject, for one node or for several. */
+  public String predicate(boolean one) {
+    return switch (this) {
+      case DEAD,
+          WIPED,
+          UNREACHABLE,
+          AWAY,
+          PAUSED,
+          STARTING,
+          QUARANTINED,
+          CUT_OFF,
+          CLIENT_CUT_OFF,
+          JOINING,
+          DRAINING,
+          SLOW ->
+          (one ? "is " : "are ") + label;
+      case DISK_FAILING -> one ? "has a failing disk" : "have failing disks";
+      case FSYNC_FAILED -> (one ? "needs" : "need") + " a restart after a failed fsync";
+      case DISK_FULL -> one ? "has a full disk" : "have full disks";
+      case WITNESS -> one ? "is a witness" : "are witnesses";
+      case LEARNER -> one ? "is a learner" : "are learners";
+    };
   }
 }
