@@ -169,13 +169,18 @@ final class ClusterFacts {
 
   /** A write that has not committed may still be in a log. */
   private List<String> writes() {
-    return events.stream()
-        .filter(Event::hasOperationInvoked)
-        .map(Event::getOperationInvoked)
-        .filter(call -> !READS.contains(call.getKind()) && !isOfLoad(call.getPath()))
-        .map(call -> "attempted " + call.getKind() + " " + call.getPath())
-        .distinct()
-        .toList();
+    Stream<String> attempts =
+        events.stream()
+            .filter(Event::hasOperationInvoked)
+            .map(Event::getOperationInvoked)
+            .filter(call -> !READS.contains(call.getKind()) && !isOfLoad(call.getPath()))
+            .map(call -> "attempted " + call.getKind() + " " + call.getPath());
+    Stream<String> entries =
+        events.stream()
+            .flatMap(event -> event.getEntriesAppended().getSummariesList().stream())
+            .filter(entry -> entry.getPathsCount() > 0 && !isOfLoad(entry.getPaths(0)))
+            .map(entry -> "logged " + entry.getKind() + " " + entry.getPathsList());
+    return Stream.concat(attempts, entries).distinct().toList();
   }
 
   /** The folder of {@code bench} has a random name, and the load of {@code users} never ends. */
