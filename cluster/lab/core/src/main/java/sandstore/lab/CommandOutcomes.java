@@ -60,12 +60,14 @@ final class CommandOutcomes {
 
   CommandResult interrupted(boolean changesCluster) {
     return changesCluster || hasUnknownOutcome()
-        ? new CommandResult(
-            3,
-            CommandResult.INTERRUPTED + "; what was under way may have happened",
-            changesCluster ? "status shows the cluster" : LOOK_AT_IT,
-            true)
-        : new CommandResult(1, CommandResult.INTERRUPTED, "", true);
+        ? stopped(
+            CommandResult.INTERRUPTED, 3, changesCluster ? "status shows the cluster" : LOOK_AT_IT)
+        : stopped(CommandResult.INTERRUPTED, 1, "");
+  }
+
+  static CommandResult stopped(String how, int status, String hint) {
+    String outcome = status == 3 ? "; what was under way may have happened" : "";
+    return new CommandResult(status, how + outcome, hint, true);
   }
 
   CommandResult misuse(CommandLine parser, ParameterException e) {
@@ -101,8 +103,8 @@ final class CommandOutcomes {
         return new CommandResult(3, message, "status shows it when the host answers again");
       }
       boolean interrupted = e.getCause() instanceof InterruptedException;
-      return withProblem(
-          new CommandResult(3, withUncertainty(message), LOOK_AT_IT, interrupted), e);
+      String outcome = e.failure().getStatesOutcome() ? "" : " (it may have happened)";
+      return withProblem(new CommandResult(3, message + outcome, LOOK_AT_IT, interrupted), e);
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.
@@ -168,11 +170,6 @@ final class CommandOutcomes {
                   : "free some space on the nodes' disk, then try again");
       default -> new CommandResult(1, message, "");
     };
-  }
-
-  /** Says once that the operation may have happened. Some messages of nodes say so already. */
-  private static String withUncertainty(String message) {
-    return message.contains("may have happened") ? message : message + " (it may have happened)";
   }
 
   /** A missing or unusable local file is a usage error. A full disk is a failure. */

@@ -83,11 +83,10 @@ public final class Job {
     CommandResult end = outcome;
     try {
       if (number > 0) {
-        end =
-            new CommandResult(
-                end.status(),
-                end.message().replace(CommandResult.INTERRUPTED, "cancelled"),
-                end.hint());
+        if (end.wasInterrupted()) { // Ctrl-C does not reach the background
+          end = CommandOutcomes.stopped("cancelled", end.status(), end.hint());
+        }
+        end = new CommandResult(end.status(), end.message(), end.hint());
         report(end);
       }
     } finally {

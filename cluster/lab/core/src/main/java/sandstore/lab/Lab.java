@@ -165,7 +165,7 @@ public interface Lab extends LabSession {
     if (result.status() != 0) {
       String message = line + ": " + result.message();
       throw result.status() == 3
-          ? new UnknownOutcome(Failure.Code.INTERNAL, message)
+          ? UnknownOutcome.stated(Failure.Code.INTERNAL, message, null)
           : new DefiniteFailure(Failure.Code.INTERNAL, message);
     }
   }

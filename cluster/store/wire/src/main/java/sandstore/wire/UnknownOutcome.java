@@ -7,6 +7,17 @@ import sandstore.proto.Failure;
 public final class UnknownOutcome extends StoreException {
   private static final long serialVersionUID = 1L;
 
+  /** Says the outcome, after the cause. */
+  public static final String CLAUSE = "; it may have happened";
+
+  /** For a message that says the outcome itself, so that no caller adds it again. */
+  public static UnknownOutcome stated(
+      Failure.Code code, String message, @Nullable Throwable cause) {
+    return new UnknownOutcome(
+        Failure.newBuilder().setCode(code).setMessage(message).setStatesOutcome(true).build(),
+        cause);
+  }
+
   public UnknownOutcome(Failure failure) {
     this(failure, null);
   }

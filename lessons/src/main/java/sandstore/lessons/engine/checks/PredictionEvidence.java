@@ -21,7 +21,6 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.proto.Event;
-import sandstore.proto.Failure;
 import sandstore.proto.OperationOk;
 import sandstore.rules.RaftRule;
 import sandstore.rules.RequestKind;
@@ -136,13 +135,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
               ? "a read of %s returned \"%s\"".formatted(ok.getPath(), ok.getShown())
               : "the write of \"%s\" to %s got an OK".formatted(ok.getShown(), ok.getPath()));
     }
-    // A read begins with the operation stat. Its reply has already listed the error of each node.
-    Failure failure = event.getOperationFailed().getFailure();
-    return EventSentence.of(event)
-            .replace(failure.getUnreadable() ? Style.sanitize(failure.getAnswers()) : "", "")
-            .replaceFirst("^(stat|get) ", "a read of ")
-            .replaceFirst("; it may have happened.*", "")
-            .replaceFirst(" \\(operation \\d+\\)", "")
+    return EventSentence.ofResult(event)
         + (ok.getRoundTrips() == 0
             ? ""
             : " after " + English.count(ok.getRoundTrips(), "round trip") + " between sites");

@@ -4,6 +4,7 @@ import java.util.Locale;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
+import sandstore.proto.Failure;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.NodeStalled;
 import sandstore.proto.RepairAwaits;
@@ -12,6 +13,7 @@ import sandstore.proto.RequestServed;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.Work;
 import sandstore.wire.NodeId;
+import sandstore.wire.UnknownOutcome;
 import sandstore.wire.text.English;
 
 /** Describes an event in one English sentence, without a full stop. */
@@ -29,19 +31,27 @@ public final class EventSentence {
   /** What stands for {@link #APPLIED} in the templates. */
   private final String applied;
 
-  private EventSentence(Event event, String applied) {
+  private final boolean brief;
+
+  private EventSentence(Event event, String applied, boolean brief) {
+    this.brief = brief;
     this.event = event;
     this.applied = applied;
   }
 
   /** Returns the sentence for an event of any kind. It contains no control characters. */
   public static String of(Event event) {
-    return Style.sanitize(new EventSentence(event, APPLIED).sentence());
+    return Style.sanitize(new EventSentence(event, APPLIED, false).sentence());
   }
 
   /** The same for a line that is about one log entry: without the node that applied it. */
   public static String ofEntry(Event event) {
-    return Style.sanitize(new EventSentence(event, "").sentence());
+    return Style.sanitize(new EventSentence(event, "", false).sentence());
+  }
+
+  /** The same for a learner: without the number of an operation, and the answer of each node. */
+  public static String ofResult(Event event) {
+    return Style.sanitize(new EventSentence(event, APPLIED, true).sentence());
   }
 
   /** {@code 17..18}, or {@code 17}. */
@@ -272,8 +282,10 @@ public final class EventSentence {
       // The lab's client
       case OPERATION_INVOKED -> operation("began");
       case OPERATION_OK -> operation("succeeded");
-      case OPERATION_FAILED -> operation("did not happen[: {failure.message}]");
-      case OPERATION_UNKNOWN -> operation("may have happened[: {failure.message}]");
+      case OPERATION_FAILED ->
+          operation("did not happen") + cause(event.getOperationFailed().getFailure());
+      case OPERATION_UNKNOWN ->
+          operation("may have happened") + cause(event.getOperationUnknown().getFailure());
 
       // The S3 server
       case REQUEST_SERVED -> request(event.getRequestServed());
@@ -339,7 +351,19 @@ public final class EventSentence {
 
   private String operation(String outcome) {
     String kind = command(fillTemplate("{kind}"));
-    return kind + fillTemplate("[ {path}] (operation {id}) " + outcome);
+    if (!brief) {
+      return kind + fillTemplate("[ {path}] (operation {id}) " + outcome);
+    }
+    boolean reads = kind.equals("get") || kind.equals("stat"); // a read begins with a stat
+    return (reads ? "a read of" : kind) + fillTemplate("[ {path}] " + outcome);
+  }
+
+  private String cause(Failure failure) {
+    String cause = failure.getMessage();
+    if (brief && (failure.getUnreadable() || failure.getStatesOutcome())) {
+      cause = cause.replace(failure.getAnswers(), "").replace(UnknownOutcome.CLAUSE, "");
+    }
+    return cause.isEmpty() ? "" : ": " + cause;
   }
 
   private String request(RequestServed request) {

@@ -26,9 +26,10 @@ final class ConfigurationOutcome {
       return new DefiniteFailure(
           Failure.Code.NOT_LEADER, "the configuration cannot be changed now: " + message);
     }
-    return new UnknownOutcome(
+    return UnknownOutcome.stated(
         Failure.Code.LEADER_STEPPED_DOWN,
-        "the configuration change began, and may have happened: " + message);
+        "the configuration change began, and may have happened: " + message,
+        null);
   }
 
   /** The transfer did not begin. For example, a new leader must first commit an entry. */

@@ -89,7 +89,7 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtoco
       String what, @Nullable StoreException last, boolean begun) {
     String why = last == null ? "no node leads" : String.valueOf(last.failure().getMessage());
     return begun
-        ? new UnknownOutcome(Failure.Code.TIMEOUT, what + " may have happened: " + why)
+        ? UnknownOutcome.stated(Failure.Code.TIMEOUT, what + " may have happened: " + why, null)
         : new DefiniteFailure(
             Failure.Code.NO_LEADER, what + " needs a leader, so nothing was changed: " + why);
   }

@@ -95,9 +95,10 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
   private ProcessState parse(byte[] output, String verb) {
     Matcher line = STATE.matcher(new String(output, StandardCharsets.ISO_8859_1));
     if (!line.find()) {
-      throw new UnknownOutcome(
+      throw UnknownOutcome.stated(
           Failure.Code.INTERNAL,
-          node.id() + ".command does not answer like lab node; " + verb + " may have happened");
+          node.id() + ".command does not answer like lab node; " + verb + " may have happened",
+          null);
     }
     String message =
         new String(line.group(5).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
@@ -178,6 +179,6 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
   private UnknownOutcome unknown(
       Failure.Code code, String verb, String problem, @Nullable Throwable cause) {
     String message = verb + " may have happened on " + node.id() + ": " + problem;
-    return new UnknownOutcome(code, message, new HostCommandException(problem, cause));
+    return UnknownOutcome.stated(code, message, new HostCommandException(problem, cause));
   }
 }

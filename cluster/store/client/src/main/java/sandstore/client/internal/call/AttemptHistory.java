@@ -155,11 +155,12 @@ public final class AttemptHistory {
     String after = last == null ? "" : "; the last answer: " + last.getMessage();
     String late = "no answer within " + timeout;
     String outcome =
-        mayHaveHappened ? "; it may have happened" : mutates ? "; nothing was changed" : "";
+        mayHaveHappened ? UnknownOutcome.CLAUSE : mutates ? "; nothing was changed" : "";
     Failure failure =
         Failure.newBuilder()
             .setCode(Failure.Code.TIMEOUT)
             .setMessage(late + outcome + after)
+            .setStatesOutcome(mayHaveHappened)
             .setAnswers(after)
             .setSilent(last != null && last.failure().getSilent())
             .build();

@@ -169,9 +169,9 @@ public record RetryLoop(
   /** Throws an unknown outcome instead, if an attempt may have succeeded. */
   public static InterruptedException interrupted(AttemptHistory history, InterruptedException e) {
     if (history.mayHaveHappened()) {
-      throw new UnknownOutcome(
+      throw UnknownOutcome.stated(
           Failure.Code.CANCELLED,
-          "cancelled while waiting for the answer; it may have happened",
+          "cancelled while waiting for the answer" + UnknownOutcome.CLAUSE,
           e);
     }
     return e;
