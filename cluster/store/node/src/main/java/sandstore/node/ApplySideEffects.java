@@ -124,7 +124,9 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
           .setIndex(e.index())
           .setFrom(e.from())
           .setTo(e.to())
-          .setReplaced(e.replaced());
+          .setReplaced(e.replaced())
+          .addAllRenumbered(e.renumbered().keySet())
+          .addAllVersions(e.renumbered().values());
     } else if (effect instanceof Effect.Opened e) {
       event
           .getSessionOpenedBuilder()

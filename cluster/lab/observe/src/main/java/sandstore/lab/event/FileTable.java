@@ -183,6 +183,10 @@ public final class FileTable {
       version.path = rename.getTo() + version.path.substring(rename.getFrom().length());
       current.put(version.path, version);
     }
+    for (int i = 0; i < Math.min(rename.getRenumberedCount(), rename.getVersionsCount()); i++) {
+      long number = rename.getVersions(i);
+      at(rename.getRenumbered(i)).ifPresent(version -> version.number = number);
+    }
   }
 
   /** Takes a file, or all files of a folder, from their paths. */
@@ -225,7 +229,7 @@ public final class FileTable {
           put(add(file, State.CURRENT));
         } else {
           known.listed = file.getChunksList();
-          known.number = Math.max(known.number, file.getVersion()); // a rename can raise it
+          known.number = Math.max(known.number, file.getVersion()); // older nodes do not report it
         }
       }
     }

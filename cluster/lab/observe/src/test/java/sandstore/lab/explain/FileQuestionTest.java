@@ -102,6 +102,23 @@ final class FileQuestionTest {
   }
 
   @Test
+  void aRenameCanContinueTheNumbersOfItsTarget() {
+    put(1, 1, "/a", 1);
+    report(
+        1,
+        e ->
+            e.getFileRenamedBuilder()
+                .setIndex(2)
+                .setFrom("/a")
+                .setTo("/b")
+                .addRenumbered("/b")
+                .addVersions(4));
+
+    assertThat(why("/b").says())
+        .startsWith("/b has 5 B in 1 chunk; version 4 was committed by entry 1");
+  }
+
+  @Test
   void aRotatedLogKeepsItsOwnChunk() {
     put(1, 1, "/{a}", 1);
     rename(1, 2, "/{a}", "/b", 0);

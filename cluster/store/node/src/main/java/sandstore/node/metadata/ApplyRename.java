@@ -2,6 +2,8 @@ package sandstore.node.metadata;
 
 import static sandstore.node.metadata.Results.badRequest;
 
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
@@ -59,11 +61,13 @@ final class ApplyRename {
       var unused = SubtreeRemoval.remove(draft, to, true);
     }
     draft.tree = draft.tree.moved(from, to);
-    new VersionRename(draft, from, to).apply();
+    Map<String, Long> renumbered = new TreeMap<>();
+    new VersionRename(draft, from, to, renumbered).apply();
     draft.checkQuotas(to);
     long replaced = filesBefore - draft.tree.files();
     draft.effects.add(
-        new Namespace.Effect.Renamed(from.toString(), to.toString(), replaced, draft.index));
+        new Namespace.Effect.Renamed(
+            from.toString(), to.toString(), replaced, renumbered, draft.index));
   }
 
   private static void checkReplaceable(CheckedPath to, Inode moving, Inode target) {

@@ -5,6 +5,7 @@ import static sandstore.node.metadata.Results.badRequest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -98,7 +99,8 @@ public final class Namespace {
     record Removed(String path, long files, long index) implements Effect {}
 
     /** A file or folder moved. {@code replaced} counts the files that it overwrote. */
-    record Renamed(String from, String to, long replaced, long index) implements Effect {}
+    record Renamed(String from, String to, long replaced, Map<String, Long> renumbered, long index)
+        implements Effect {}
 
     record Opened(long session, String client, long index) implements Effect {}
 

@@ -1,5 +1,6 @@
 package sandstore.node.metadata;
 
+import java.util.Map;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
@@ -85,7 +86,8 @@ record ObjectLocation(CheckedPath path, int bucketDepth) {
   private static void moved(
       NamespaceDraft draft, FileVersion file, CheckedPath from, CheckedPath to) {
     draft.put(to, file);
-    draft.effects.add(new Namespace.Effect.Renamed(from.toString(), to.toString(), 0, draft.index));
+    draft.effects.add(
+        new Namespace.Effect.Renamed(from.toString(), to.toString(), 0, Map.of(), draft.index));
   }
 
   private static CheckedPath self(CheckedPath folder) {

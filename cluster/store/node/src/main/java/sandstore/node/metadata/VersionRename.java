@@ -2,6 +2,7 @@
 package sandstore.node.metadata;
 
 import java.util.List;
+import java.util.Map;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.wire.object.ObjectKeys;
@@ -9,8 +10,11 @@ import sandstore.wire.object.ObjectKeys;
 /**
  * Lets older versions follow a rename that the tree has already. If the new path has older
  * versions, those stay and the moved file continues their numbers; its own stay at the old path.
+ *
+ * @param renumbered receives the new number of each file that gets one, by its new path
  */
-record VersionRename(NamespaceDraft draft, CheckedPath from, CheckedPath to) {
+record VersionRename(
+    NamespaceDraft draft, CheckedPath from, CheckedPath to, Map<String, Long> renumbered) {
   void apply() {
     if (!draft.versions.isEmpty()) {
       moveVersions();
@@ -44,9 +48,13 @@ record VersionRename(NamespaceDraft draft, CheckedPath from, CheckedPath to) {
       new SiteRules(draft).renumberSafe(current, number);
     }
     if (current.version() <= number) {
-      draft.put(
-          path, current.as(current.id(), number + 1, current.etag(), current.modifiedMillis()));
+      renumber(path, current, number + 1);
     }
+  }
+
+  private void renumber(CheckedPath path, FileVersion file, long number) {
+    draft.put(path, file.as(file.id(), number, file.etag(), file.modifiedMillis()));
+    renumbered.put(path.toString(), number);
   }
 
   private void moveVersions() {
@@ -106,7 +114,7 @@ record VersionRename(NamespaceDraft draft, CheckedPath from, CheckedPath to) {
     FileReplacement replacement = new FileReplacement(draft);
     long next = replacement.nextVersion(path, null);
     if (draft.tree.find(path) instanceof FileVersion file && file.version() < next) {
-      draft.put(path, file.as(file.id(), next, file.etag(), file.modifiedMillis()));
+      renumber(path, file, next);
     }
     replacement.recount(path);
   }
