@@ -24,6 +24,7 @@ import sandstore.proto.Event;
 import sandstore.proto.FaultSet;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListRequest;
+import sandstore.proto.ListResponse;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
@@ -121,15 +122,23 @@ final class ClusterFacts {
   private List<String> files() {
     List<String> files = new ArrayList<>();
     view.running().stream()
-        .max(Comparator.comparingLong(NodeView::term).thenComparingLong(NodeView::appliedIndex))
+        .max(Comparator.comparingLong(NodeView::term).thenComparingLong(this::appliedIndex))
         .ifPresent(node -> addFiles(node.id(), "/", files));
     return files;
   }
 
-  private void addFiles(NodeId node, String folder, List<String> files) {
+  /** The view may lag: a leader answers a write before it reports the applied entry. */
+  private long appliedIndex(NodeView node) {
+    return list(node.id(), "/").getStamp().getAppliedIndex();
+  }
+
+  private ListResponse list(NodeId node, String folder) {
     var request = ListRequest.newBuilder().setPath(folder).setConsistency(Consistency.STALE);
-    for (FileInfo entry :
-        cluster.calls().metadata(node, TIMEOUT).list(request.build()).getEntriesList()) {
+    return cluster.calls().metadata(node, TIMEOUT).list(request.build());
+  }
+
+  private void addFiles(NodeId node, String folder, List<String> files) {
+    for (FileInfo entry : list(node, folder).getEntriesList()) {
       if (isOfLoad(entry.getPath())) {
         continue;
       }
