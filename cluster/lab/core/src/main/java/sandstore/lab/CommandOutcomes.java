@@ -60,14 +60,9 @@ final class CommandOutcomes {
 
   CommandResult interrupted(boolean changesCluster) {
     return changesCluster || hasUnknownOutcome()
-        ? stopped(
+        ? CommandResult.stopped(
             CommandResult.INTERRUPTED, 3, changesCluster ? "status shows the cluster" : LOOK_AT_IT)
-        : stopped(CommandResult.INTERRUPTED, 1, "");
-  }
-
-  static CommandResult stopped(String how, int status, String hint) {
-    String outcome = status == 3 ? "; what was under way may have happened" : "";
-    return new CommandResult(status, how + outcome, hint, true);
+        : CommandResult.stopped(CommandResult.INTERRUPTED, 1, "");
   }
 
   CommandResult misuse(CommandLine parser, ParameterException e) {

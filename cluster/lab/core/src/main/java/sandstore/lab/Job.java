@@ -84,7 +84,7 @@ public final class Job {
     try {
       if (number > 0) {
         if (end.wasInterrupted()) { // Ctrl-C does not reach the background
-          end = CommandOutcomes.stopped("cancelled", end.status(), end.hint());
+          end = CommandResult.stopped("cancelled", end.status(), end.hint());
         }
         end = new CommandResult(end.status(), end.message(), end.hint());
         report(end);

@@ -22,6 +22,12 @@ public record CommandResult(int status, String message, String hint, boolean was
     this(status, message, hint, false);
   }
 
+  /** The result of a line that was interrupted. Its message begins with {@code how}. */
+  public static CommandResult stopped(String how, int status, String hint) {
+    String outcome = status == 3 ? "; what was under way may have happened" : "";
+    return new CommandResult(status, how + outcome, hint, true);
+  }
+
   /**
    * Any command has failed. Failures go to standard output, like results.
    *
