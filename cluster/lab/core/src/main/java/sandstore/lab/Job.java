@@ -83,10 +83,7 @@ public final class Job {
     CommandResult end = outcome;
     try {
       if (number > 0) {
-        if (end.wasInterrupted()) { // Ctrl-C does not reach the background
-          end = CommandResult.stopped("cancelled", end.status(), end.hint());
-        }
-        end = new CommandResult(end.status(), end.message(), end.hint());
+        end = new CommandResult(end.status(), end.stoppedAs("cancelled"), end.hint());
         report(end);
       }
     } finally {

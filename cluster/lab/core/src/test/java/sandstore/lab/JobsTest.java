@@ -56,6 +56,20 @@ class JobsTest {
   }
 
   @Test
+  void aCancelledJobKeepsItsOwnAccount() throws InterruptedException {
+    var halfDone = new CommandResult(3, "the recovery may be half done", "", true);
+    Job job =
+        jobs.start(
+            "recover",
+            sink -> awaitQuietly(new CountDownLatch(1)) ? CommandResult.OK : halfDone,
+            said::add,
+            false);
+    job.cancel();
+    assertThat(job.await(Duration.ofSeconds(10)).map(CommandResult::message))
+        .contains(halfDone.message());
+  }
+
+  @Test
   void jobsThatRunAreNeverForgotten() throws InterruptedException {
     CountDownLatch go = new CountDownLatch(1);
     Job first =

@@ -364,7 +364,8 @@ record TypedRequests(
       task.cancel(true);
       new DaemonThreads("s3-request").newThread(request::disconnect).start(); // it can block
       if (writes) {
-        throw new UnknownOutcome(Failure.Code.CANCELLED, "stopped by Ctrl-C", e);
+        throw new UnknownOutcome(
+            Failure.Code.CANCELLED, "cancelled while waiting for the answer", e);
       }
       throw e;
     } catch (ExecutionException e) {

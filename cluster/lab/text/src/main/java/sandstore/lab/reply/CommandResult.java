@@ -28,6 +28,13 @@ public record CommandResult(int status, String message, String hint, boolean was
     return new CommandResult(status, how + outcome, hint, true);
   }
 
+  /** The message with other words for Ctrl-C. A command's own account of its stop stays. */
+  public String stoppedAs(String how) {
+    return equals(stopped(INTERRUPTED, status, hint))
+        ? stopped(how, status, hint).message
+        : message;
+  }
+
   /**
    * Any command has failed. Failures go to standard output, like results.
    *

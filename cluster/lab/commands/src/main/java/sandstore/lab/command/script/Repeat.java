@@ -91,7 +91,7 @@ public final class Repeat implements LabCommand {
       }
       CommandResult result = context.run(line.replace("$i", Integer.toString(i)), replies);
       String time = " (run " + i + " of " + times + ")";
-      context.propagateFailure(result.withMessage(result.message() + time));
+      context.propagateFailure(result.withMessage(result.stoppedAs("stopped") + time));
       if (changes) {
         context.changed("run", i);
       }
