@@ -11,10 +11,13 @@ import sandstore.wire.object.ObjectKeys;
  * Lets older versions follow a rename that the tree has already. If the new path has older
  * versions, those stay and the moved file continues their numbers; its own stay at the old path.
  *
- * @param renumbered receives the new number of each file that gets one, by its new path
+ * @param renumbered receives the new numbers of files, by their new paths
  */
 record VersionRename(
     NamespaceDraft draft, CheckedPath from, CheckedPath to, Map<String, Long> renumbered) {
+  /** An event must stay small, also for a large folder. A survey shows the other numbers. */
+  private static final int MAX_REPORTED = 20;
+
   void apply() {
     if (!draft.versions.isEmpty()) {
       moveVersions();
@@ -54,7 +57,9 @@ record VersionRename(
 
   private void renumber(CheckedPath path, FileVersion file, long number) {
     draft.put(path, file.as(file.id(), number, file.etag(), file.modifiedMillis()));
-    renumbered.put(path.toString(), number);
+    if (renumbered.size() < MAX_REPORTED) {
+      renumbered.put(path.toString(), number);
+    }
   }
 
   private void moveVersions() {
