@@ -35,6 +35,14 @@ class NodeFaultPictureTest {
   }
 
   @Test
+  void aStateOfSeveralNodesIsInThePlural() {
+    Scene scene = Scene.five();
+    scene.reports("node1", "draining_set { index: 100 node: 'node2' on: true }");
+    scene.reports("node1", "draining_set { index: 101 node: 'node3' on: true }");
+    assertThat(picture(scene)).contains("node2 and node3 are draining");
+  }
+
+  @Test
   void aNodeThatReachesOthersIsNotCutOff() {
     Scene scene = Scene.five().cut("node1", "node3").cut("node3", "node1");
     assertThat(picture(scene)).contains("link cut").doesNotContain("cut off");

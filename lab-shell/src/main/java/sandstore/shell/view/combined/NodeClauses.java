@@ -17,22 +17,26 @@ final class NodeClauses {
 
   static List<String> of(
       Stream<Problem> problems, int clusterSize, Function<Problem, String> clause) {
-    ListMultimap<String, Problem> alike =
+    ListMultimap<Object, Problem> alike =
         MultimapBuilder.linkedHashKeys().arrayListValues().build();
     problems.forEach(
-        one -> alike.put(one.ofEachNode().isEmpty() ? clause.apply(one) : one.ofEachNode(), one));
+        one -> alike.put(one.plural() == null ? clause.apply(one) : one.plural(), one));
     return Multimaps.asMap(alike).values().stream()
         .map(same -> merged(same, clusterSize, clause.apply(same.get(0))))
         .toList();
   }
 
   private static String merged(List<Problem> same, int clusterSize, String first) {
-    if (same.size() == 1 || same.get(0).ofEachNode().isEmpty()) {
+    Problem.Plural plural = same.get(0).plural();
+    if (same.size() == 1 || plural == null) {
       return first;
     }
-    List<NodeId> others = same.stream().skip(1).flatMap(one -> one.nodes().stream()).toList();
-    return same.size() == clusterSize
-        ? same.get(0).ofEachNode()
-        : first + " (also " + English.and(others) + ")";
+    if (same.size() == clusterSize) {
+      return plural.ofEachNode();
+    }
+    List<NodeId> nodes = same.stream().flatMap(one -> one.nodes().stream()).toList();
+    return plural.predicate().isEmpty()
+        ? first + " (also " + English.and(nodes.subList(1, nodes.size())) + ")"
+        : English.and(nodes) + " " + plural.predicate();
   }
 }

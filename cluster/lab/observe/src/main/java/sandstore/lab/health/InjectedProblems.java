@@ -193,7 +193,11 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             : "its timestamps and leases are wrong";
     return Stream.of(
         Problem.fault(ProblemKind.INJECTED_FAULT, headline, effect)
-            .on(node, node.isNode() ? Style.sanitize(NodeFault.ofEachNode(rest.build())) : "")
+            .on(
+                node,
+                node.isNode()
+                    ? new Problem.Plural("", Style.sanitize(NodeFault.ofEachNode(rest.build())))
+                    : null)
             .fixedBy("heal"));
   }
 

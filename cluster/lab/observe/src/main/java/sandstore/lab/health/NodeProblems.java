@@ -129,7 +129,10 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
       ProblemKind kind, NodeCondition condition, List<NodeId> nodes, String effect) {
     Problem problem = Problem.fault(kind, condition.describe(nodes), effect);
     return nodes.size() == 1
-        ? problem.on(nodes.get(0), "each node " + condition.predicate(true))
+        ? problem.on(
+            nodes.get(0),
+            new Problem.Plural(
+                condition.predicate(false), "each node " + condition.predicate(true)))
         : problem.on(nodes);
   }
 
@@ -260,10 +263,10 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
 
   private Problem draining(NodeId node) {
     boolean drained = view.repairState().drained().contains(node);
-    String state = drained ? " is drained" : " is draining";
+    String state = drained ? "drained" : "draining";
     Problem problem =
-        Problem.fault(ProblemKind.DRAINING, node + state, "it accepts no new chunks")
-            .on(node, "each node" + state)
+        Problem.fault(ProblemKind.DRAINING, node + " is " + state, "it accepts no new chunks")
+            .on(node, new Problem.Plural("are " + state, "each node is " + state))
             .because(drained ? List.of() : obstaclesOfRepair());
     String removal =
         drained && new ModeLimits(view).canRemove(node)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 
@@ -21,7 +22,7 @@ import sandstore.wire.NodeId;
  * @param remedy the commands to type, in order
  * @param discards the data that following the advice gives up, as a noun phrase; empty if none
  * @param nodes the nodes that have or cause the problem
- * @param ofEachNode for a problem of one node: the headline if all nodes had it; else empty
+ * @param plural for a problem of one node: the words if more nodes have it; else null
  * @param outage what fails, if the kind is {@code NO_WRITES}
  */
 @JsonPropertyOrder(alphabetic = true)
@@ -34,9 +35,15 @@ public record Problem(
     List<String> remedy,
     String discards,
     List<NodeId> nodes,
-    @JsonIgnore String ofEachNode,
+    @JsonIgnore @Nullable Plural plural,
     @JsonIgnore Outage outage) {
   static final String TO_FIX = "to fix it";
+
+  /**
+   * @param predicate follows the names of several nodes, such as {@code are drained}; may be empty
+   * @param ofEachNode the headline if all nodes have the problem
+   */
+  public record Plural(String predicate, String ofEachNode) {}
 
   /** The requests that fail although a leader works. */
   public enum Outage {
@@ -56,7 +63,8 @@ public record Problem(
   }
 
   Problem(ProblemKind kind, String headline, String consequence) {
-    this(kind, headline, consequence, List.of(), "", List.of(), "", List.of(), "", Outage.BY_KIND);
+    this(
+        kind, headline, consequence, List.of(), "", List.of(), "", List.of(), null, Outage.BY_KIND);
   }
 
   /** A fault whose sentence is its headline, followed by its effect. */
@@ -96,19 +104,10 @@ public record Problem(
 
   Problem on(List<NodeId> affected) {
     return new Problem(
-        kind,
-        headline,
-        consequence,
-        causes,
-        advice,
-        remedy,
-        discards,
-        affected,
-        ofEachNode,
-        outage);
+        kind, headline, consequence, causes, advice, remedy, discards, affected, plural, outage);
   }
 
-  Problem on(NodeId node, String headlineOfEachNode) {
+  Problem on(NodeId node, @Nullable Plural words) {
     return new Problem(
         kind,
         headline,
@@ -118,13 +117,13 @@ public record Problem(
         remedy,
         discards,
         List.of(node),
-        headlineOfEachNode,
+        words,
         outage);
   }
 
   Problem stopping(Outage requests) {
     return new Problem(
-        kind, headline, consequence, causes, advice, remedy, discards, nodes, ofEachNode, requests);
+        kind, headline, consequence, causes, advice, remedy, discards, nodes, plural, requests);
   }
 
   Problem because(List<String> more) {
@@ -137,7 +136,7 @@ public record Problem(
         remedy,
         discards,
         nodes,
-        ofEachNode,
+        plural,
         outage);
   }
 
@@ -151,7 +150,7 @@ public record Problem(
         commands,
         LastResort.discardedBy(commands),
         nodes,
-        ofEachNode,
+        plural,
         outage);
   }
 
@@ -162,7 +161,7 @@ public record Problem(
    */
   Problem discarding(String data) {
     return new Problem(
-        kind, headline, consequence, causes, advice, remedy, data, nodes, ofEachNode, outage);
+        kind, headline, consequence, causes, advice, remedy, data, nodes, plural, outage);
   }
 
   Problem fixedBy(String command) {

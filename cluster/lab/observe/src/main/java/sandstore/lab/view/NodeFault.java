@@ -1,8 +1,8 @@
 package sandstore.lab.view;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 import sandstore.proto.NodeRule;
 import sandstore.wire.text.English;
 
@@ -67,17 +67,19 @@ public final class NodeFault {
 
   /** The same without the node's name. */
   public static String effects(NodeRule rule) {
-    return effects(rule, "its");
+    List<String> words = effects(rule, "its");
+    return words.isEmpty() ? "nothing is wrong with it" : String.join("; ", words);
   }
 
   /** The same for a fault that all nodes have, such as {@code each disk fails}. */
   public static String ofEachNode(NodeRule rule) {
-    String effects = effects(rule, "each");
-    return effects.equals(effects(rule)) ? "each node: " + effects : effects;
+    List<String> words = effects(rule, "each");
+    boolean namesItsSubject = words.size() == 1 && !words.equals(effects(rule, "its"));
+    return namesItsSubject ? words.get(0) : "each node: " + effects(rule);
   }
 
-  private static String effects(NodeRule rule, String whose) {
-    StringJoiner words = new StringJoiner("; ");
+  private static List<String> effects(NodeRule rule, String whose) {
+    List<String> words = new ArrayList<>();
     if (rule.getDiskFails()) {
       words.add(whose + " disk fails");
     }
@@ -116,7 +118,7 @@ public final class NodeFault {
     if (skew != 0) {
       words.add(whose + " clock is " + offset(Math.abs(skew)) + (skew > 0 ? " ahead" : " behind"));
     }
-    return words.length() == 0 ? "nothing is wrong with it" : words.toString();
+    return words;
   }
 
   private static String offset(long millis) {
