@@ -40,6 +40,8 @@ public record Problem(
   static final String TO_FIX = "to fix it";
 
   /**
+   * The words for a problem that several nodes have.
+   *
    * @param predicate follows the names of several nodes, such as {@code are drained}; may be empty
    * @param ofEachNode the headline if all nodes have the problem
    */
