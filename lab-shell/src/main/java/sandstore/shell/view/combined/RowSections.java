@@ -2,7 +2,6 @@
 package sandstore.shell.view.combined;
 
 import com.google.common.collect.EnumMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Ints;
 import java.util.Collections;
@@ -16,7 +15,6 @@ import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.network.MessageRow;
 
 /** Divides the rows below the nodes among the messages, the logs and the chunks. */
 final class RowSections {
@@ -36,15 +34,13 @@ final class RowSections {
   private static final int ROOMY_PART = 8;
 
   private final PictureContent content;
-  private final NodeColumns columns;
-  private final MessageArrows arrows;
+  private final MessagePane arrows;
   private final EntryLines entries;
   private final ChunkLines chunks;
 
   RowSections(PictureContent content, NodeColumns columns) {
     this.content = content;
-    this.columns = columns;
-    arrows = new MessageArrows(content, columns);
+    arrows = new MessagePane(content, columns);
     entries = new EntryLines(content, columns);
     chunks = new ChunkLines(content, columns);
   }
@@ -71,7 +67,7 @@ final class RowSections {
     boolean normal = content.view().clock().isNormal();
     int top = normal ? Math.max(1, rows / 4) : Math.min(MAX_NEXT, (rows + 1) / 2);
     int bottom = normal ? (rows - top) / 2 : headings ? (rows - top) / 3 : 0;
-    drawPart(canvas.rows(0, top), Part.MESSAGES, !normal || top > MessageArrows.HOPS + 2);
+    drawPart(canvas.rows(0, top), Part.MESSAGES, !normal || top > 5);
     drawPart(canvas.rows(top, rows - top - bottom), Part.LOGS, headings);
     drawPart(canvas.rows(rows - bottom, bottom), Part.CHUNKS, headings);
   }
@@ -95,17 +91,8 @@ final class RowSections {
   private void drawForCard(Canvas canvas) {
     List<Part> parts = parts(canvas.height());
     int y = 0;
-    if (parts.isEmpty() && !content.view().clock().isNormal() && !content.card().asks()) {
-      next(
-          canvas,
-          canvas.height()
-              > 2); // the rows are free, and steps are hard to follow without their messages
-      return;
-    }
     if (parts.isEmpty()) {
-      for (MessageRow link : content.links()) {
-        arrows.arrow(canvas.rows(y++, 1), link);
-      }
+      drawPart(canvas, Part.MESSAGES, canvas.height() > 2);
       return;
     }
     Multiset<Part> heights = EnumMultiset.create(Part.class);
@@ -199,7 +186,7 @@ final class RowSections {
       return Math.max(MAX_CLAIM, marks(part));
     }
     int waiting = part == Part.MESSAGES ? Math.min(MAX_CLAIM, arrows.waiting() + 1) : 0;
-    int ways = part == Part.MESSAGES ? Math.min(MAX_NEXT, arrows.fileRows()) : 0;
+    int ways = part == Part.MESSAGES ? Math.min(MAX_NEXT, arrows.wantedRows()) : 0;
     return Ints.max(
         least,
         waiting,
@@ -230,37 +217,9 @@ final class RowSections {
       entries.draw(section(canvas, "Logs", entries.note(rows), withHeading));
     } else if (part == Part.CHUNKS) {
       chunks.draw(section(canvas, "Chunks", chunks.note(rows), withHeading));
-    } else if (content.view().clock().isNormal()) {
-      arrows.draw(section(canvas, "Messages", arrows.note(rows), withHeading));
     } else {
-      next(canvas, withHeading);
+      arrows.draw(section(canvas, "Messages", arrows.note(rows), withHeading));
     }
-  }
-
-  /** The client's progress and the faulty links stand above the list, if it has room. */
-  private void next(Canvas canvas, boolean withHeading) {
-    int y = 0;
-    List<MessageRow> pinned = arrows.pinned();
-    int spare = Math.min((canvas.height() - 4) / 2, canvas.height() - 1 - arrows.markedRows());
-    for (MessageRow row :
-        Iterables.limit(
-            Iterables.concat(pinned, arrows.otherLinks()), Math.max(pinned.size(), spare))) {
-      arrows.arrow(canvas.rows(y++, 1), row);
-    }
-    if (y < spare) {
-      arrows.progress(canvas.rows(y++, 1));
-    }
-    // The list keeps its heading, and room for the messages of one broadcast.
-    int room = canvas.height() - y - 1 - Math.max(2, Math.min(MAX_CLAIM, arrows.waiting()));
-    if (room > 0) {
-      List<MessageRow> ways = content.chunkWays();
-      y +=
-          arrows.drawRows(
-              canvas.rows(y, room), ways.subList(Math.max(0, ways.size() - room), ways.size()));
-    }
-    NextRows next = new NextRows(content, columns, arrows);
-    Canvas list = canvas.rows(y, canvas.height() - y);
-    next.draw(section(list, next.title(), next.note(list.height() - 1), withHeading));
   }
 
   /** Returns the rows below the heading. */

@@ -16,6 +16,8 @@ public enum Ink {
   LEADER,
   /** Borders and separator lines. */
   FRAME,
+  /** The border of the pane that has the keys. */
+  FOCUS,
   TITLE,
   /** The lines at the top and at the bottom. */
   BAR,

@@ -38,19 +38,20 @@ public enum Theme {
       PLAIN      -            -            -            -            -            -
       DIM        244          242          244          244          dim          dim
       STRONG     bold         bold         bold         bold         bold         bold
-      ACCENT     80           25           117          32           bold         -
-      GOOD       114          28           75           64           2            -
-      WARN       221          130          214          166          5            bold
-      BAD        210+bold     124+bold     208+bold     196+bold     1+bold       bold
-      LEADER     87+bold      19+bold      227+bold     33+bold      bold         bold
+      ACCENT     75           26           117          32           bold         -
+      GOOD       114          28           36           64           2            -
+      WARN       221          130          227          166          3            bold
+      BAD        203+bold     160+bold     208+bold     196+bold     1+bold       bold
+      LEADER     87+bold      30+bold      159+bold     37+bold      bold         bold
       FRAME      240          250          240          244          dim          dim
-      TITLE      81+bold      25+bold      117+bold     32+bold      bold         bold
+      FOCUS      75+bold      26+bold      117+bold     32+bold      bold         bold
+      TITLE      75+bold      26+bold      117+bold     32+bold      bold         bold
       BAR        252/236      236/254      252/236      252/236      reverse      reverse
       BAR_STRONG 231/236+bold 16/254+bold  231/236+bold 231/236+bold reverse+bold reverse+bold
-      BAR_WARN   222/236+bold 130/254+bold 214/236+bold 222/236+bold reverse+bold reverse+bold
+      BAR_WARN   222/236+bold 130/254+bold 227/236+bold 222/236+bold reverse+bold reverse+bold
       BAR_BAD    210/236+bold 124/254+bold 208/236+bold 210/236+bold 7/1+bold     reverse+bold
       CURSOR     16/252       231/238      16/252       reverse      reverse      reverse
-      MARK       16/226+bold  16/226+bold  16/226+bold  16/226+bold  0/3          reverse+bold
+      MARK       213+bold     163+bold     218+bold     163+bold     5+bold       bold
       """;
 
   /** No term is red, because its entries would look like errors. */
