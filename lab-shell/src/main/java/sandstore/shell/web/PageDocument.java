@@ -15,7 +15,7 @@ import sandstore.lab.text.ResourceText;
  */
 public final class PageDocument {
   private static final String LIVE_SCRIPT = script("live");
-  private static final String STYLE = resource("page.css");
+  private static final String STYLE = PageDesign.css() + resource("page.css");
   private static final String LIVE_STYLE = STYLE + resource("lesson.css");
 
   private static final String SITE_STYLE = LIVE_STYLE + resource("site.css");
@@ -81,7 +81,9 @@ public final class PageDocument {
         .filter(words -> words.contains(bundle))
         .flatMap(words -> resource(words.get(0)).lines())
         .filter(line -> !line.strip().matches("|//.*|/\\*.*\\*/|/\\*\\*|\\*( .*|/)?"))
-        .collect(Collectors.joining("\n", "'use strict';\n", ""));
+        .collect(
+            Collectors.collectingAndThen(
+                Collectors.joining("\n", "'use strict';\n", ""), PageDesign::withTables));
   }
 
   private static String policy(String script, String style) {

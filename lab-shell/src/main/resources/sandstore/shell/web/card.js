@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws a card of a lesson, a puzzle or a quiz, with its buttons.
-/* global h, capital, count */
+/* global SIGNS, h, capital, count */
 /* exported drawCard, drawCardButtons, fitCard */
 
 /** @typedef {any[]} Prose the tree that MarkdownTree.java makes */
@@ -39,7 +39,7 @@
  * @property {boolean} [hasSelected] whether the user has selected a node on this card
  */
 
-const TICKS = {ticked: ['✔', 'done'], open: ['', 'open'], broken: ['✘', 'must not happen']};
+const TICKS = {ticked: [SIGNS.YES.glyph, 'done'], open: ['', 'open'], broken: [SIGNS.NO.glyph, 'must not happen']};
 /** A long card may shrink its letters to this percentage of their size. */
 const SMALLEST_PERCENT = 64;
 /** Below this one, the votes lose the texts of their choices. */
@@ -94,7 +94,7 @@ function drawTally({tally}) {
   const max = tally.reduce((sum, row) => sum + row.votes, 0);
   return max > 0 && h('div', {class: 'tally', role: 'group', 'aria-label': 'The votes of the class'}, tally.map(({letter, text, votes, right}) =>
     h('div', {class: right && 'right'}, h('progress', {value: votes, max, 'aria-hidden': 'true'}),
-      h('b', {}, `${letter}) `), h('span', {}, prose(text)), h('b', {}, right && ' ✔', ` ${votes}`))));
+      h('b', {}, `${letter}) `), h('span', {}, prose(text)), h('b', {}, right && ` ${SIGNS.YES.glyph}`, ` ${votes}`))));
 }
 
 /**

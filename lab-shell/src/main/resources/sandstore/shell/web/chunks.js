@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which node has which copy of each chunk.
 
-const COPIES = {
-  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'], x: ['on an unavailable node', 'bad'],
-  '-': ['listed, but lost', 'bad'], '○': ['in the trash', 'dim'], '·': ['no copy', 'dim'], '?': ['not reported', 'dim'],
-};
+const COPIES = [SIGNS.COPY, SIGNS.OPEN, SIGNS.DAMAGED, SIGNS.UNAVAILABLE, SIGNS.LOST, SIGNS.TRASH, SIGNS.NONE, SIGNS.UNKNOWN];
 
 /**
  * A frame has only the first rows. These are the later ones that the user has turned to.
@@ -36,7 +33,7 @@ function drawChunks(view, actions) {
     drawChunkTable(view, from > 0 ? chunkPage.rows : view.chunks, actions, node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))),
     all > page && h('p', {class: 'row'}, `Rows ${from + 1} to ${Math.min(all, from + page)} of ${all}`,
       turns && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]),
-    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), '1, 2, 3: data fragments. P, Q: parity fragments.',
+    legend(...COPIES.map(signEntry), '1, 2, 3: data fragments. P, Q: parity fragments.',
       'The least safe files are first.'),
   ];
 }
@@ -64,8 +61,8 @@ function drawChunkTable(view, rows, actions, heading) {
  * @param {Actions | undefined} actions
  */
 function drawCopy(row, node, actions) {
-  const sign = row.copies[node] ?? '·';
-  const [meaning, tone] = COPIES[sign] ?? [`fragment ${sign}`, 'good'];
+  const sign = row.copies[node] ?? SIGNS.NONE.glyph;
+  const {meaning, tone} = COPIES.find(({glyph}) => glyph === sign) ?? {...SIGNS.COPY, meaning: `fragment ${sign}`};
   const details = `Chunk ${row.first} of ${row.file}: ${row.summary}. On ${node}: ${meaning}.`;
   const open = () => {
     selectFile(row.file);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The course map: all lessons, puzzles, drills and exercises, with their progress.
-/* global h, render */
+/* global SIGNS, h, render */
 /* exported CourseDialog */
 
 /** @typedef {{id: string, title: string, state: keyof typeof COURSE_SIGNS, progress: string, about: string, line: string, local: boolean}} CourseItem */
 /** @typedef {{sections: {title: string, progress: string, items: CourseItem[]}[], selected: string}} CourseMap */
 
-const COURSE_SIGNS = {new: '○', begun: '◐', done: '✔'};
+const COURSE_SIGNS = {new: SIGNS.NONE, begun: SIGNS.OPEN, done: SIGNS.YES};
 
 class CourseDialog {
   #dialog = document.body.appendChild(Object.assign(document.createElement('dialog'), {id: 'course', ariaLabel: 'The course'}));
@@ -51,7 +51,7 @@ class CourseDialog {
     const drawItem = (/** @type {CourseItem} */ item) => h('button', {
       class: `item ${item.state}`, autofocus: item.id === map.selected, 'aria-current': item.id === map.selected, 'aria-disabled': item.local,
       onfocus: () => this.#draw(map, item), onpointermove: () => item === pointed || this.#draw(map, item), onclick: () => this.#start(item),
-    }, h('span', {}, item.title), h('b', {'aria-hidden': 'true'}, COURSE_SIGNS[item.state]), h('small', {}, item.progress));
+    }, h('span', {}, item.title), h('b', {'aria-hidden': 'true'}, COURSE_SIGNS[item.state].glyph), h('small', {}, item.progress));
     const [first, ...others] = map.sections;
     const beginner = !this.#listsAll && first.items.some(item => item.id === map.selected)
       && others.flatMap(section => section.items).every(item => item.state === 'new' || item.id === 'review');

@@ -84,11 +84,11 @@ function drawStatus(view) {
   const faults = [...quorum ? [] : ['no quorum'], ...alerts].join('; ');
   if (!topology) return 'no cluster';
   const nodes = nodesOf(view);
-  const leaders = nodes.filter(node => node.leads).map(node => `★ ${node.id} leads${node.term ? ` in term ${node.term}` : ''}`);
+  const leaders = nodes.filter(node => node.leads).map(node => `${SIGNS.LEADER.glyph} ${node.id} leads${node.term ? ` in term ${node.term}` : ''}`);
   return [
     h('span', {}, `${topology}, ${count(nodes.length, 'node')}`),
     h('strong', {class: leaders.length !== 1 && 'bad'}, leaders.join(', ') || `no leader, term ${term}`),
-    h('span', {class: harm ? 'bad' : (faults || unsafe) && 'warn'}, [faults && `▲ ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
+    h('span', {class: harm ? 'bad' : (faults || unsafe) && 'warn'}, [faults && `${SIGNS.FAULT.glyph} ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
     h('span', {}, invariants && `invariants: ${invariants}`),
   ];
 }
@@ -125,10 +125,7 @@ async function followLink() {
 function connectTheme() {
   const system = matchMedia('(prefers-color-scheme: dark)');
   $('theme').value = stored('localStorage', 'theme') ?? 'light dark';
-  $('theme').onchange = system.onchange = () => {
-    const theme = stored('localStorage', 'theme', $('theme').value);
-    document.documentElement.classList.toggle('dark', theme === 'dark' || (theme !== 'light' && system.matches));
-  };
+  $('theme').onchange = system.onchange = () => applyTheme($('theme').value);
   $('theme').onchange();
 }
 

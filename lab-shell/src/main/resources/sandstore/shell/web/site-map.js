@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first page of the site: all lessons, with the reader's progress.
-/* global $, h, render, stored, unpack, progressOf */
+/* global $, h, render, applyTheme, unpack, progressOf */
 
 /** @typedef {{id: string, title: string, file: string, minutes: number, concepts: string[]}} SiteItem */
 
@@ -13,8 +13,7 @@ function drawSiteItem({id, title, file, minutes, concepts}) {
 }
 
 async function drawSiteMap() {
-  const theme = stored('localStorage', 'theme');
-  document.documentElement.classList.toggle('dark', theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches));
+  applyTheme();
   /** @type {{title: string, items: SiteItem[]}[][]} */
   const [sections] = await unpack($('recording').textContent);
   const open = sections.flatMap(section => section.items).filter(item => !progressOf(item.id).done);

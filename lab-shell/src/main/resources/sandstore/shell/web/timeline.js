@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The controls of the past: the slider with its marks, the buttons, and the sentence of the shown moment.
 
-const MARKS = {election: ['★', 'accent'], fault: ['▲', 'warn'], failed: ['✖', 'bad'], note: ['✎', 'good']};
+const MARKS = {election: SIGNS.LEADER, fault: SIGNS.FAULT, failed: SIGNS.NO, note: SIGNS.NOTE};
 const NOTE_MILLIS = 4000;
 
 /** Connects the buttons, and returns what their keys do. */
@@ -36,11 +36,11 @@ function drawTime(source, player) {
   render($('position'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
   render($('says'), captions(source, player).filter(Boolean).join('\n'));
   render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map((mark, i, all) => {
-    const [sign, tone] = MARKS[mark.kind];
+    const {glyph, tone} = MARKS[mark.kind];
     const title = `${seconds(mark.t)}: ${mark.text}`;
     const left = `${(100 * (mark.t - begin) / Math.max(1, end - begin)).toFixed(1)}%`;
     const tabindex = i === all.length - 1 ? 0 : -1;
-    return h('button', {class: `${mark.kind} ${tone}`, left, title, tabindex, 'aria-label': title, onclick: () => player.seek(mark.t)}, sign);
+    return h('button', {class: `${mark.kind} ${tone}`, left, title, tabindex, 'aria-label': title, onclick: () => player.seek(mark.t)}, glyph);
   }));
 }
 
@@ -48,7 +48,7 @@ function captions(source, {mode, moment, time, walk, problem}) {
   const notes = source.marks.filter(mark => mark.kind === 'note' && time >= mark.t && time < mark.t + NOTE_MILLIS);
   const step = walk.includes(moment.n) ? `Step ${walk.indexOf(moment.n) + 1} of ${walk.length}` : `Event e${moment.e}`;
   const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'You look at the past. That does not affect the cluster.';
-  return [problem || (isStill(mode) && sentence), ...notes.map(note => `✎ ${note.text}`)];
+  return [problem || (isStill(mode) && sentence), ...notes.map(note => `${SIGNS.NOTE.glyph} ${note.text}`)];
 }
 
 const isStill = mode => mode === 'paused' || mode === 'walking';

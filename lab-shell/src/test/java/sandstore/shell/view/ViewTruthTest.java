@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -152,11 +151,11 @@ final class ViewTruthTest {
           files.filter(path -> ChunkKey.isName(path.getFileName().toString())).toList()) {
         ChunkKey key = ChunkKey.parse(file.getFileName().toString());
         if (node.relativize(file).toString().contains("trash")) {
-          signs.putIfAbsent(key.whole().toString(), "○");
+          signs.putIfAbsent(key.whole().toString(), "□");
         } else {
           signs.put(
               key.whole().toString(),
-              key.fragment() == 0 ? "●" : new Redundancy(2, 1).label(key.fragment()));
+              key.fragment() == 0 ? "■" : new Redundancy(2, 1).label(key.fragment()));
         }
       }
     }
@@ -171,7 +170,11 @@ final class ViewTruthTest {
         String sign = frame.cellAt(x, y);
         if (frame.targetAt(x, y) instanceof Selection.OfChunk chunk
             && chunk.node().equals(node)
-            && (sign.matches("[○?~]") || Set.of(Ink.GOOD, Ink.BAD).contains(frame.inkAt(x, y)))) {
+            && (sign.matches("[■□?…▨╳!]")
+                || (frame.inkAt(x, y) == Ink.PLAIN
+                    && x > 0
+                    && (frame.cellAt(x - 1, y) + sign + frame.cellAt(x + 1, y))
+                        .matches(" [12P] ")))) {
           signs.put(chunk.chunk(), sign);
         }
       }

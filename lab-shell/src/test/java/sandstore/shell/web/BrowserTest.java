@@ -67,7 +67,7 @@ final class BrowserTest {
     browser.find("#line").sendKeys("ls /; put /etc/passwd /p", Keys.ENTER);
     browser.awaitText("#output", MARKUP, "refused: ", "cannot use a local file outside");
     browser.click("Chunks");
-    browser.awaitText("#picture", MARKUP, "●●●", "all data survives", "(needs 2 of 3 voters)");
+    browser.awaitText("#picture", MARKUP, "■■■", "all data survives", "(needs 2 of 3 voters)");
     assertThat(browser.value("document.images.length")).isEqualTo("0");
     browser.click("Overview");
   }

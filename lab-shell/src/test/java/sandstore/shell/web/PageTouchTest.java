@@ -31,7 +31,7 @@ final class PageTouchTest {
       browser.resize(1366, 768);
       browser.open(web.acting);
       browser.click("Write a file");
-      browser.awaitText("#chunks", "/file1", "●●●");
+      browser.awaitText("#chunks", "/file1", "■■■");
       web.ok(EQUAL_LOGS);
       act(browser, "#node1", "kill node1", "node1 is dead");
       act(browser, "#node3", "elect node3", "node3 leads");

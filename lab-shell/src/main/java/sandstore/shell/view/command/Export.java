@@ -163,7 +163,9 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     StringBuilder out = new StringBuilder();
     out.append(
         SVG.formatted(
-            canvas.width() * w, canvas.height() * h, hex(Palette.defaultBackground(theme))));
+            canvas.width() * w,
+            canvas.height() * h,
+            Palette.hex(Palette.defaultBackground(theme))));
     for (int y = 0; y < canvas.height(); y++) {
       int x = 0;
       while (x < canvas.width()) {
@@ -184,17 +186,13 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     Theme.Look look = theme.look(ink);
     int back = Palette.background(look, theme);
     if (back != Palette.defaultBackground(theme)) {
-      out.append(SVG_RECTANGLE.formatted(x, y, w, h, hex(back)));
+      out.append(SVG_RECTANGLE.formatted(x, y, w, h, Palette.hex(back)));
     }
     if (!text.isBlank()) {
       String safe = Markup.element(text);
       String weight = look.bold() ? " font-weight=\"bold\"" : "";
-      String colour = hex(Palette.foreground(look, theme));
+      String colour = Palette.hex(Palette.foreground(look, theme));
       out.append(SVG_TEXT.formatted(x, y + 13, w, colour, weight, safe));
     }
-  }
-
-  private static String hex(int rgb) {
-    return String.format(Locale.ROOT, "#%06x", rgb);
   }
 }

@@ -1,15 +1,21 @@
 package sandstore.shell.view.draw;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
 /** An ASCII character for each character of the views, for locales without UTF-8. */
 final class AsciiCharacters {
-  /** Pairs of a character and its replacement. */
+  /** Pairs of a character and its replacement, for all that is no {@link Sign}. */
   private static final String PAIRS =
       """
-    ─- ━= ┄- │| ┃H ┆: ┊: ╭. ╮. ╰' ╯' ┏# ┓# ┗# ┛# ★* ●o ○c ◇? ✖x ‖= …~ █# ▐[ ▌]
-    ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ▸> ◂< ▲^ ▼v ╳X ✔y ✘n ■# □o →> ←< ↔= ↑^
-    ↓v ·. ║H ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ✓y ✗x ╌- ╎: ≠! ›> ┸+ ◆d –- »> «<
-    ◷@ △v ⋯: ×x ┣+ ┫+ ╂+
-    """;
+    ─- ━= ┄- │| ┃H ┆: ┊: ╭. ╮. ╰' ╯' ┏# ┓# ┗# ┛# █# ▐[ ▌]
+    ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ◂< ▼v →> ←< ↔= ↑^
+    ↓v ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ✓y ✗x ╌- ╎: ›> ┸+ ◆d –- «<
+    ×x ┣+ ┫+ ╂+ ±~
+    """
+          + Arrays.stream(Sign.values())
+              .map(sign -> "" + sign.glyph() + sign.ascii())
+              .collect(Collectors.joining());
 
   private AsciiCharacters() {}
 

@@ -29,46 +29,37 @@ public enum Theme {
   MONO;
 
   /**
-   * The look of each ink but those of the terms. A cell has a colour from 0 to 255, perhaps a slash
-   * and the background, and its styles. A dash keeps the terminal's own colours.
+   * The look of each ink. A cell has a colour from 0 to 255, perhaps a slash and the background,
+   * and its styles. A dash keeps the terminal's own colours. The terms are violet, sand and slate,
+   * which no other meaning has.
    */
   private static final String TABLE =
       """
       ink        DARK         LIGHT        COLOUR_BLIND NEUTRAL      BASIC        MONO
       PLAIN      -            -            -            -            -            -
-      DIM        244          242          244          244          dim          dim
-      STRONG     bold         bold         bold         bold         bold         bold
-      ACCENT     75           26           117          32           bold         -
-      GOOD       114          28           36           64           2            -
+      DIM        245          242          245          244          dim          dim
+      ACCENT     75           26           75           32           bold         -
+      GOOD       114          28           36           28           2            -
       WARN       221          130          227          166          3            bold
       BAD        203+bold     160+bold     208+bold     196+bold     1+bold       bold
-      LEADER     87+bold      30+bold      159+bold     37+bold      bold         bold
+      LEADER     87+bold      30+bold      159+bold     30+bold      bold         bold
+      MARK       213+bold     163+bold     218+bold     163+bold     5+bold       bold
       FRAME      240          250          240          244          dim          dim
-      FOCUS      75+bold      26+bold      117+bold     32+bold      bold         bold
-      TITLE      75+bold      26+bold      117+bold     32+bold      bold         bold
+      TERM_A     109          60           109          103          -            -
+      TERM_B     141          92           141          99           -            -
+      TERM_C     180          95           137          137          -            -
+      STRONG     bold         bold         bold         bold         bold         bold
+      FOCUS      75+bold      26+bold      75+bold      32+bold      bold         bold
+      TITLE      bold         bold         bold         bold         -            -
       BAR        252/236      236/254      252/236      252/236      reverse      reverse
       BAR_STRONG 231/236+bold 16/254+bold  231/236+bold 231/236+bold reverse+bold reverse+bold
-      BAR_WARN   222/236+bold 130/254+bold 227/236+bold 222/236+bold reverse+bold reverse+bold
+      BAR_WARN   221/236+bold 94/254+bold  227/236+bold 221/236+bold reverse+bold reverse+bold
       BAR_BAD    210/236+bold 124/254+bold 208/236+bold 210/236+bold 7/1+bold     reverse+bold
       CURSOR     16/252       231/238      16/252       reverse      reverse      reverse
-      MARK       213+bold     163+bold     218+bold     163+bold     5+bold       bold
+      BLOCK_A    16/109+bold  231/60+bold  16/109+bold  16/103+bold  reverse      reverse
+      BLOCK_B    16/141+bold  231/92+bold  16/141+bold  16/99+bold   reverse      reverse
+      BLOCK_C    16/180+bold  231/95+bold  16/137+bold  16/137+bold  reverse      reverse
       """;
-
-  /** No term is red, because its entries would look like errors. */
-  private static final Map<Theme, int[]> TERMS =
-      Map.of(
-          DARK,
-          new int[] {75, 114, 221, 213, 44, 147},
-          LIGHT,
-          new int[] {25, 28, 130, 127, 30, 55},
-          COLOUR_BLIND,
-          new int[] {75, 214, 36, 227, 32, 175},
-          NEUTRAL,
-          new int[] {32, 64, 166, 133, 99, 30},
-          BASIC,
-          new int[] {5, 2},
-          MONO,
-          new int[0]);
 
   /**
    * Colours and styles.
@@ -97,18 +88,7 @@ public enum Theme {
   }
 
   private Look make(Ink ink) {
-    if (ink.compareTo(Ink.TERM_A) < 0) {
-      return parse(row(ink.name()).get(row("ink").indexOf(name())));
-    }
-    int[] terms = TERMS.getOrDefault(this, new int[0]);
-    if (terms.length == 0) {
-      return new Look(-1, -1, false, false, ink.isBlock());
-    }
-    int colour = terms[(ink.ordinal() - Ink.TERM_A.ordinal()) % terms.length];
-    return ink.isBlock()
-        ? new Look(
-            this == LIGHT ? 231 : this == BASIC ? 0 : 16, colour, this != BASIC, false, false)
-        : new Look(colour, -1, false, false, false);
+    return parse(row(ink.name()).get(row("ink").indexOf(name())));
   }
 
   private static List<String> row(String name) {
@@ -137,7 +117,7 @@ public enum Theme {
     return Arrays.stream(values()).filter(t -> t.label().equalsIgnoreCase(name)).findFirst();
   }
 
-  String label() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

@@ -38,7 +38,7 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
 
     public Ink ink() {
       return switch (state) {
-        case STORED, EXTRA -> Ink.GOOD;
+        case STORED, EXTRA -> Ink.PLAIN;
         case WRITING -> Ink.WARN;
         case CORRUPT, OFFLINE, MISSING -> Ink.BAD;
         case TRASHED, UNKNOWN -> Ink.DIM;

@@ -7,15 +7,15 @@ import sandstore.proto.ChunkState;
  * the nodes answer now; the views and the page draw the last survey.
  */
 public enum CopyState {
-  STORED('●', "has it", '●', "stored"),
-  MISSING('-', "should have it, but has lost it", '○', "missing"),
+  STORED('■', "has it", '●', "stored"),
+  MISSING('╳', "should have it, but has lost it", '○', "missing"),
   CORRUPT('!', "has found its copy damaged", '!', "corrupt"),
-  WRITING('~', "is writing it", '~', "being written"),
+  WRITING('…', "is writing it", '~', "being written"),
   EXTRA('+', "has it, but is not listed", '+', "stored, but not in the metadata"),
   NONE('·', "does not have it", '·', "none"),
   UNKNOWN('?', "has not reported whether it has it", '?', "unknown, the node does not answer"),
-  OFFLINE('x', "is unavailable, so its copy does not count", 'x', "unavailable"),
-  TRASHED('○', "has it in the trash", 't', "in the trash");
+  OFFLINE('▨', "is unavailable, so its copy does not count", 'x', "unavailable"),
+  TRASHED('□', "has it in the trash", 't', "in the trash");
 
   /** The sign in the views. */
   public final char glyph;
