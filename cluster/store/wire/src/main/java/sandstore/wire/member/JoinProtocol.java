@@ -7,12 +7,14 @@ import sandstore.proto.AdmitNode;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.ConfigureResponse;
+import sandstore.proto.Failure;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.TableResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
@@ -31,6 +33,8 @@ import sandstore.wire.StoreException;
  * that of an interrupted join: a lost folder may have voted under it.
  */
 public record JoinProtocol(NodeId node, Leader leader) {
+  private static final int PROMOTION_ATTEMPTS = 5;
+
   /** Sends requests to the leader. It decides about timeouts, retries and exceptions. */
   public interface Leader {
     /** Sends an idempotent request. {@code what} names it in errors. */
@@ -79,14 +83,27 @@ public record JoinProtocol(NodeId node, Leader leader) {
     return configure("adding " + node + " as a learner", Step.ADD_LEARNER, generation);
   }
 
-  /** Gives the node a vote if there is room. Returns whether it votes now. */
+  /**
+   * Gives the node a vote if there is room. Returns whether it votes now. The leader waits only one
+   * election timeout for an answer of the node, which a busy node can miss; so it is asked again.
+   *
+   * @throws DefiniteFailure with the code {@code UNREACHABLE} if the node missed each attempt
+   */
   public boolean promote(long generation) throws InterruptedException {
     ConfigureResponse now = addLearner(generation);
     if (now.getVotersCount() >= Voters.MAX_VOTERS) {
       return now.getVotersList().contains(node.name() + ":" + generation);
     }
-    configure("making " + node + " a voter", Step.ADD_VOTER, generation);
-    return true;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        configure("making " + node + " a voter", Step.ADD_VOTER, generation);
+        return true;
+      } catch (DefiniteFailure e) {
+        if (e.code() != Failure.Code.UNREACHABLE || attempt == PROMOTION_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Removes a generation of the node from Raft's configuration. */

@@ -2,6 +2,7 @@
 package sandstore.wire.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -13,22 +14,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureResponse;
+import sandstore.proto.Failure;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.TableResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 final class JoinProtocolTest {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> voters = new CopyOnWriteArrayList<>();
+  private final AtomicInteger missedAnswers = new AtomicInteger();
   private final Server server;
   private final ManagedChannel channel;
   private final JoinProtocol protocol = new JoinProtocol(NodeId.of(1), new RecordingLeader());
@@ -73,10 +78,22 @@ final class JoinProtocolTest {
     assertThat(requests).containsOnlyOnce("ADD_VOTER node1:2");
   }
 
+  @Test
+  void aBusyLearnerGetsItsVoteAtALaterAttemptAndASilentOneGetsNone() throws InterruptedException {
+    missedAnswers.set(7);
+    assertThatThrownBy(() -> protocol.promote(2)).isInstanceOf(DefiniteFailure.class);
+    assertThat(voters).isEmpty();
+    assertThat(protocol.promote(2)).isTrue();
+    assertThat(voters).containsExactly("node1:2");
+  }
+
   private final class RecordingLeader extends MemberServiceGrpc.MemberServiceImplBase
       implements JoinProtocol.Leader {
     @Override
     public <T> T send(String what, Function<MemberServiceBlockingStub, T> request) {
+      if (what.endsWith("a voter") && missedAnswers.getAndDecrement() > 0) {
+        throw new DefiniteFailure(Failure.Code.UNREACHABLE, "it did not catch up");
+      }
       return request.apply(MemberServiceGrpc.newBlockingStub(channel));
     }
 

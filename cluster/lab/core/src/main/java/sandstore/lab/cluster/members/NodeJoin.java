@@ -277,8 +277,7 @@ record NodeJoin(
     long from = feed.view().node(node).map(NodeView::snapshotIndex).orElse(0L);
     String source = from > 0 ? "a snapshot of " + from + " entries" : "the log";
     report.accept(node + " has caught up from " + source);
-    boolean votes =
-        vote ? steps.protocol(node).promote(generation) : feed.view().voters().contains(node);
+    boolean votes = vote ? promote(node, generation) : feed.view().voters().contains(node);
     stateFile.change(list -> list.changed(node, member -> member.withVote(votes)));
     if (votes) {
       steps.awaitView(node + " has not become a voter", view -> view.voters().contains(node));
@@ -288,6 +287,22 @@ record NodeJoin(
     }
     if (bringsChunks) {
       steps.awaitListedChunks();
+    }
+  }
+
+  private boolean promote(NodeId node, long generation) throws InterruptedException {
+    try {
+      return steps.protocol(node).promote(generation);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.UNREACHABLE) {
+        throw e;
+      }
+      String why = obstacle(feed.view(), node).orElse("it no longer answers the leader in time");
+      throw new DefiniteFailure(
+          e.code(),
+          "%s has the log, but got no vote: %s; member add %s completes the change"
+              .formatted(node, why, node),
+          e);
     }
   }
 
