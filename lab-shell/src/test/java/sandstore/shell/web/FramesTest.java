@@ -193,6 +193,6 @@ final class FramesTest {
           .values()
           .forEach(row -> files.add(String.valueOf(((Map<?, ?>) row).get("file"))));
     }
-    assertThat(files).containsExactly("(unused)", "/a/f", "/b/f", "(unused)");
+    assertThat(files).containsExactly("(orphan)", "/a/f", "/b/f", "(orphan)");
   }
 }

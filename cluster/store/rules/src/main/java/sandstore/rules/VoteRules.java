@@ -122,7 +122,8 @@ public final class VoteRules {
       votes.add(reply.sender());
     }
     String tally =
-        "it has a yes from "
+        (preVote ? "it has the pre-vote" : "it has the vote")
+            + (votes.size() == 1 ? " of " : "s of ")
             + String.join(", ", votes)
             + ", and needs "
             + node.majority()

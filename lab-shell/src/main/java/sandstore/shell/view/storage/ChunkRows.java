@@ -142,7 +142,7 @@ public final class ChunkRows {
       return group(file.path(), ChunkRow.Owner.DIVERGED, 0, upload);
     }
     return path == null
-        ? group(first.getPartial() ? "(unknown file)" : "(unused)", ChunkRow.Owner.NONE, 0, upload)
+        ? group(first.getPartial() ? "(unknown file)" : "(orphan)", ChunkRow.Owner.NONE, 0, upload)
         : group(path, ChunkRow.Owner.UPLOAD, 0, upload);
   }
 

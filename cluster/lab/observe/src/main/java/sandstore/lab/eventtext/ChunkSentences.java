@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRead;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.ChunkStored;
 import sandstore.proto.ChunkUse;
 import sandstore.proto.ChunkWritten;
@@ -32,6 +33,21 @@ public final class ChunkSentences {
         + "chunk "
         + (id.getIndex() + event.getUse().getShift())
         + (event.getPath().isEmpty() ? "" : " of " + event.getPath() + use);
+  }
+
+  /** {@code " (attempt 2)"} for the second route of a chunk; empty for the first. */
+  public static String attempt(ChunkId id) {
+    return id.getAttempt() == 0 ? "" : " (attempt " + (id.getAttempt() + 1) + ")";
+  }
+
+  /** {@code node1, to be passed on to node3, then node2}. */
+  static String route(ChunkSent chunk) {
+    List<String> nodes = chunk.getNodesList();
+    return chunk.getCoded() || nodes.size() < 2
+        ? String.join(", ", nodes)
+        : nodes.get(0)
+            + ", to be passed on to "
+            + String.join(", then ", nodes.subList(1, nodes.size()));
   }
 
   /** {@code version 2}, {@code replaced version 1}. */

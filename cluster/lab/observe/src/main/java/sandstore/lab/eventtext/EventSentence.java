@@ -138,7 +138,8 @@ public final class EventSentence {
 
       // Chunks
       case CHUNK_SENT ->
-          fillTemplate("{self} sends {id} to {nodes_list}")
+          fillTemplate("{self} sends {id} to ")
+              + ChunkSentences.route(event.getChunkSent())
               + ChunkSentences.placement(
                   event.getChunkSent().getChoicesList(), event.getChunkSent().getNodesList());
       case CHUNK_WRITTEN ->

@@ -75,10 +75,9 @@ record EventTemplate(Event event) {
 
   private String plain(Object value) {
     if (value instanceof ChunkId id) {
-      String attempt = id.getAttempt() == 0 ? "" : ", attempt " + id.getAttempt();
       return ChunkSentences.name(event, id)
           + (event.getPath().isEmpty() ? " of upload " + id.getUpload() : "")
-          + attempt;
+          + ChunkSentences.attempt(id);
     }
     return value instanceof List<?> list
         ? list.stream().map(String::valueOf).collect(Collectors.joining(", "))

@@ -119,7 +119,7 @@ final class FileChunks {
             chunk.position(),
             chunk.use().getState() == ChunkUse.State.UNUSED ? " " : " of ",
             ChunkSentences.use(chunk.use()),
-            chunk.id().getAttempt() == 0 ? "" : ", attempt " + chunk.id().getAttempt(),
+            ChunkSentences.attempt(chunk.id()),
             places.isEmpty() ? "no node has reported it" : String.join(", ", places),
             sharers(chunk));
   }

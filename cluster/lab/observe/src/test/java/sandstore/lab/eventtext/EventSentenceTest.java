@@ -34,6 +34,20 @@ import sandstore.proto.VoteCast;
 
 class EventSentenceTest {
   @Test
+  void theSecondRouteOfAChunkIsAttemptTwoAndNamesItsChain() {
+    var sent = Event.newBuilder().setNode("client").setPath("/a");
+    sent.getChunkSentBuilder()
+        .addNodes("node1")
+        .addNodes("node3")
+        .addNodes("node2")
+        .getIdBuilder()
+        .setAttempt(1);
+    assertThat(EventSentence.of(sent.build()))
+        .isEqualTo(
+            "client sends chunk 0 of /a (attempt 2) to node1, to be passed on to node3, then node2");
+  }
+
+  @Test
   void everyKindHasASentence() {
     for (KindCase kind : KindCase.values()) {
       assertThat(EventSentence.of(blank(kind))).as("%s", kind).isNotBlank().doesNotEndWith(".");
