@@ -33,7 +33,7 @@ final class LessonPictureTest {
       screen.types("lesson start sums.md\r");
       screen.sees("type the letter and Enter");
       screen.types("\033OQ");
-      screen.sees("sums 1/2 ? >");
+      screen.sees("sums 1/4 ? >");
       assertThat(new LabViews(lab, folder).viewFor("lesson start sums.md", Size.of(80, 24)))
           .isEmpty();
 

@@ -167,7 +167,7 @@ class WatchTest {
     types(ESCAPE);
     sees("q leave");
     types("q");
-    sees("sums 2/2 > up raft");
+    sees("sums 3/4 > up raft");
     sees("Do something.");
   }
 
@@ -231,7 +231,7 @@ class WatchTest {
     types(ESCAPE);
     sees("q leave");
     types("q");
-    sees("sums 2/2 >");
+    sees("sums 3/4 >");
   }
 
   @Test

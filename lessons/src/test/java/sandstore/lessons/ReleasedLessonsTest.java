@@ -52,7 +52,8 @@ class ReleasedLessonsTest {
     Files.copy(RELEASED.resolve("lessons.txt"), home.resolve("lessons.txt"));
 
     assertThat(learner.types("lesson list")).contains("✓ chunks", "hints 1", "2 of 4 came true");
-    assertThat(learner.types("lesson start detective; c")).contains("── 4/4", "2 of 3 predictions");
+    assertThat(learner.types("lesson start detective; c"))
+        .contains("── A write without an answer", "2 of 3 predictions");
   }
 
   @Test

@@ -57,16 +57,16 @@ class AttachedPromptTest {
   void aLessonThatIsTakenThereIsSeenHere() throws IOException {
     Sums.in(home);
     assertThat(lab.run("lesson start sums.md", reply -> {})).isEqualTo(CommandResult.OK);
-    person.sees("sums 1/2 ?");
+    person.sees("sums 1/4 ?");
     assertThat(lab.run("a", reply -> {})).isEqualTo(CommandResult.OK);
-    person.sees("sums 1/2 > next");
+    person.sees("sums 2/4 > next");
     person.types("\t\r");
     person.sees("Do something.");
-    person.sees("sums 2/2 > up raft");
+    person.sees("sums 3/4 > up raft");
     lab.broadcast(new Reply.Note("sent to all"));
     person.sees("sent to all");
     person.types("up r");
-    person.sees("sums 2/2 > up raft");
+    person.sees("sums 3/4 > up raft");
   }
 
   @Test

@@ -84,7 +84,7 @@ final class LessonPageTest {
               .isNotZero();
         }
       }
-      assertThat(web.lab.position()).isEqualTo("detective 1/4 ?");
+      assertThat(web.lab.position()).matches("detective 2/\\d+ \\?");
       for (String line :
           List.of(
               "lesson start own.md",

@@ -69,7 +69,15 @@ public final class CardDeck {
 
   /** Removes the marks and moments of all cards, because their cluster is gone. */
   public void forgetPictures() {
-    slots.replaceAll(slot -> slot.with(slot.card().toBuilder().picture(CardPicture.LIVE).build()));
+    slots.replaceAll(slot -> slot.with(ofEarlierCluster(slot.card())));
+  }
+
+  /** The card without its marks and its moment, and with a notice that says why. */
+  public static Card ofEarlierCluster(Card card) {
+    return card.toBuilder()
+        .picture(CardPicture.LIVE)
+        .notice("This card describes an earlier cluster, not the present one.")
+        .build();
   }
 
   /** Moves one card back; false at the first card. */

@@ -12,6 +12,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.reply.Markup;
 import sandstore.lessons.card.CardSplitter;
+import sandstore.lessons.card.PictureWords;
 import sandstore.lessons.engine.checks.PredictionEvidence;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -112,7 +113,8 @@ record ReviewCards(MissedPrediction missed, Path home) {
   private static Stream<String> prose(Stream<ScreenPart> parts) {
     return parts
         .filter(ScreenPart.Prose.class::isInstance)
-        .map(part -> ((ScreenPart.Prose) part).markdown().strip());
+        .map(part -> PictureWords.withoutInstructions(((ScreenPart.Prose) part).markdown().strip()))
+        .filter(text -> !text.isEmpty());
   }
 
   private static List<String> pages(Stream<String> paragraphs) {

@@ -352,6 +352,10 @@ final class BlockReader {
 
   /** Sets the evidence of the next question. */
   void evidence(String kinds, int line) {
+    if (ScreenPart.Question.namesEvents(kinds.strip())) {
+      evidence = List.of(kinds.strip());
+      return;
+    }
     evidence =
         Splitter.on(',')
             .trimResults()
@@ -359,7 +363,9 @@ final class BlockReader {
             .splitToList(kinds.toLowerCase(Locale.ROOT));
     if (!evidence.stream()
         .allMatch(kind -> kind.matches("votes|reasons|logs|nodes|check( [a-z0-9. -]+)?"))) {
-      wrong(line, "evidence takes votes, reasons, logs, nodes and check, with commas between them");
+      wrong(
+          line,
+          "evidence takes votes, reasons, logs, nodes and check, with commas between them, or seen(..)");
     }
   }
 

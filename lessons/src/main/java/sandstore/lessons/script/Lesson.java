@@ -157,13 +157,6 @@ public record Lesson(
     return (int) screens.stream().filter(screen -> !screen.unaided()).count();
   }
 
-  /** {@code 2/4} for screen 1, and {@code final} for that of the unaided task. */
-  public String number(int screen) {
-    return screen < guidedScreens()
-        ? (screen + 1) + "/" + guidedScreens()
-        : isPuzzle() ? "goal" : "final";
-  }
-
   /** Whether braces in the prose hold values of the run. */
   public boolean takesValues() {
     return format > 1;

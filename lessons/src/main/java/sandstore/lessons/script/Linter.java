@@ -116,14 +116,14 @@ public final class Linter {
     for (MarkTemplate mark : card.marks()) {
       mark.expressions().forEach(expression -> value("mark", expression, mark.line()));
     }
-    card.moment().ifPresent(this::moment);
+    card.moment().ifPresent(moment -> comment("moment", moment.condition(), moment.line()));
   }
 
-  private void moment(NamedCondition clause) {
+  private void comment(String name, String condition, int line) {
     try {
-      Condition.compileWatched(clause.condition());
+      Condition.compileWatched(condition);
     } catch (ConditionException e) {
-      wrong(clause.line(), "moment: " + e.getMessage() + "; " + e.hint());
+      wrong(line, name + ": " + e.getMessage() + "; " + e.hint());
     }
   }
 
@@ -137,6 +137,9 @@ public final class Linter {
     }
     lesson.questions().forEach(question -> question.when().ifPresent(this::condition));
     lesson.questions().forEach(question -> question.right().values().forEach(this::condition));
+    for (ScreenPart.Question question : lesson.questions().toList()) {
+      question.evidenceEvents().ifPresent(events -> comment("evidence", events, question.line()));
+    }
   }
 
   private void condition(NamedCondition clause) {

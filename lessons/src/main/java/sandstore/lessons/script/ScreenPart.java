@@ -35,7 +35,7 @@ public sealed interface ScreenPart {
    * @param choices by letter
    * @param right by letter: when this choice is the right one
    * @param about the concept that it tests, as words joined by {@code -}; empty for none
-   * @param evidence what its verdict shows beside the deciding events, such as {@code logs}
+   * @param evidence what its verdict shows: words such as {@code logs}, or one condition
    */
   record Question(
       String id,
@@ -48,6 +48,15 @@ public sealed interface ScreenPart {
       List<String> evidence,
       int line)
       implements ScreenPart {
+    /** The condition whose {@code seen} calls name the events that prove the answer. */
+    public Optional<String> evidenceEvents() {
+      return evidence.stream().filter(Question::namesEvents).findFirst();
+    }
+
+    static boolean namesEvents(String evidence) {
+      return evidence.startsWith("seen(");
+    }
+
     /** A choice with its letter: {@code b) Two}. */
     public String choice(String letter) {
       return Markup.markdown(letter) + ") " + choices.getOrDefault(letter, "");

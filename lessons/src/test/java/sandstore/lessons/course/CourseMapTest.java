@@ -96,7 +96,7 @@ class CourseMapTest {
               "put --text hello /hello",
               "You said b. It was c)",
               "In the lesson you said a")
-          .doesNotContain("{");
+          .doesNotContain("{", "click", "arrows", "diagram");
       assertThat(item("review").progress()).isEqualTo("1 to review");
       assertThat(learner.types("review; c; next")).contains("Right.", "none to review");
       assertThat(lab.position()).isEmpty();

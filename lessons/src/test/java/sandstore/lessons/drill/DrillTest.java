@@ -78,7 +78,7 @@ final class DrillTest {
       assertThat(learner.types("answer").replace("\n┃", ""))
           .contains("1 of " + poll.choices().size() + " said so");
       assertThat(learner.types("quit")).contains("no answer was counted");
-      assertThat(lab.position()).isEqualTo("detective 1/4 ?");
+      assertThat(lab.position()).matches("detective 2/\\d+ \\?");
     }
   }
 

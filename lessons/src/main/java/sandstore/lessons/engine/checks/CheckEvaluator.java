@@ -165,6 +165,20 @@ public final class CheckEvaluator {
     return moments.getOrDefault(card, 0L);
   }
 
+  /** The moment of a question's card, if it came after the question; otherwise 0. */
+  public synchronized long momentOfVerdict(String question) {
+    QuestionWatch watch = questions.get(question);
+    return moments.entrySet().stream()
+        .filter(
+            moment ->
+                screen.parts().get(moment.getKey().end() - 1) instanceof ScreenPart.Question asked
+                    && asked.id().equals(question))
+        .mapToLong(Map.Entry::getValue)
+        .filter(order -> watch != null && watch.wasAskedBefore(order))
+        .findAny()
+        .orElse(0);
+  }
+
   public synchronized Optional<String> correctChoice(String question) {
     return question(question).graded();
   }

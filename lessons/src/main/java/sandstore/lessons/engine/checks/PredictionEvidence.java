@@ -7,10 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.condition.Condition;
+import sandstore.lab.condition.ConditionException;
+import sandstore.lab.condition.ConditionWatch;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.Decisions;
 import sandstore.lab.eventtext.EventSentence;
@@ -39,25 +43,51 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
   private static final int WIDTH = 72;
 
   /**
-   * The one observation that decided, in Markdown; empty if there is none. It may wait for the
-   * latest events of the nodes.
+   * The observation that proves the answer, in Markdown; empty if there is none. It may wait for
+   * the latest events of the nodes.
    */
   public String sentence(ScreenPart.Question question, Lab lab) {
-    boolean votes = question.evidence().contains("votes");
-    List<Event> reasons =
-        votes || question.evidence().contains("reasons") ? reasons(lab, votes) : List.of();
-    Stream<Event> results = deciding.stream().filter(PredictionEvidence::isResult);
-    List<String> sentences =
-        Stream.concat(reasons.stream(), results)
-            .map(event -> Markup.markdown(sentence(event)))
-            .toList();
-    if (sentences.isEmpty()) {
-      return question.when().isEmpty()
-              || question.evidence().stream().anyMatch(kind -> kind.startsWith("check"))
-          ? ""
-          : nodesInWords(question.evidence());
+    List<String> kinds = question.evidence();
+    Optional<String> named = question.evidenceEvents();
+    if (named.isPresent()) {
+      return matches(named.get(), eventsSinceQuestion(lab)).stream()
+          .map(event -> Markup.markdown(sentence(event)))
+          .distinct()
+          .collect(Collectors.joining("; "));
     }
-    return sentences.get(0);
+    boolean votes = kinds.contains("votes");
+    Optional<Event> event =
+        votes || kinds.contains("reasons")
+            ? reasons(eventsSinceQuestion(lab), votes).stream().findFirst()
+            : Optional.empty();
+    if (!kinds.contains("nodes")) {
+      event = event.or(() -> deciding.stream().filter(PredictionEvidence::isResult).findFirst());
+    }
+    boolean ofNodes =
+        question.when().isPresent() && (kinds.contains("nodes") || kinds.contains("logs"));
+    return event
+        .map(found -> Markup.markdown(sentence(found)))
+        .orElseGet(() -> ofNodes ? nodesInWords(kinds) : "");
+  }
+
+  private List<Event> eventsSinceQuestion(Lab lab) {
+    Cluster cluster = lab.cluster().orElse(null);
+    if (cluster == null) {
+      return List.of();
+    }
+    cluster.settle(); // a reply can reach the lab before the decision that caused it
+    return cluster.events().after(before.order()).map(LabEvent::event).toList();
+  }
+
+  /** The latest event for each {@code seen} of the condition, in the order of these calls. */
+  List<Event> matches(String condition, List<Event> events) {
+    try {
+      ConditionWatch watch = new ConditionWatch(Condition.compileWatched(condition), before);
+      events.forEach(watch::observe);
+      return watch.matchedEvents();
+    } catch (ConditionException e) {
+      throw new IllegalStateException("the linter refuses such a lesson", e);
+    }
   }
 
   /** What the picture shows, for a prompt that has none; Markdown, or empty. */
@@ -145,12 +175,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
    * The latest decision of each node by each rule. Of the votes, only those of the last decided
    * election count.
    */
-  private List<Event> reasons(Lab lab, boolean votes) {
-    Cluster cluster = lab.cluster().orElse(null);
-    if (cluster == null) {
-      return List.of();
-    }
-    cluster.settle(); // a reply can reach the lab before the decision that caused it
+  private List<Event> reasons(List<Event> events, boolean votes) {
     long term =
         after.elections().stream()
             .filter(
@@ -159,8 +184,7 @@ public record PredictionEvidence(ClusterView before, ClusterView after, List<Eve
             .min()
             .orElse(after.term());
     Map<String, Event> latest = new LinkedHashMap<>();
-    for (LabEvent at : Decisions.after(cluster.events(), before.order())) {
-      Event event = at.event();
+    for (Event event : events) {
       if (votes ? isVote(event, term) : isReason(event) && !isOutdated(event)) {
         latest.put(event.getNode() + event.getRuleApplied().getRule(), event);
       }

@@ -60,6 +60,11 @@ final class QuestionWatch {
     return graded;
   }
 
+  /** Whether the event of this order came after the question. */
+  boolean wasAskedBefore(long order) {
+    return reachedAt < order;
+  }
+
   void reach(ClusterView now) {
     reachedAt = now.order();
     asked = now;

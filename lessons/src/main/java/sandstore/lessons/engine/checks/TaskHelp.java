@@ -112,17 +112,26 @@ public final class TaskHelp {
     return runs ? "" : line;
   }
 
-  /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
+  /** The text beside a check's mark. A {@code never} that is not true is a rule that was kept. */
   public static String name(TaskWatch.CheckStatus status) {
-    boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
-    return (avoided ? "must not happen: " : "") + NamedCondition.words(status.check().name());
+    String words = NamedCondition.words(status.check().name());
+    if (!isRule(status) || status.broken()) {
+      return words;
+    }
+    return status.needs().isEmpty()
+        ? "avoided so far: " + words
+        : "rule kept: " + Placeholders.fill(status.needs(), brace -> Optional.empty());
+  }
+
+  private static boolean isRule(TaskWatch.CheckStatus status) {
+    return status.check().kind() == NamedCondition.Kind.NEVER;
   }
 
   /** The same; for the first open check, also what it lacks. */
   public String label(TaskWatch.CheckStatus status) {
     String name = status.check().name();
     return name(status)
-        + (name.equals(advice.check()) || (isPuzzle && !status.met())
+        + (name.equals(advice.check()) || (isPuzzle && !status.met() && !isRule(status))
             ? needs(name).map(text -> ": needs " + text).orElse("")
             : "");
   }

@@ -24,8 +24,10 @@ public final class TaskWatch {
    *
    * @param met it became true; for {@code never}: it did not
    * @param saw the values in its condition
+   * @param needs the task's {@code needs} text for it; empty if there is none
    */
-  public record CheckStatus(NamedCondition check, boolean met, boolean broken, String saw) {}
+  public record CheckStatus(
+      NamedCondition check, boolean met, boolean broken, String saw, String needs) {}
 
   private static final class Line {
     final NamedCondition clause;
@@ -188,13 +190,16 @@ public final class TaskWatch {
   }
 
   List<CheckStatus> statuses() {
-    return lines.stream().map(l -> new CheckStatus(l.clause, l.met(), l.broken, l.saw)).toList();
+    return lines.stream().map(l -> status(l, l.met())).toList();
+  }
+
+  private CheckStatus status(Line line, boolean met) {
+    String needs = task.guidance().needs().getOrDefault(line.clause.name(), "");
+    return new CheckStatus(line.clause, met, line.broken, line.saw, needs);
   }
 
   List<CheckStatus> shownStatuses() {
-    return lines.stream()
-        .map(l -> new CheckStatus(l.clause, l.met() && !l.undone, l.broken, l.saw))
-        .toList();
+    return lines.stream().map(l -> status(l, l.met() && !l.undone)).toList();
   }
 
   /** A mistake that the lesson names comes before what the lab finds itself. */

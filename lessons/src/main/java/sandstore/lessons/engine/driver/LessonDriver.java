@@ -330,7 +330,7 @@ final class LessonDriver {
   }
 
   private void showVerdict(CommandContext context, QuestionVerdict verdict) {
-    cards.showVerdict(verdict.card());
+    cards.showVerdict(verdict.card(), checks.evaluator().momentOfVerdict(verdict.question()));
     if (state.stride() == Input.Stride.CARD) {
       texts.print(context, texts.aside(SEEN, verdict.checked()));
     }

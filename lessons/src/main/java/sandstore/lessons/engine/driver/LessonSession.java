@@ -177,6 +177,7 @@ public final class LessonSession implements CardSequence {
               .formatted(lesson.kind(), lesson.kind()));
     }
     boolean atTask = !step().is(LessonStep.Kind.SCREEN);
+    boolean resumed = !lesson.isPuzzle() && (atTask || (step().screen() > 0 && !startsFresh()));
     moves.incrementAndGet();
     lab.extension().install(this);
     try {
@@ -184,11 +185,20 @@ public final class LessonSession implements CardSequence {
     } finally {
       moves.incrementAndGet();
     }
+    if (resumed && lab.cluster().isPresent()) {
+      context.note(
+          "your place was restored on a new cluster, so its leaders, terms and entries can differ from those of your last visit");
+    }
     if (atTask) {
       driver.texts.printCard(context, LessonText.heading(lesson, step().screen()));
       context.note("you are back at your task; lesson reset shows this screen from its start");
       task(context);
     }
+  }
+
+  /** The screen of the unaided task always has a new cluster. */
+  private boolean startsFresh() {
+    return lesson.screens().get(step().screen()).unaided();
   }
 
   private boolean isPlaying(Lesson wanted) {
@@ -387,7 +397,7 @@ public final class LessonSession implements CardSequence {
 
   @Override
   public CardPosition where() {
-    return CardControls.position(steps, state());
+    return CardControls.position(steps, state(), driver.cards.numberedCard());
   }
 
   @Override

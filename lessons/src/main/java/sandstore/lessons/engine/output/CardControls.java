@@ -36,8 +36,8 @@ public record CardControls(
     GivenHints hints,
     Audience audience,
     boolean printed) {
-  /** The lesson's screen, and whether a question is open or the cluster is being prepared. */
-  public static CardPosition position(LessonSteps steps, LessonState state) {
+  /** The number of the card, and whether a question is open or the cluster is being prepared. */
+  public static CardPosition position(LessonSteps steps, LessonState state, Card card) {
     Lesson lesson = steps.lesson();
     LessonStep step = steps.get(state.place());
     CardPosition.Status status =
@@ -50,10 +50,8 @@ public record CardControls(
                   : CardPosition.Status.SHOWN;
           default -> CardPosition.Status.SHOWN;
         };
-    return new CardPosition(
-        lesson.id(),
-        state.phase() == Phase.FINISHED ? "done" : lesson.number(step.screen()),
-        status);
+    String place = lesson.isPuzzle() ? "goal" : card.number() + "/" + card.count();
+    return new CardPosition(lesson.id(), state.phase() == Phase.FINISHED ? "done" : place, status);
   }
 
   static List<Card.Tick> checklist(
@@ -75,7 +73,7 @@ public record CardControls(
    * @param busy whether a command is moving the lesson
    */
   public Card addTo(Card read, boolean busy) {
-    CardPosition where = position(steps, state);
+    CardPosition where = position(steps, state, read);
     Card.Builder card = read.toBuilder().where(where).presented(audience.isPresent());
     if (state.phase() == Phase.STOPPED) {
       String reset = steps.lesson().kind() + " reset";

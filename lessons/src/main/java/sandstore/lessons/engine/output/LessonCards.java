@@ -92,7 +92,8 @@ public final class LessonCards {
             span.first(),
             passed.cards().stream()
                 .map(
-                    card -> card.toBuilder().checklist(List.of()).picture(CardPicture.LIVE).build())
+                    card ->
+                        CardDeck.ofEarlierCluster(card.toBuilder().checklist(List.of()).build()))
                 .toList());
         if (values.shown(number, span.end() - 1) instanceof ScreenPart.Question question
             && (number < screen || question.when().isEmpty())) {
@@ -185,9 +186,14 @@ public final class LessonCards {
     return summaryShown;
   }
 
-  /** Shows a verdict with the picture of the card before it. */
-  public synchronized void showVerdict(Card verdict) {
-    follow(CardSplitter.splitVerdict(verdict), current(deck.lastStep().get(0)).picture());
+  /**
+   * Shows a verdict with the picture of the card before it.
+   *
+   * @param moment the order of the event that the verdict describes; 0 for that card's moment
+   */
+  public synchronized void showVerdict(Card verdict, long moment) {
+    CardPicture picture = current(deck.lastStep().get(0)).picture();
+    follow(CardSplitter.splitVerdict(verdict), moment == 0 ? picture : picture.at(moment));
   }
 
   private void follow(List<Card> cards, CardPicture picture) {
@@ -222,8 +228,10 @@ public final class LessonCards {
 
   private void noticeNewCluster() {
     if (!cluster.equals(lab.cluster())) {
+      if (cluster.isPresent()) {
+        deck.forgetPictures();
+      }
       cluster = lab.cluster();
-      deck.forgetPictures();
     }
   }
 
@@ -257,15 +265,20 @@ public final class LessonCards {
 
   /** The reader's card. Its line to go on is set only if a later card exists already. */
   public synchronized Card card() {
+    Card card = numberedCard();
+    return withKeptMoment(deck.isInLastStep() ? current(card) : card)
+        .onward(deck.isAtLastCard() ? "" : "next")
+        .build();
+  }
+
+  /** The reader's card with its number, but without the present state of its checks. */
+  public synchronized Card numberedCard() {
     int coming =
         counts.after(screen, draft == null ? 0 : draft.span().first())
             - deck.verdicts(screen)
             - (summaryShown ? 1 : 0);
     boolean ended = summaryShown && screen + 1 == lesson.screens().size();
-    Card card = deck.card(ended ? 0 : Math.max(1, coming));
-    return withKeptMoment(deck.isInLastStep() ? current(card) : card)
-        .onward(deck.isAtLastCard() ? "" : "next")
-        .build();
+    return deck.card(ended ? 0 : Math.max(1, coming));
   }
 
   /**

@@ -101,8 +101,7 @@ public record LessonText(CardPrinter printer, String kind) {
 
   public static List<String> heading(Lesson lesson, int screen) {
     String title = lesson.screens().get(screen).title();
-    String number = lesson.number(screen);
-    return List.of("", Style.GOOD.of("── " + number + " ") + Style.STRONG.of(title), "");
+    return List.of("", Style.GOOD.of("── ") + Style.STRONG.of(title), "");
   }
 
   /** The summary that follows this screen. */

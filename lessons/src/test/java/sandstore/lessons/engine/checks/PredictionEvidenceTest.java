@@ -24,6 +24,24 @@ final class PredictionEvidenceTest {
   }
 
   @Test
+  void namedEvidenceHasTheLatestMatchOfEachCallInTheOrderOfTheCalls() {
+    Event first = applied("first");
+    Event earlier = applied("second").toBuilder().setNode("node1").build();
+    Event second = applied("second");
+    assertThat(
+            new PredictionEvidence(before, before, List.of())
+                .matches(
+                    "seen('RuleApplied', event.rule == 'first') && seen('NodeExited', true)"
+                        + " && seen('RuleApplied', event.rule == 'second')",
+                    List.of(earlier, second, first, applied("other"))))
+        .containsExactly(first, second);
+  }
+
+  private static Event applied(String rule) {
+    return Event.newBuilder().setRuleApplied(RuleApplied.newBuilder().setRule(rule)).build();
+  }
+
+  @Test
   void aRefusedPreVoteIsEvidenceUntilTheNodeEntersThatTerm() {
     assertThat(dropsRefusalOfTerm2(RaftRule.LEADER_LEASE)).isFalse();
 

@@ -167,6 +167,7 @@ final class LessonCardsTest {
         "basic",
         """
         ## One
+        <!-- moment: seen('OperationOk', event.kind == 'put') -->
         ```predict id=read
         What is read?
         a) red
@@ -190,8 +191,11 @@ final class LessonCardsTest {
         """);
     assertThat(after("a").checklist())
         .containsExactly(new Card.Tick(Card.TickState.TICKED, "read"));
-    assertThat(after("next").verdict().orElseThrow().evidence())
-        .contains("a read of /a returned", "red");
+    Card verdict = after("next");
+    assertThat(verdict.verdict().orElseThrow().evidence()).contains("a read of /a returned", "red");
+    assertThat(lab.timeline().orElseThrow().event(verdict.picture().moment()))
+        .hasValueSatisfying(
+            at -> assertThat(at.event().getOperationOk().getKind()).isEqualTo("put"));
     CardPicture picture = after("next").picture();
     assertThat(picture.marks())
         .extracting(CardMark::words)

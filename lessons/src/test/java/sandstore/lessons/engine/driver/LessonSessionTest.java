@@ -118,8 +118,8 @@ class LessonSessionTest {
   @Test
   void oneGoesOnOnceOneHasAnswered() {
     assertThat(types("next")).isEqualTo("no lesson is being played");
-    assertThat(types("lesson start sums.md")).contains("── 1/2 One", "First.", "a  Two");
-    assertThat(lab.position()).isEqualTo("sums 1/2 ?");
+    assertThat(types("lesson start sums.md")).contains("── One", "First.", "a  Two");
+    assertThat(lab.position()).isEqualTo("sums 1/8 ?");
     assertThat(types("next")).isEqualTo("answer first, or skip");
     assertThat(types("c")).isEqualTo("there is no choice c");
     assertThat(types("answer c")).isEqualTo("there is no choice c");
@@ -127,8 +127,8 @@ class LessonSessionTest {
     assertThat(types("B."))
         .contains("You said b) Three", "It was a) Two", "So it is.", "Between.", "next: Two");
     assertThat(types("a")).isEqualTo("there is no question here");
-    assertThat(lab.position()).isEqualTo("sums 1/2");
-    assertThat(types("next")).contains("── 2/2 Two", "Will there be a leader?");
+    assertThat(lab.position()).isEqualTo("sums 3/8");
+    assertThat(types("next")).contains("── Two", "Will there be a leader?");
     assertThat(home.resolve("lessons.txt"))
         .content()
         .contains("predicted sums/one b a", "at sums 2");
@@ -184,7 +184,8 @@ class LessonSessionTest {
                 }
                 if (!card.actions().isEmpty() || !card.onward().isEmpty()) {
                   assertThat(card.position() + ": " + card.title())
-                      .matches("sums 1/2( \\?)?: One|sums 2/2( \\?)?: Two|sums done: Done: Sums");
+                      .matches(
+                          "sums [1-3]/8( \\?)?: One|sums [4-7]/8( \\?)?: Two|sums done: Done: Sums");
                 }
               }
             },
@@ -222,7 +223,7 @@ class LessonSessionTest {
     assertThat(types("hint")).contains("hint 2 of 2");
     assertThat(types("lesson check")).endsWith("\n" + "not yet: led");
     assertThat(types("task")).contains("Do something.", "· led");
-    assertThat(types("back")).contains("── 1/2 One", "First.");
+    assertThat(types("back")).contains("── One", "First.");
     assertThat(types("back")).isEqualTo("this is the first screen");
     assertThat(types("next")).contains("Do something.");
     assertThat(types("skip")).contains("You skipped the task", "Last.", "── done Sums", "sum");
@@ -262,8 +263,8 @@ class LessonSessionTest {
     assertThat(types("quit")).contains("your place is kept");
     assertThat(lab.position()).isEmpty();
 
-    assertThat(types("lesson start sums.md")).contains("── 2/2 Two").doesNotContain("First.");
-    assertThat(types("lesson start sums.md --again")).contains("── 1/2 One");
+    assertThat(types("lesson start sums.md")).contains("── Two").doesNotContain("First.");
+    assertThat(types("lesson start sums.md --again")).contains("── One");
   }
 
   @Test
@@ -366,7 +367,7 @@ class LessonSessionTest {
 
     for (String source : List.of("class", "class.zip")) {
       assertThat(types("lesson list --lessons " + source)).contains("sums").doesNotContain("hour");
-      assertThat(types("lesson start sums --lessons " + source)).contains("── 1/2 One");
+      assertThat(types("lesson start sums --lessons " + source)).contains("── One");
       types("quit");
     }
     assertThat(types("lesson list --lessons nowhere")).isEqualTo("there is no nowhere");
@@ -407,7 +408,7 @@ class LessonSessionTest {
 
     assertThat(types("lesson pack class.zip --lessons mine"))
         .contains("1 lesson, without solutions");
-    assertThat(types("lesson start sums --lessons class.zip")).contains("── 1/2 One");
+    assertThat(types("lesson start sums --lessons class.zip")).contains("── One");
     types("quit");
     assertThat(LearnersText.of(LESSON))
         .contains("Last.", "```hint")
@@ -470,7 +471,7 @@ class LessonSessionTest {
     Files.writeString(
         home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
 
-    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ must not happen: lost");
+    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ avoided so far: lost");
   }
 
   @Test
@@ -536,7 +537,7 @@ class LessonSessionTest {
   @Test
   void anAuthorSeesAllOfItWithoutPlayingIt() {
     assertThat(types("lesson preview sums.md"))
-        .contains("── 1/2 One", "afterwards", "So it is.", "your turn", "hint 2 of 2");
+        .contains("── One", "afterwards", "So it is.", "your turn", "hint 2 of 2");
     assertThat(lab.position()).isEmpty();
   }
 

@@ -197,6 +197,15 @@ final class RetryTaskTest {
   }
 
   @Test
+  void aResumedLessonSaysThatItsPastMayDiffer() {
+    assertThat(learner.types("lesson start bit-rot; a; lesson quit")).doesNotContain("can differ");
+    assertThat(learner.types("lesson start bit-rot")).contains("on a new cluster", "can differ");
+    lab.showCards(true);
+    learner.types("back");
+    assertThat(lab.card().notice()).contains("an earlier cluster");
+  }
+
+  @Test
   void aReviewShowsTheLearnersOwnCluster() {
     learner.types("lesson start bit-rot; a; skip; lesson quit");
     assertThat(learner.types("review"))

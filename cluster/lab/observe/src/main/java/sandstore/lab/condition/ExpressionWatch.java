@@ -1,9 +1,9 @@
 package sandstore.lab.condition;
 
 import com.google.common.base.Suppliers;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
@@ -18,7 +18,7 @@ public abstract class ExpressionWatch {
   /** For each call: the position of its latest event, from 1; 0 if there was none. */
   private final long[] seen;
 
-  private final Map<Integer, Event> latest = new HashMap<>();
+  private final Map<Integer, Event> latest = new TreeMap<>();
 
   private long events;
   private final long afterTerm;
@@ -55,7 +55,7 @@ public abstract class ExpressionWatch {
     return new Condition.Past(start, afterTerm, n -> seen[(int) n]);
   }
 
-  /** The latest event that each {@code seen} or {@code last} of the expression has matched. */
+  /** The latest event that each {@code seen} or {@code last} has matched, in their order. */
   public List<Event> matchedEvents() {
     return List.copyOf(latest.values());
   }

@@ -35,11 +35,16 @@ public interface EventTimeline {
     return event(first()).map(LabEvent::receivedNanos).orElse(0L);
   }
 
-  /** Whether an event that an idle cluster does not have has come after this one. */
-  default boolean hasActivityAfter(long order) {
+  /** The kept events after the event of this order, oldest first. */
+  default Stream<LabEvent> after(long order) {
     return LongStream.rangeClosed(Math.max(first(), order + 1), last())
         .mapToObj(this::event)
-        .flatMap(Optional::stream)
+        .flatMap(Optional::stream);
+  }
+
+  /** Whether an event that an idle cluster does not have has come after this one. */
+  default boolean hasActivityAfter(long order) {
+    return after(order)
         .map(LabEvent::event)
         .anyMatch(event -> !IdleEvents.includes(event) && !event.hasContentsSurveyed());
   }

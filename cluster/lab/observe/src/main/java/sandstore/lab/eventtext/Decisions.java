@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -61,11 +59,7 @@ public final class Decisions {
 
   /** The decisions after the event of this order, oldest first. */
   public static List<LabEvent> after(EventTimeline timeline, long order) {
-    return LongStream.rangeClosed(Math.max(timeline.first(), order + 1), timeline.last())
-        .mapToObj(timeline::event)
-        .flatMap(Optional::stream)
-        .filter(at -> at.event().hasRuleApplied())
-        .toList();
+    return timeline.after(order).filter(at -> at.event().hasRuleApplied()).toList();
   }
 
   /** The reasons of the voters, by term. */
