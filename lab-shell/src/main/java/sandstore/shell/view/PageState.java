@@ -32,6 +32,11 @@ public final class PageState {
     return (nanos - originNanos) / 1_000_000;
   }
 
+  /** The same in nanoseconds. */
+  public long nanos(long nanos) {
+    return nanos - originNanos;
+  }
+
   /**
    * The same to a microsecond. In slow motion, a millisecond of cluster time is a visible distance.
    */

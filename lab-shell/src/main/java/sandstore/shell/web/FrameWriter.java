@@ -28,6 +28,7 @@ import sandstore.shell.view.network.ClusterSection;
 import sandstore.shell.view.network.FlowSection;
 import sandstore.shell.view.network.MessageSection;
 import sandstore.shell.view.network.WaitingSection;
+import sandstore.shell.view.sequence.SequenceSection;
 import sandstore.shell.view.storage.ChunkSection;
 import sandstore.shell.view.storage.LogSection;
 import sandstore.wire.NodeId;
@@ -69,6 +70,7 @@ final class FrameWriter {
           new ClusterSection(),
           new MessageSection(),
           new FlowSection(),
+          new SequenceSection(),
           new WaitingSection(),
           new ClockSection(), // it lists the waiting messages
           new LogSection(),

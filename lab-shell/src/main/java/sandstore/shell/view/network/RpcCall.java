@@ -13,9 +13,9 @@ import sandstore.proto.RpcDetail;
 import sandstore.shell.view.draw.Ink;
 
 /** One call between nodes, put together from the events of both nodes. */
-final class RpcCall {
+public final class RpcCall {
   /** How a call has ended. */
-  enum Fate {
+  public enum Fate {
     OPEN,
     ANSWERED,
     DROPPED,
@@ -23,30 +23,30 @@ final class RpcCall {
     FAILED
   }
 
-  final String from;
-  final String to;
-  final String kind;
-  @Nullable Wait requestWait;
-  @Nullable Wait replyWait;
-  @Nullable LabEvent sent;
-  @Nullable LabEvent received;
-  @Nullable LabEvent ended;
-  Fate fate = Fate.OPEN;
+  public final String from;
+  public final String to;
+  public final String kind;
+  public @Nullable Wait requestWait;
+  public @Nullable Wait replyWait;
+  public @Nullable LabEvent sent;
+  public @Nullable LabEvent received;
+  public @Nullable LabEvent ended;
+  public Fate fate = Fate.OPEN;
   int delayMillis;
 
   /** A duplicate was released last. Its reply is not reported; any answer is the original's. */
   boolean isCopy;
 
-  RpcDetail asked = RpcDetail.getDefaultInstance();
-  RpcDetail answered = RpcDetail.getDefaultInstance();
+  public RpcDetail asked = RpcDetail.getDefaultInstance();
+  public RpcDetail answered = RpcDetail.getDefaultInstance();
 
   /** Why the receiver answered as it did; empty if it has not reported that. */
-  String reason = "";
+  public String reason = "";
 
   /** The time for which its request or reply is held. */
-  static final class Wait {
+  public static final class Wait {
     final String id;
-    final LabEvent since;
+    public final LabEvent since;
     @Nullable LabEvent until;
 
     Wait(String id, LabEvent since) {
@@ -55,14 +55,15 @@ final class RpcCall {
     }
   }
 
-  RpcCall(String from, String to, String kind) {
+  /** A call without events. */
+  public RpcCall(String from, String to, String kind) {
     this.from = from;
     this.to = to;
     this.kind = kind;
   }
 
   /** Whether the event belongs to a held message, or to a call that is no heartbeat. */
-  static boolean notable(Event e) {
+  public static boolean notable(Event e) {
     return e.hasRpcHeld()
         || e.hasRpcReleased()
         || ReportedCall.of(e)
@@ -71,11 +72,11 @@ final class RpcCall {
   }
 
   /** Heartbeats are so many that they hide other calls. */
-  static boolean isHeartbeat(String kind) {
+  public static boolean isHeartbeat(String kind) {
     return letter(kind) == 'H';
   }
 
-  boolean asksForVote() {
+  public boolean asksForVote() {
     return letter() == 'V' || letter() == 'P';
   }
 
@@ -112,7 +113,7 @@ final class RpcCall {
   }
 
   /** The request in a few words. */
-  String question() {
+  public String question() {
     return kind + arguments();
   }
 
@@ -133,7 +134,7 @@ final class RpcCall {
   }
 
   /** The reply of an answered call, in one word. */
-  String answer() {
+  public String answer() {
     return switch (kind) {
       case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
       case "AppendEntries", "Heartbeat", "Replicate" -> answered.getSuccess() ? "ok" : "refused";
@@ -162,7 +163,8 @@ final class RpcCall {
         .ifPresent(call -> calls.find(call.id(), call.from(), call.to(), call.kind()).add(at));
   }
 
-  private void add(LabEvent at) {
+  /** Adds an event of this call. */
+  public void add(LabEvent at) {
     Event e = at.event();
     switch (e.getKindCase()) {
       case RPC_HELD -> {

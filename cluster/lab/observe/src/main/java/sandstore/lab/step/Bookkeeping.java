@@ -26,6 +26,11 @@ public final class Bookkeeping {
 
   private final BookkeepingEntries entries = new BookkeepingEntries();
 
+  /** Whether calls of this kind only look something up, or report it. */
+  public static boolean isLookup(String kind) {
+    return KINDS.contains(kind);
+  }
+
   /** Learns the kinds of the log entries. Call it for each event, in order. */
   public void add(LabEvent at) {
     if (at.event().hasEntriesAppended()) {
@@ -45,7 +50,7 @@ public final class Bookkeeping {
         || !detail.getFailure().isEmpty()) {
       return false;
     }
-    if (KINDS.contains(message.getKind()) || detail.getOpensSession()) {
+    if (isLookup(message.getKind()) || detail.getOpensSession()) {
       return true;
     }
     return (RpcKinds.carriesEntries(message.getKind()) || message.getKind().equals("Heartbeat"))

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.sequence;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.step.Bookkeeping;
+import sandstore.lab.step.NextSteps;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.CopyReason;
+import sandstore.proto.Event;
+
+/** Turns the events of a cluster into a {@link Sequence}. Not thread-safe. */
+final class SequenceLog {
+  private static final int KEPT_FILES = 400;
+
+  /**
+   * The last thing that was done with a file.
+   *
+   * @param moved whether the leader has moved its chunks; otherwise a client wrote or read it
+   */
+  private record FileUse(long since, boolean moved) {}
+
+  private final RowStore store;
+  private final CallLog calls;
+  private final ChunkWrites writes;
+  private final ChunkReads reads;
+  private final NetworkNotes network;
+  private final Bookkeeping bookkeeping = new Bookkeeping();
+  private final Map<String, FileUse> files = new LinkedHashMap<>();
+  private final Map<String, Long> commits = new HashMap<>();
+  private LineStates lines = LineStates.NONE;
+  private @Nullable Sequence last;
+  private long lastChanges;
+
+  /**
+   * Begins with no rows.
+   *
+   * @param capacity it keeps so many calls and notes
+   * @param withRoutine whether heartbeats and other routine messages get rows
+   */
+  SequenceLog(int capacity, boolean withRoutine) {
+    store = new RowStore(capacity);
+    calls = new CallLog(store, withRoutine);
+    writes = new ChunkWrites(store, calls);
+    reads = new ChunkReads(store, calls);
+    network = new NetworkNotes(store);
+  }
+
+  void add(LabEvent at) {
+    bookkeeping.add(at);
+    calls.add(at);
+    writes.add(at);
+    reads.add(at);
+    network.add(at);
+    lines = lines.after(at);
+    use(at);
+    Event event = at.event();
+    if (event.hasCommitAdvanced() ? commitsAWrite(at) : LineNotes.includes(event)) {
+      store.put(List.of(at.order()), () -> LineNotes.of(at).stream().toList());
+    }
+  }
+
+  /** The leader decides on a commit. The logs show when the others learn of it. */
+  private boolean commitsAWrite(LabEvent at) {
+    long to = at.event().getCommitAdvanced().getTo();
+    Long before = commits.put(at.event().getNode(), to);
+    return lines.at(at.event().getNode(), Hop.time(at)) == LineStates.State.LEADS
+        && !calls.isBookkeeping(before == null ? to - 1 : before, to);
+  }
+
+  private void use(LabEvent at) {
+    Event event = at.event();
+    if (event.hasOperationInvoked()
+        && event.getOperationInvoked().getKind().matches("put|append|get.*")) {
+      RowStore.remember(
+          files,
+          event.getOperationInvoked().getPath(),
+          new FileUse(Hop.time(at), false),
+          KEPT_FILES);
+    } else if (event.getChunkStored().getReason().getTask() != CopyReason.Task.REPAIR) {
+      FileUse before = files.get(event.getPath());
+      if (before == null || !before.moved()) {
+        RowStore.remember(files, event.getPath(), new FileUse(Hop.time(at) - 1, true), KEPT_FILES);
+      }
+    }
+  }
+
+  /** Grows with each change of the rows, but for the held messages. */
+  long changes() {
+    return store.changes();
+  }
+
+  /** What can happen next, in the order in which the key N takes the steps. */
+  NextSteps steps(ClusterView view, long nowNanos) {
+    return bookkeeping.inOrder(NextSteps.of(view, nowNanos), view);
+  }
+
+  /** The diagram now. The rows of the past are computed only after they have changed. */
+  Sequence sequence(ClusterView view, long nowNanos) {
+    if (last == null || lastChanges != store.changes()) {
+      Map<String, Long> since = new HashMap<>();
+      files.forEach((file, use) -> since.put(file, use.since()));
+      last =
+          new Sequence(
+              RowFolding.fold(store.rows()),
+              List.of(),
+              calls.heartbeats(),
+              lines,
+              since,
+              network.cutAt());
+      lastChanges = store.changes();
+    }
+    return new Sequence(
+        last.past(),
+        HeldRows.of(view, nowNanos, bookkeeping, writes),
+        last.heartbeats(),
+        lines,
+        last.fileUses(),
+        last.cutAt());
+  }
+}
