@@ -51,7 +51,7 @@ class ReleasedLessonsTest {
   void aProgressFileKeepsResultsAndPlace() throws IOException {
     Files.copy(RELEASED.resolve("lessons.txt"), home.resolve("lessons.txt"));
 
-    assertThat(learner.types("lesson list")).contains("✓ chunks", "hints 1", "2 of 4 came true");
+    assertThat(learner.types("lesson list")).contains("✔ chunks", "hints 1", "2 of 4 came true");
     assertThat(learner.types("lesson start detective; c"))
         .contains("── A write without an answer", "2 of 3 predictions");
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
+import org.jline.utils.AttributedStyle;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -16,9 +17,10 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeFault;
-import sandstore.lab.view.NodeStatus;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.HealthHeadlines;
+import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
@@ -29,12 +31,13 @@ import sandstore.wire.text.English;
 final class StatusText {
   private StatusText() {}
 
-  private static int colour(NodeStatus status) {
-    return switch (status) {
-      case LEADS -> Style.DARK_CYAN;
-      case FOLLOWS, BACKS_UP, LEARNS -> GREEN;
-      case CAMPAIGNS, STARTS, PAUSED, UNREACHABLE -> Style.DARK_YELLOW;
-      case GONE, QUARANTINED -> RED;
+  /** The prompt does not know the terminal's background, so it has no theme. */
+  private static AttributedStyle style(Ink ink) {
+    return switch (ink) {
+      case LEADER -> DEFAULT.foreground(Style.DARK_CYAN);
+      case WARN -> DEFAULT.foreground(Style.DARK_YELLOW);
+      case BAD -> DEFAULT.foreground(RED);
+      default -> DEFAULT;
     };
   }
 
@@ -71,9 +74,9 @@ final class StatusText {
     }
     AttributedStringBuilder line = new AttributedStringBuilder();
     for (NodeView node : view.nodes().values()) {
-      NodeStatus status = NodeStatus.of(node);
+      NodeSymbol symbol = NodeSymbol.of(node);
       line.append(node.id().name())
-          .styled(DEFAULT.foreground(colour(status)), String.valueOf(status.glyph()))
+          .styled(style(symbol.ink), String.valueOf(symbol.glyph))
           .append(' ');
     }
     // The symbols show the nodes that are down, and the invariants have their own field.

@@ -14,7 +14,7 @@ public final class PlainSentences {
 
   /** Words and ASCII characters for the symbols in lessons and lists, by regular expression. */
   private static final Map<String, String> WORDS =
-      Map.of("[→▸]", ">", "[∙·]", "-", "✔", "done", "[✘✗✖]", "no", "●", "*", "○", "o");
+      Map.of("[→▸]", ">", "[∙·]", "-", "✔", "done", "[✘✖]", "no", "●", "*", "○", "o");
 
   private PlainSentences() {}
 

@@ -1,37 +1,47 @@
 package sandstore.shell.view;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.view.NodeStatus;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /** How the state of a node is drawn. The names are those of {@link NodeStatus}. */
 public enum NodeSymbol {
-  LEADS("leader", Ink.LEADER, Canvas.Line.HEAVY),
-  FOLLOWS("follower", Ink.GOOD, Canvas.Line.SOFT),
-  BACKS_UP("backup", Ink.GOOD, Canvas.Line.SOFT),
-  CAMPAIGNS("candidate", Ink.WARN, Canvas.Line.DASHED),
-  LEARNS("learner", Ink.GOOD, Canvas.Line.SOFT),
-  STARTS("starting", Ink.WARN, Canvas.Line.DASHED),
-  PAUSED("paused", Ink.WARN, Canvas.Line.DASHED),
-  GONE("dead", Ink.BAD, Canvas.Line.DOTTED),
-  QUARANTINED("quarantined", Ink.BAD, Canvas.Line.DASHED),
-  UNREACHABLE("unreachable", Ink.WARN, Canvas.Line.DOTTED);
+  LEADS("leader", Sign.LEADER, Canvas.Line.HEAVY),
+  FOLLOWS("follower", Sign.FOLLOWER, Canvas.Line.SOFT),
+  BACKS_UP("backup", Sign.FOLLOWER, Canvas.Line.SOFT),
+  CAMPAIGNS("candidate", Sign.CANDIDATE, Canvas.Line.DASHED),
+  LEARNS("learner", Sign.LEARNER, Canvas.Line.SOFT),
+  STARTS("starting", Sign.OPEN, Canvas.Line.DASHED),
+  PAUSED("paused", Sign.WAITS, Canvas.Line.DASHED),
+  GONE("dead", Sign.DEAD, Canvas.Line.DOTTED),
+  QUARANTINED("quarantined", Sign.DAMAGED, Canvas.Line.DASHED),
+  UNREACHABLE("unreachable", Sign.UNKNOWN, Canvas.Line.DOTTED);
 
   public final char glyph;
   public final String word;
   public final Ink ink;
   public final Canvas.Line frame;
 
-  NodeSymbol(String word, Ink ink, Canvas.Line frame) {
-    this.glyph = NodeStatus.valueOf(name()).glyph();
+  NodeSymbol(String word, Sign sign, Canvas.Line frame) {
+    this.glyph = sign.glyph();
     this.word = word;
-    this.ink = ink;
+    this.ink = sign.ink();
     this.frame = frame;
   }
 
   public static NodeSymbol of(NodeView node) {
     return valueOf(NodeStatus.of(node).name());
+  }
+
+  /** One line of a legend for several symbols. */
+  public static LegendEntry legend(NodeSymbol... symbols) {
+    return new LegendEntry(
+        Stream.of(symbols).map(symbol -> "" + symbol.glyph).collect(Collectors.joining(" ")),
+        Stream.of(symbols).map(symbol -> symbol.word).collect(Collectors.joining(", ")));
   }
 
   /** The word for the node's state. A leader without Raft is {@code primary} or {@code alone}. */

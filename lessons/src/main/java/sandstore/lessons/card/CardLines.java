@@ -74,16 +74,16 @@ public final class CardLines {
 
   private static String sign(Card.Ruling ruling) {
     return switch (ruling) {
-      case RIGHT -> Style.GOOD.of("✓");
-      case WRONG -> Style.WARN.of("✗");
+      case RIGHT -> Style.GOOD.of("✔");
+      case WRONG -> Style.WARN.of("✘");
       case UNGRADED -> Style.DIM.of("·");
     };
   }
 
   private static String sign(Card.TickState state) {
     return switch (state) {
-      case TICKED -> Style.GOOD.of("✓");
-      case BROKEN -> Style.BAD.of("✗");
+      case TICKED -> Style.GOOD.of("✔");
+      case BROKEN -> Style.BAD.of("✘");
       case OPEN -> Style.DIM.of("·");
     };
   }

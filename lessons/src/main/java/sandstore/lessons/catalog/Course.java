@@ -98,8 +98,8 @@ public final class Course {
     List<String> missing = missing(lesson, progress);
     boolean open = done || missing.isEmpty();
     String name = TextTable.pad(id, widest);
-    String unbegun = id.equals(next) ? Style.NODE.of("→") : open ? "·" : Style.DIM.of("∙");
-    String mark = done ? Style.GOOD.of("✓") : progress.hasBegun(id) ? Style.WARN.of("▸") : unbegun;
+    String unbegun = id.equals(next) ? Style.NODE.of("▸") : open ? "·" : Style.DIM.of("∙");
+    String mark = done ? Style.GOOD.of("✔") : progress.hasBegun(id) ? Style.WARN.of("…") : unbegun;
     String state = state(lesson, progress) + (id.equals(next) ? ", next" : "");
     String after = open ? "" : ", after " + String.join(", ", missing);
     String head = mark + " " + (open ? Style.STRONG.of(name) : name);

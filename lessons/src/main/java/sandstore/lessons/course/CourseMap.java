@@ -23,7 +23,7 @@ public record CourseMap(List<Section> sections, String selected)
   /** How far the learner is with an item. */
   public enum State {
     NEW("·"),
-    BEGUN("▸"),
+    BEGUN("…"),
     DONE("✔");
 
     private final String symbol;

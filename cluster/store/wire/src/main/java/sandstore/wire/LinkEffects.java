@@ -66,14 +66,19 @@ public final class LinkEffects {
     return rule.getCut() || rule.getLoss() >= 1;
   }
 
-  /** For pictures: {@code +200 +- 50 ms, 20 % lost}; only {@code cut} if no message passes. */
+  /** For pictures: {@code 200 ±50 ms, 20 % lost}; only {@code cut} if no message passes. */
   public static String shortWords(LinkRule rule) {
     return String.join(", ", eachInShort(rule));
   }
 
   /** The same, with one item for each effect. */
   public static List<String> eachInShort(LinkRule rule) {
-    return blocks(rule) ? List.of(Effect.CUT.shortWords) : words(rule, effect -> effect.shortWords);
+    if (blocks(rule)) {
+      return List.of(Effect.CUT.shortWords);
+    }
+    String varying = rule.getDelayMillis() + " ±" + rule.getJitterMillis() + " ms";
+    boolean varies = rule.getJitterMillis() > 0;
+    return words(rule, effect -> effect == Effect.DELAY && varies ? varying : effect.shortWords);
   }
 
   /** For lists: {@code delayed by 200 +- 50 ms, 20 % lost}; empty without a fault. */

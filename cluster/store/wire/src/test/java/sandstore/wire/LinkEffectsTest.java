@@ -34,7 +34,7 @@ final class LinkEffectsTest {
 
   @Test
   void theWordsNameAllEffects() {
-    assertThat(LinkEffects.shortWords(ALL)).isEqualTo("+200 +- 50 ms, 20 % lost, 50 % doubled");
+    assertThat(LinkEffects.shortWords(ALL)).isEqualTo("200 ±50 ms, 20 % lost, 50 % doubled");
     assertThat(LinkEffects.longWords(ALL))
         .isEqualTo("delayed by 200 +- 50 ms, 20 % lost, 50 % doubled");
   }

@@ -112,7 +112,7 @@ public final class LessonSuite extends BenchmarkSuite {
   }
 
   private static boolean isTick(String line) {
-    return line.contains("✓");
+    return line.contains("✔");
   }
 
   /** Milliseconds from the event on a node that meets the check to its tick. */

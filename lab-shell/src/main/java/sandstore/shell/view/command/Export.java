@@ -38,6 +38,7 @@ import sandstore.shell.view.screen.Frame;
  */
 record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   private static final int FRAMES_A_SECOND = 5;
+  static final String FONT = "DejaVu Sans Mono";
   private static final int FONT_SIZE = 16;
   private static final char DOTS = '\u2800';
   private static final String SVG =
@@ -105,7 +106,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       throw new UsageException("this Java cannot draw a .png", "use .svg");
     }
     System.setProperty("java.awt.headless", "true"); // no Dock icon on macOS, and no X server
-    Font font = new Font("DejaVu Sans Mono", Font.PLAIN, FONT_SIZE);
+    Font font = new Font(FONT, Font.PLAIN, FONT_SIZE);
     FontMetrics metrics =
         new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics().getFontMetrics(font);
     int w = metrics.charWidth('m');

@@ -9,6 +9,7 @@ import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.ClickTarget;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /**
  * The course map on a whole screen: the sections on the left, and the items of one section on the
@@ -120,10 +121,11 @@ public record CourseScreen(CourseMap map) {
       Section section = all.get(i);
       Canvas rows = pane.rows((i - first) * height, height);
       boolean open = section.equals(section());
-      rows.text(0, 0, (open ? "›" : " ") + section.title(), open ? Ink.TITLE : Ink.PLAIN);
+      rows.text(
+          0, 0, (open ? Sign.NEXT.text() : " ") + section.title(), open ? Ink.FOCUS : Ink.PLAIN);
       int x = 2;
       for (Item item : section.items()) {
-        x = rows.text(x, 1, item.state().symbol(), ink(item));
+        x = rows.text(x, 1, sign(item).text(), sign(item).ink());
       }
       rows.textTo(rows.width() - 2, 1, section.progress(), Ink.DIM);
       rows.onClick(new Select(firstOpen(section)));
@@ -146,9 +148,9 @@ public record CourseScreen(CourseMap map) {
   private static void drawItem(Canvas row, Item item, boolean selected) {
     if (selected) {
       row.fill(' ', Ink.CURSOR);
-      row.text(0, 0, "›", Ink.CURSOR);
+      row.text(0, 0, Sign.NEXT.text(), Ink.CURSOR);
     }
-    row.text(2, 0, item.state().symbol(), selected ? Ink.CURSOR : ink(item));
+    row.text(2, 0, sign(item).text(), selected ? Ink.CURSOR : sign(item).ink());
     row.fitted(
         4,
         0,
@@ -180,11 +182,11 @@ public record CourseScreen(CourseMap map) {
     pane.button(x + 3, 4, "Esc", "leave", KeyPress.of(KeyPress.Key.ESCAPE));
   }
 
-  private static Ink ink(Item item) {
+  private static Sign sign(Item item) {
     return switch (item.state()) {
-      case NEW -> Ink.DIM;
-      case BEGUN -> Ink.WARN;
-      case DONE -> Ink.GOOD;
+      case NEW -> Sign.NONE;
+      case BEGUN -> Sign.OPEN;
+      case DONE -> Sign.YES;
     };
   }
 }

@@ -133,7 +133,7 @@ public final class Canvas {
 
   /** Writes a key and its meaning, which can also be clicked. Returns the column after them. */
   public int button(int x, int y, String key, String meaning, ClickTarget target) {
-    int end = text(text(x, y, key, Ink.TITLE), y, " " + meaning, Ink.PLAIN);
+    int end = text(text(x, y, key, Ink.FOCUS), y, " " + meaning, Ink.PLAIN);
     part(x, y, end - x, 1).onClick(target);
     return end;
   }
@@ -254,9 +254,9 @@ public final class Canvas {
     return part(2, 1, width - 4, height - 2);
   }
 
-  /** Writes a note at the right end of the bottom line of a {@link #panel}. */
-  public void footer(String note) {
-    textTo(width - 2, height - 1, fit(" " + note + " ", width - 4), Ink.DIM);
+  /** Writes notes at the right end of the bottom line of a {@link #panel}. */
+  public void footer(String... notes) {
+    textTo(width - 2, height - 1, fit(" " + String.join("  ", notes) + " ", width - 4), Ink.DIM);
   }
 
   /** The bit of a braille character for the dot in column 0..1 and row 0..3. */

@@ -21,9 +21,9 @@ public enum Sign {
       NodeStatus.QUARANTINED.glyph(), '!', Ink.BAD, "a problem: a damaged copy, or a faulty node"),
   YES('✔', 'y', Ink.GOOD, "it was granted, committed or checked"),
   NO('✘', 'n', Ink.BAD, "it was refused, or it failed"),
-  LOST('╳', 'X', Ink.BAD, "it is lost: a message, a log entry or a copy"),
+  LOST('╳', 'X', Ink.BAD, "it is lost: a message, a log entry, a copy, or all on a cut link"),
   TIMEOUT('◷', '@', Ink.WARN, "a timeout has run out"),
-  FAULT('▲', '^', Ink.WARN, "a fault begins"),
+  FAULT('▲', '^', Ink.WARN, "a fault: it begins here, or it is active"),
   HEALED('△', 'v', Ink.PLAIN, "a fault ends"),
   WALL('║', 'H', Ink.BAD, "a partition: no message passes in either direction"),
   COPY(CopyState.STORED.glyph, '#', Ink.PLAIN, "a copy of a chunk"),
@@ -71,6 +71,11 @@ public enum Sign {
   /** For legends and the manual. */
   public String meaning() {
     return meaning;
+  }
+
+  /** The glyph as a text. */
+  public String text() {
+    return String.valueOf(glyph);
   }
 
   /** The sign in front of a few words. */

@@ -1,6 +1,7 @@
 package sandstore.shell.view.events;
 
 import java.util.Locale;
+import java.util.Optional;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.view.ClockView;
@@ -9,7 +10,9 @@ import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 import sandstore.proto.InvariantJudged;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.Walkthrough;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /** Classifies events for lists. */
 public final class EventList {
@@ -81,35 +84,38 @@ public final class EventList {
     };
   }
 
+  /** The sign in front of an event's sentence. Most events have none. */
+  static Optional<Sign> sign(Event e) {
+    return Optional.ofNullable(
+        switch (e.getKindCase()) {
+          case INVARIANT_JUDGED -> {
+            boolean unknown =
+                e.getInvariantJudged().getCoverage() != InvariantJudged.Coverage.FULLY_JUDGED;
+            yield e.getInvariantJudged().getBroken() ? Sign.NO : unknown ? Sign.UNKNOWN : Sign.YES;
+          }
+          case NODE_EXITED -> Sign.DEAD;
+          case DISK_FAILED, DISK_SPACE_CHANGED, SNAPSHOT_DAMAGED, QUARANTINED, REPLICA_CORRUPT ->
+              Sign.DAMAGED;
+          case OPERATION_UNKNOWN -> Sign.UNKNOWN;
+          case OPERATION_FAILED, RPC_FAILED -> Sign.NO;
+          case ENTRIES_TRUNCATED, RPC_DROPPED -> Sign.LOST;
+          case FAULT_SET, BYTES_FLIPPED -> Sign.FAULT;
+          case FAULT_CLEARED, NODE_RESUMED -> Sign.HEALED;
+          case NODE_PAUSED, RPC_HELD -> Sign.WAITS;
+          case ELECTION_STARTED -> Sign.CANDIDATE;
+          case VOTE_CAST, FILE_COMMITTED, OPERATION_OK -> Sign.YES;
+          case REPAIR_DONE -> Sign.COPY;
+          case NOTE_ADDED -> Sign.NOTE;
+          default -> Walkthrough.isWin(e) ? Sign.LEADER : null;
+        });
+  }
+
+  /** The colour of an event's sentence. Only bad news has one. */
   public static Ink ink(Event e) {
-    return switch (e.getKindCase()) {
-      case INVARIANT_JUDGED -> {
-        boolean unknown =
-            e.getInvariantJudged().getCoverage() != InvariantJudged.Coverage.FULLY_JUDGED;
-        yield e.getInvariantJudged().getBroken() ? Ink.BAD : unknown ? Ink.WARN : Ink.GOOD;
-      }
-      case NODE_EXITED,
-          DISK_FAILED,
-          DISK_SPACE_CHANGED,
-          SNAPSHOT_DAMAGED,
-          QUARANTINED,
-          REPLICA_CORRUPT,
-          OPERATION_UNKNOWN ->
-          Ink.BAD;
-      case ENTRIES_TRUNCATED,
-          FAULT_SET,
-          NODE_PAUSED,
-          OPERATION_FAILED,
-          RPC_DROPPED,
-          RPC_FAILED,
-          RPC_HELD ->
-          Ink.WARN;
-      case ROLE_CHANGED, LEADER_ELECTED, ELECTION_STARTED, VOTE_CAST, PRE_VOTE_STARTED ->
-          Ink.ACCENT;
-      case FILE_COMMITTED, OPERATION_OK, REPAIR_DONE, FAULT_CLEARED, NODE_RESUMED, NODE_SPAWNED ->
-          Ink.GOOD;
-      default -> EventImportance.of(e) == EventImportance.ROUTINE ? Ink.DIM : Ink.PLAIN;
-    };
+    Optional<Sign> sign = sign(e);
+    return sign.map(Sign::ink)
+        .filter(ink -> ink == Ink.BAD || ink == Ink.WARN)
+        .orElse(sign.isPresent() || notable(e) ? Ink.PLAIN : Ink.DIM);
   }
 
   /** Columns of {@link #clock}. */

@@ -17,6 +17,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /** Lists events as sentences. Enter opens one and moves all views to that moment. */
 @AutoService(View.class)
@@ -27,7 +28,7 @@ public final class EventsView implements View {
   /** Width of the event's number. */
   private static final int ID = 8;
 
-  /** Column at which sentences begin. */
+  /** Column at which the sign and the sentence begin. */
   private static final int SENTENCE = 1 + EventList.CLOCK + 1 + ID;
 
   @Override
@@ -93,7 +94,12 @@ public final class EventsView implements View {
         new LegendEntry("e12", "the event's number, for the commands why and events"),
         new LegendEntry("RegisterNode", "an entry in which the leader records a node's chunks"),
         new LegendEntry("configuration", "an entry in which the leader records which nodes vote"),
-        new LegendEntry("▸", "the selected event; Enter opens it and moves all views there"));
+        LegendEntry.of(Sign.NEXT, "the selected event; Enter opens it and moves all views there"),
+        LegendEntry.of(Sign.YES),
+        LegendEntry.of(Sign.NO),
+        LegendEntry.of(Sign.LOST),
+        LegendEntry.of(Sign.FAULT),
+        LegendEntry.of(Sign.HEALED));
   }
 
   @Override
@@ -111,7 +117,7 @@ public final class EventsView implements View {
     LabEvent cursor =
         choosing && options.down() < events.size() ? events.get(options.down()).first() : null;
     List<EventGroup> shown = events.subList(Math.min(skip, events.size()), events.size());
-    int room = inside.width() - SENTENCE;
+    int room = inside.width() - SENTENCE - EventRows.SIGN;
     List<EventRows> rows = EventRows.of(shown, room, inside.height());
     while (cursor != null
         && shown.size() > 1
@@ -123,7 +129,12 @@ public final class EventsView implements View {
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
       y -= row.lines().size();
-      row(inside, y, moment, row, row.event().equals(cursor));
+      row(
+          inside.rows(y, row.lines().size()),
+          moment,
+          row,
+          rows.get(0).event(),
+          row.event().equals(cursor));
     }
     list.footer(
         options.has(Flag.ROUTINE)
@@ -134,19 +145,17 @@ public final class EventsView implements View {
     }
   }
 
-  private static void row(Canvas canvas, int y, Moment moment, EventRows row, boolean here) {
+  private static void row(
+      Canvas canvas, Moment moment, EventRows row, LabEvent newest, boolean here) {
     LabEvent e = row.event();
     Ink quiet = here ? Ink.CURSOR : Ink.DIM;
-    Ink ink = here ? Ink.CURSOR : EventList.ink(e.event());
-    for (int i = 0; i < row.lines().size(); i++) {
-      if (here) {
-        canvas.row(y + i, ' ', Ink.CURSOR);
-      }
-      canvas.fitted(SENTENCE, y + i, row.lines().get(i), canvas.width() - SENTENCE, ink);
+    if (here) {
+      canvas.fill(' ', Ink.CURSOR);
+      canvas.put(0, 0, Sign.NEXT.glyph(), quiet);
     }
-    canvas.text(0, y, here ? "▸" : " ", quiet);
-    canvas.text(1, y, EventList.clock(moment, e), quiet);
-    canvas.fitted(EventList.CLOCK + 2, y, "e" + e.order(), ID, quiet);
+    canvas.text(1, 0, EventList.clock(moment, e), quiet);
+    canvas.fitted(EventList.CLOCK + 2, 0, "e" + e.order(), ID, quiet);
+    row.draw(canvas.part(SENTENCE, 0, canvas.width() - SENTENCE, canvas.height()), newest, here);
   }
 
   private static void detail(Canvas canvas, LabEvent e) {

@@ -16,16 +16,17 @@ public final class RecentEvents {
   public static void draw(Canvas canvas, Moment moment) {
     List<EventGroup> events =
         EventGrouping.newest(moment, canvas.height(), REACH, e -> EventList.notable(e.event()));
-    int room = canvas.width() - EventList.CLOCK - 1;
+    int left = EventList.CLOCK + 1;
+    int room = canvas.width() - left - EventRows.SIGN;
     List<EventRows> rows = EventRows.of(events, room, canvas.height());
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
       y -= row.lines().size();
       canvas.text(0, y, EventList.clock(moment, row.event()), Ink.DIM);
-      Ink ink = EventList.ink(row.event().event());
-      for (int i = 0; i < row.lines().size(); i++) {
-        canvas.fitted(EventList.CLOCK + 1, y + i, row.lines().get(i), room, ink);
-      }
+      row.draw(
+          canvas.part(left, y, canvas.width() - left, row.lines().size()),
+          rows.get(0).event(),
+          false);
     }
   }
 }

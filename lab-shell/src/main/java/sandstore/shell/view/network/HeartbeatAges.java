@@ -140,7 +140,7 @@ public final class HeartbeatAges {
     for (int i = 0; i < width; i++) {
       boolean band = i >= half;
       char c = i < filled ? (band ? '▓' : '━') : band ? '░' : '─';
-      Ink ink = i < filled ? (band ? Ink.BAD : Ink.GOOD) : Ink.FRAME;
+      Ink ink = i < filled ? (band ? Ink.BAD : Ink.WARN) : Ink.FRAME;
       canvas.put(x + i, y, c, ink);
     }
   }

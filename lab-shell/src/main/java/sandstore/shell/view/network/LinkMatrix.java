@@ -17,6 +17,7 @@ import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
 
@@ -113,24 +114,30 @@ final class LinkMatrix {
         view.heldMessages().held().stream()
             .anyMatch(h -> h.from().equals(from.id()) && h.to().equals(to.id()));
     if (view.blocks(from.id(), to.id())) {
-      cell.put(0, 0, '╳', Ink.BAD);
+      cell.put(0, 0, Sign.LOST.glyph(), Sign.LOST.ink());
     } else if (held || view.rule(from.id(), to.id()).isPresent()) {
-      cell.text(0, 0, (held ? "‖" : "~") + (call == null ? "" : call.letter()), Ink.WARN);
+      cell.text(
+          0,
+          0,
+          (held ? Sign.WAITS : Sign.FAULT).text() + (call == null ? "" : call.letter()),
+          Ink.WARN);
     } else if (call != null) {
       cell.text(0, 0, call.letter() + fate(call, cell.width() >= 5), call.ink());
     } else if (from.alive() && to.alive()) {
-      cell.put(0, 0, '·', Ink.FRAME);
+      cell.put(0, 0, Sign.NONE.glyph(), Ink.FRAME);
     }
   }
 
   private static String fate(RpcCall call, boolean inWords) {
     return switch (call.fate) {
-      case OPEN -> call.asksForVote() ? "…" : "";
+      case OPEN -> call.asksForVote() ? Sign.OPEN.text() : "";
       case ANSWERED ->
           !call.asksForVote()
               ? ""
-              : inWords ? " " + call.answer() : call.answered.getGranted() ? "■" : "✘";
-      default -> "╳";
+              : inWords
+                  ? " " + call.answer()
+                  : (call.answered.getGranted() ? Sign.YES : Sign.NO).text();
+      default -> Sign.LOST.text();
     };
   }
 

@@ -19,6 +19,7 @@ import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Glyphs;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.network.NodeRing.Place;
 import sandstore.wire.LinkEffects;
 import sandstore.wire.NodeId;
@@ -114,14 +115,14 @@ final class NetworkDiagram {
 
   private void mark(NodeId from, NodeId to, LinkRule rule) {
     if (LinkEffects.blocks(rule)) {
-      at(from, to, 0.36, "╳", Ink.BAD);
+      at(from, to, 0.36, Sign.LOST.text(), Ink.BAD);
       return;
     }
     List<String> effects = LinkEffects.eachInShort(rule);
     for (int i = 0; i < effects.size(); i++) {
       int row = i - effects.size() / 2;
-      at(from, to, 0.36, row, "~", Ink.WARN); // it stays if the words have no room
-      at(from, to, 0.36, row, effects.get(i).replace(" ", "") + arrow(from, to), Ink.WARN);
+      at(from, to, 0.36, row, Sign.FAULT.text(), Ink.WARN); // it stays if the words have no room
+      at(from, to, 0.36, row, effects.get(i) + arrow(from, to), Ink.WARN);
     }
   }
 
@@ -170,10 +171,10 @@ final class NetworkDiagram {
         double way = Math.min(1, age / (double) call.delayMillis);
         at(from, to, 0.15 + 0.7 * way, call.letter() + arrow(from, to), Ink.STRONG);
       } else if (call.asksForVote()) {
-        at(from, to, 0.45, call.letter() + arrow(from, to) + "…", Ink.WARN);
+        at(from, to, 0.45, call.letter() + arrow(from, to) + Sign.OPEN.text(), Ink.WARN);
       } else if (age > TRAIL_MILLIS) {
         double way = call.received == null ? 0.22 : 0.78;
-        at(from, to, way, call.letter() + "…", Ink.WARN);
+        at(from, to, way, call.letter() + Sign.OPEN.text(), Ink.WARN);
       }
     }
   }
@@ -183,13 +184,13 @@ final class NetworkDiagram {
       case DROPPED -> {
         double way = lostAt(from, to);
         line(from, to, 0, way, 2, Ink.BAD);
-        at(from, to, way, call.letter() + "╳", Ink.BAD);
+        at(from, to, way, call.letter() + Sign.LOST.text(), Ink.BAD);
       }
       case REPLY_DROPPED -> {
         line(from, to, 0, 1, 2, call.ink());
-        at(from, to, 0.6, "╳" + call.letter(), Ink.BAD);
+        at(from, to, 0.6, Sign.LOST.text() + call.letter(), Ink.BAD);
       }
-      case FAILED -> at(from, to, 0.22, call.letter() + "╳", Ink.BAD);
+      case FAILED -> at(from, to, 0.22, call.letter() + Sign.LOST.text(), Ink.BAD);
       default -> {
         line(from, to, 0, 1, 1, call.ink());
         String answer = call.asksForVote() ? " " + call.answer() : "";
@@ -274,7 +275,7 @@ final class NetworkDiagram {
     NodeLabels conditions = NodeLabels.of(view, node);
     if (place.height() == 1) {
       int end = box.text(0, 0, name + " t" + node.term(), symbol.ink);
-      box.text(end, 0, conditions.words().isEmpty() ? "" : "!", conditions.ink());
+      box.text(end, 0, conditions.words().isEmpty() ? "" : Sign.DAMAGED.text(), conditions.ink());
       return;
     }
     box.frame(symbol.frame, symbol.ink);

@@ -24,6 +24,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.events.RecentEvents;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
@@ -31,6 +32,9 @@ import sandstore.wire.text.English;
 /** Shows the nodes, the links between them, and the latest election. */
 @AutoService(View.class)
 public final class Overview implements View {
+  /** A frame and one event. */
+  private static final int EVENT_ROWS = 3;
+
   @Override
   public Info info() {
     return new Info("overview", 1, "who leads, which nodes run, what they send to each other", "");
@@ -39,8 +43,14 @@ public final class Overview implements View {
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
-        new LegendEntry("✖ ‖ … ! ○ ?", "dead, paused, starting, quarantined, learner, unreachable"),
+        NodeSymbol.legend(
+            NodeSymbol.LEADS, NodeSymbol.FOLLOWS, NodeSymbol.CAMPAIGNS, NodeSymbol.LEARNS),
+        NodeSymbol.legend(
+            NodeSymbol.GONE,
+            NodeSymbol.PAUSED,
+            NodeSymbol.STARTS,
+            NodeSymbol.QUARANTINED,
+            NodeSymbol.UNREACHABLE),
         new LegendEntry("t3", "the node is in term 3"),
         new LegendEntry("log 8", "its log, a numbered list of changes, ends at entry 8"),
         new LegendEntry("commit 7, (7)", "it knows that the entries up to 7 are committed (final)"),
@@ -53,10 +63,13 @@ public final class Overview implements View {
         new LegendEntry("R C M", "ReadIndex (confirm a read), chunk data, file metadata"),
         new LegendEntry("A→ A… A╳", "a message that arrived, has no answer yet, was lost"),
         new LegendEntry("[A node1.3]", "a held message: deliver node1.3 releases it"),
-        new LegendEntry("· · ╳", "a link that is cut"),
+        new LegendEntry(
+            Sign.LOST.before(Sign.FAULT.text()), "a link that is cut; one with another fault"),
         new LegendEntry("last, applied", "the log's last entry; the last one that was applied"),
         new LegendEntry("2<", "an older term than that of other nodes"),
-        new LegendEntry("■ ✘ □", "a vote that was granted, refused, not answered"),
+        new LegendEntry(
+            Sign.YES.before(Sign.NO.before(Sign.OPEN.text())),
+            "a vote that was granted, refused, not answered"),
         new LegendEntry("quorum", "a majority of the voters can work together"),
         new LegendEntry("! 1 dead", "in the top line: the worst problem, then the faults"));
   }
@@ -69,18 +82,21 @@ public final class Overview implements View {
     } else if (canvas.width() >= 100) {
       int right = Math.max(60, Math.min(84, canvas.width() * 42 / 100));
       int left = canvas.width() - right;
-      ring(canvas.part(0, 0, left, canvas.height()), moment, ages, options);
-      side(canvas.part(left, 0, right, canvas.height()), moment, ages, options);
+      Canvas beside = canvas.part(left, 0, right, canvas.height());
+      int tables = tables(beside, moment, ages, options);
+      // A ring grows with its pane. A matrix does not, so the events get the rows below it.
+      boolean matrix = moment.view().nodes().size() >= LinkMatrix.MIN_NODES;
+      int needed = Math.max(tables, LinkMatrix.height(moment.view()) + 2);
+      boolean below = matrix && canvas.height() - needed >= EVENT_ROWS;
+      ring(canvas.part(0, 0, left, below ? needed : canvas.height()), moment, ages, options);
+      events(below ? canvas : beside, below ? needed : tables, moment);
     } else if (options.has(Flag.SWAPPED)) {
       side(canvas, moment, ages, options);
     } else if (moment.view().nodes().size() >= LinkMatrix.MIN_NODES) {
       int needed = LinkMatrix.height(moment.view()) + 2;
-      int above = canvas.height() - needed >= 4 ? needed : canvas.height();
+      int above = canvas.height() - needed >= EVENT_ROWS ? needed : canvas.height();
       ring(canvas.rows(0, above), moment, ages, options);
-      if (above < canvas.height()) {
-        RecentEvents.draw(
-            canvas.rows(above, canvas.height() - above).panel("Recent events"), moment);
-      }
+      events(canvas, above, moment);
     } else {
       int below = moment.view().nodes().size() + 3;
       int above = canvas.height() - below;
@@ -96,15 +112,15 @@ public final class Overview implements View {
       Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
     SiteDiagram sites = new SiteDiagram(moment);
     int left = canvas.height() - sites.height() - 2;
-    Canvas above = left < 4 ? canvas : canvas.rows(0, sites.height() + 2);
+    Canvas above = left < EVENT_ROWS ? canvas : canvas.rows(0, sites.height() + 2);
     sites.draw(above.panel("Sites"));
     above.footer("H heartbeat A append V vote C chunk ? more");
     Canvas below = canvas.rows(above.height(), left);
     int table = moment.view().nodes().size() + 3;
     if (left >= table + 5) {
       side(below, moment, ages, options);
-    } else if (left >= 4) {
-      RecentEvents.draw(below.panel("Recent events"), moment);
+    } else {
+      events(below, 0, moment);
     }
   }
 
@@ -112,7 +128,13 @@ public final class Overview implements View {
     if (moment.view().nodes().size() >= LinkMatrix.MIN_NODES) {
       new LinkMatrix(moment)
           .draw(canvas.panel("Network: each row sends to each column"), options.has(Flag.ROUTINE));
-      canvas.footer("H heartbeat A append V vote ╳ cut ~ bad ‖ held");
+      canvas.footer(
+          String.join(
+              " ",
+              "H heartbeat A append V vote",
+              Sign.LOST.before("cut"),
+              Sign.FAULT.before("bad"),
+              Sign.WAITS.before("held")));
       return;
     }
     Canvas inside = canvas.panel("Network");
@@ -123,6 +145,18 @@ public final class Overview implements View {
   }
 
   private static void side(Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
+    events(canvas, tables(canvas, moment, ages, options), moment);
+  }
+
+  /** Draws the latest events from a row to the bottom, if there is room for one. */
+  private static void events(Canvas canvas, int top, Moment moment) {
+    if (canvas.height() - top >= EVENT_ROWS) {
+      RecentEvents.draw(canvas.rows(top, canvas.height() - top).panel("Recent events"), moment);
+    }
+  }
+
+  /** Draws the nodes and the election, and returns the row after them. */
+  private static int tables(Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
     ClusterView view = moment.view();
     int y = view.nodes().size() + 3;
     NodeTable.draw(canvas.rows(0, y).panel("Nodes"), view, ages);
@@ -140,12 +174,10 @@ public final class Overview implements View {
       int rows = Math.min(tallies.size() + 3, canvas.height() - y);
       Canvas whole = canvas.rows(y, rows);
       VoteTally.draw(whole.panel("Latest election"), view, tallies);
-      whole.footer("■ yes  ✘ no  □ no answer");
+      whole.footer(Sign.YES.before("yes"), Sign.NO.before("no"), Sign.OPEN.before("no answer"));
       y += rows;
     }
-    if (canvas.height() - y >= 3) {
-      RecentEvents.draw(canvas.rows(y, canvas.height() - y).panel("Recent events"), moment);
-    }
+    return y;
   }
 
   @Override

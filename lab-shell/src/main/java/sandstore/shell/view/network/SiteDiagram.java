@@ -16,6 +16,7 @@ import sandstore.shell.view.NodeLabels;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.member.NodeCondition;
@@ -51,7 +52,7 @@ record SiteDiagram(Moment moment) {
         y++,
         SiteText.lag(view),
         canvas.width(),
-        view.siteState().lag().getChunks() > 0 ? Ink.WARN : Ink.GOOD);
+        view.siteState().lag().getChunks() > 0 ? Ink.WARN : Ink.PLAIN);
     canvas.fitted(
         0,
         y++,
@@ -67,7 +68,7 @@ record SiteDiagram(Moment moment) {
           "%s%s%s %4s ms  %-15s %-15s %s"
               .formatted(
                   link.from(),
-                  link.fault().equals("cut") ? "╳" : "-",
+                  link.fault().equals("cut") ? Sign.LOST.text() : "-",
                   link.to(),
                   link.rttMillis(),
                   "→ " + traffic(link.from(), link.to(), calls, recent),
@@ -117,7 +118,7 @@ record SiteDiagram(Moment moment) {
         Joiner.on(' ')
             .join(sites.processesIn(site).stream().filter(process -> !process.isNode()).toList()),
         canvas.width() - 2,
-        Ink.ACCENT);
+        Ink.PLAIN);
   }
 
   /** {@code 8.0 MiB ACH}. A call for a chunk goes against its bytes, so C comes from the bytes. */

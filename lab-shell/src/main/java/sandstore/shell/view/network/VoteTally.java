@@ -12,6 +12,7 @@ import sandstore.proto.Event;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
@@ -78,20 +79,22 @@ record VoteTally(
     String how = election.leader().map(l -> "won by " + l).orElse(open ? "open" : "no winner");
     int x = canvas.text(0, 0, "term " + election.term(), Ink.term(election.term()));
     x = canvas.text(x, 0, needs + ": ", Ink.DIM);
-    canvas.text(x, 0, how, election.leader().isPresent() ? Ink.GOOD : open ? Ink.WARN : Ink.BAD);
+    canvas.text(x, 0, how, election.leader().isPresent() ? Ink.LEADER : open ? Ink.WARN : Ink.BAD);
     int y = 1;
     for (VoteTally tally : tallies) {
       Canvas row = canvas.rows(y++, 1);
       x = row.text(0, 0, tally.candidate.name(), Ink.STRONG) + 1;
-      x = row.text(x, 0, marks("■", tally.has), Ink.GOOD);
-      x = row.text(x, 0, marks("✘", tally.no), Ink.BAD);
-      x = row.text(x, 0, marks("□", tally.waiting), Ink.DIM);
+      x = votes(row, x, Sign.YES, tally.has);
+      x = votes(row, x, Sign.NO, tally.no);
+      x = votes(row, x, Sign.OPEN, tally.waiting);
       row.text(x + 1, 0, English.count(tally.has.size(), "vote"), Ink.DIM);
     }
   }
 
-  private static String marks(String sign, List<NodeId> nodes) {
-    return nodes.stream().map(n -> sign + n.number() + " ").collect(Collectors.joining());
+  private static int votes(Canvas row, int x, Sign sign, List<NodeId> nodes) {
+    String text =
+        nodes.stream().map(n -> sign.text() + n.number() + " ").collect(Collectors.joining());
+    return row.text(x, 0, text, sign.ink());
   }
 
   String sentence() {

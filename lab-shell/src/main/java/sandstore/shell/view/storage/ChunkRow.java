@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.CopyState;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 
 /**
@@ -38,10 +39,13 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
 
     public Ink ink() {
       return switch (state) {
-        case STORED, EXTRA -> Ink.PLAIN;
-        case WRITING -> Ink.WARN;
-        case CORRUPT, OFFLINE, MISSING -> Ink.BAD;
-        case TRASHED, UNKNOWN -> Ink.DIM;
+        case STORED, EXTRA -> Sign.COPY.ink();
+        case WRITING -> Sign.OPEN.ink();
+        case CORRUPT -> Sign.DAMAGED.ink();
+        case OFFLINE -> Sign.UNAVAILABLE.ink();
+        case MISSING -> Sign.LOST.ink();
+        case TRASHED -> Sign.TRASH.ink();
+        case UNKNOWN -> Sign.UNKNOWN.ink();
         case NONE -> Ink.FRAME;
       };
     }

@@ -22,6 +22,7 @@ import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
@@ -77,15 +78,15 @@ public final class ChunksView implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("0..3", "chunks 0 to 3 of the file, which are on the same nodes"),
-        new LegendEntry("●", "a complete copy"),
+        LegendEntry.of(Sign.COPY),
         new LegendEntry("1 2 P Q", "erasure-coded fragments: 1 and 2 are data, P and Q are parity"),
-        new LegendEntry("~", "a copy that is being written"),
-        new LegendEntry("!", "a damaged copy: its checksum is wrong"),
-        new LegendEntry("x", "a copy that does not count: its node is unavailable"),
-        new LegendEntry("○", "deleted: in the node's trash for a while"),
-        new LegendEntry("-", "the metadata lists this node, but the node has no copy"),
-        new LegendEntry("·", "no copy"),
-        new LegendEntry("?", "not known: the node has not reported its chunks"),
+        LegendEntry.of(Sign.OPEN, "a copy that is being written"),
+        LegendEntry.of(Sign.DAMAGED, "a damaged copy: its checksum is wrong"),
+        LegendEntry.of(Sign.UNAVAILABLE),
+        LegendEntry.of(Sign.TRASH),
+        LegendEntry.of(Sign.LOST, "the metadata lists this node, but the node has no copy"),
+        LegendEntry.of(Sign.NONE, "no copy"),
+        LegendEntry.of(Sign.UNKNOWN, "not known: the node has not reported its chunks"),
         new LegendEntry("3 copies", "intact copies on available nodes"),
         new LegendEntry(
             "4 of 5", "available fragments; with the code 3+2, any 3 rebuild the chunk"),
@@ -147,7 +148,14 @@ public final class ChunksView implements View {
             ? rows.get(chosen).describe(chunk) + " Actions: key 0."
             : source(view);
     inside.fitted(0, inside.height() - 1, below, inside.width(), Ink.DIM);
-    canvas.footer("● copy  1 data  P parity  ~ writing  ! damaged  x unavailable  ○ trash");
+    canvas.footer(
+        Sign.COPY.before("copy"),
+        "1 data",
+        "P parity",
+        Sign.OPEN.before("writing"),
+        Sign.DAMAGED.before("damaged"),
+        Sign.UNAVAILABLE.before("unavailable"),
+        Sign.TRASH.before("trash"));
   }
 
   private static String source(ClusterView view) {

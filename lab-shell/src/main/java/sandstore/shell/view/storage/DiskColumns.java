@@ -11,6 +11,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /** Draws the head of the view of chunks: each node's name, chunks, bytes and share. */
 final class DiskColumns {
@@ -44,7 +45,10 @@ final class DiskColumns {
       canvas.fitted(
           x,
           1,
-          node.chunks() + (wide && node.corruptChunks() > 0 ? " !" + node.corruptChunks() : ""),
+          node.chunks()
+              + (wide && node.corruptChunks() > 0
+                  ? " " + Sign.DAMAGED.glyph() + node.corruptChunks()
+                  : ""),
           column - 1,
           !wide && node.corruptChunks() > 0 ? Ink.BAD : Ink.PLAIN);
       long amount = Math.round(node.chunkBytes() / Math.pow(1024, unit));
@@ -58,7 +62,7 @@ final class DiskColumns {
           Ink.PLAIN);
       int bar = Math.max(2, column - 2);
       int full = (int) Math.round((double) bar * node.chunkBytes() / most);
-      canvas.text(x, 3, "█".repeat(full) + "░".repeat(bar - full), Ink.ACCENT);
+      canvas.text(x, 3, "█".repeat(full) + "░".repeat(bar - full), Ink.DIM);
     }
   }
 

@@ -24,6 +24,7 @@ import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 
 /**
@@ -72,7 +73,7 @@ public final class LogView implements View {
         new LegendEntry("┆1┆", "an entry in its log that it does not know to be committed"),
         new LegendEntry("╳1╳", "struck out: the log of a newer leader has another entry there"),
         new LegendEntry("░░░", "inside the node's snapshot, no longer in its log"),
-        new LegendEntry("·", "no entry yet"),
+        LegendEntry.of(Sign.NONE, "no entry yet"),
         new LegendEntry("c", "commit: the node knows that entries up to here are committed"),
         new LegendEntry("a", "applied: the node has made the changes up to here"),
         new LegendEntry("m", "match: the leader knows that this node has entries up to here"),
@@ -107,7 +108,7 @@ public final class LogView implements View {
     legend(canvas);
     int top = Math.min(inside.height() - explanation, y);
     if (top > 1 && last > 0) {
-      explain(inside.part(0, top, inside.width(), explanation), moment, chosen);
+      explain(inside.rows(top, inside.height() - top), moment, chosen);
     }
   }
 
@@ -155,14 +156,18 @@ public final class LogView implements View {
         } else if (state != null) {
           entry(y, n, i, state == EntryState.COMMITTED);
         } else if (gone == null || i < gone.getFirst() || i > gone.getLast()) {
-          canvas.text(at(i) + 1, y, "·", Ink.FRAME);
+          canvas.text(at(i) + 1, y, Sign.NONE.text(), Ink.FRAME);
         }
         if (gone != null && i >= gone.getFirst() && i <= gone.getLast()) {
           // below the new entry, if there is one
           boolean again = i <= n.lastIndex();
           if (!again || marks) {
             String term = term(LogTerms.termAt(gone.getTermsList(), i));
-            canvas.text(at(i), again ? y + 1 : y, "╳" + term + "╳", Ink.BAD);
+            canvas.text(
+                at(i),
+                again ? y + 1 : y,
+                Sign.LOST.text() + term + Sign.LOST.text(),
+                Sign.LOST.ink());
           }
         }
         if (marks) {
@@ -203,7 +208,7 @@ public final class LogView implements View {
         // Two marks are below both ends of the block, so that they clearly belong to it.
         boolean ends = marks.length() == 2;
         String text = ends ? marks.charAt(0) + " ".repeat(digits) + marks.charAt(1) : marks + "";
-        canvas.fitted(at(i) + Math.max(0, (block - text.length()) / 2), y, text, block, Ink.ACCENT);
+        canvas.fitted(at(i) + Math.max(0, (block - text.length()) / 2), y, text, block, Ink.DIM);
       }
     }
   }

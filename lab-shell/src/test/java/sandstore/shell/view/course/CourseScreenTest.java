@@ -39,7 +39,7 @@ class CourseScreenTest {
     CourseScreen screen = new CourseScreen(CourseMap.of(home, home));
     for (CourseMap.Item item : screen.map().items()) {
       assertThat(String.join("\n", drawn(screen, width, height).lines()))
-          .contains("› · " + item.title().substring(0, 5), item.line(), "Enter start");
+          .contains("▸ · " + item.title().substring(0, 5), item.line(), "Enter start");
       assertThat(screen.handle(KeyPress.of(KeyPress.Key.ENTER)))
           .isEqualTo(new CourseScreen.Start(item));
       screen = after(screen.handle(KeyPress.of(KeyPress.Key.DOWN)));

@@ -2,9 +2,11 @@ package sandstore.shell.view.screen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Stories;
 import sandstore.shell.view.View;
@@ -25,8 +27,13 @@ class ViewHelpTest {
       String drawn = String.join("\n", body.lines());
 
       assertThat(drawn).as(view.name()).contains("key closes this", "╰");
-      assertThat(drawn.replace("A…", "").replace("‖ …", "")).as(view.name()).doesNotContain("…");
-      view.legend().forEach(s -> assertThat(page == 2 || drawn.contains(s.sign())).isTrue());
+      if (page == 1) {
+        for (LegendEntry entry : view.legend()) {
+          assertThat(drawn).contains(entry.sign());
+          drawn = drawn.replaceFirst("│ " + Pattern.quote(entry.sign()) + " ", "");
+        }
+      }
+      assertThat(drawn).as(view.name()).doesNotContain("…");
     }
   }
 

@@ -103,11 +103,11 @@ final class CardInputTest {
       session = new ViewSession(MomentSource.of(lab), bar, ViewOptions.of("all", Theme.DARK));
       sees("Choose a box.", "follower");
       click("follower");
-      sees("│ ✓", "k kill");
+      sees("│ ✔", "k kill");
       type("\r");
       sees("Freeze time.", "Esc picture");
       type("H");
-      sees("│ ✓", "clock stopped");
+      sees("│ ✔", "clock stopped");
       click("Enter next");
       sees("What is one and one?");
 

@@ -164,12 +164,12 @@ public record LessonText(CardPrinter printer, String kind) {
   /** The text of a result of the checks, which must be no verdict. */
   public List<String> result(CheckEvent event) {
     if (event instanceof CheckEvent.Ticked ticked) {
-      return List.of(Style.GOOD.of("  ✓ " + NamedCondition.words(ticked.check())));
+      return List.of(Style.GOOD.of("  ✔ " + NamedCondition.words(ticked.check())));
     }
     if (event instanceof CheckEvent.Broken broken) {
       String why = ": that must not happen (event e%s); retry starts this task again";
       return List.of(
-          Style.BAD.of("  ✗ " + NamedCondition.words(broken.check()))
+          Style.BAD.of("  ✘ " + NamedCondition.words(broken.check()))
               + why.formatted(broken.order()));
     }
     if (event instanceof CheckEvent.Hindered hindered) {

@@ -471,7 +471,7 @@ class LessonSessionTest {
     Files.writeString(
         home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
 
-    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ avoided so far: lost");
+    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✔ avoided so far: lost");
   }
 
   @Test
@@ -522,7 +522,7 @@ class LessonSessionTest {
         """);
 
     assertThat(types("lesson list"))
-        .contains("✓ first-hour", "▸ elections", "└ opens", "predictions: 1 of 2 came true")
+        .contains("✔ first-hour", "… elections", "└ opens", "predictions: 1 of 2 came true")
         .contains("look again at: split vote 0/1");
     assertThat(types("lesson export course.md")).startsWith("wrote ");
     assertThat(home.resolve("course.md"))

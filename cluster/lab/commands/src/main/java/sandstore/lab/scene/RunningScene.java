@@ -184,7 +184,7 @@ final class RunningScene {
       // After the first failure, the other claims are checked without waiting.
       Duration timeout = failed.isEmpty() ? TIMEOUT : Duration.ZERO;
       boolean holds = context.awaitInClusterTime(v -> claim.holds().test(new NodeLogs(v)), timeout);
-      text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✗ ")) + claim.text());
+      text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✘ ")) + claim.text());
       fields.add(new Claim(holds, claim.text()));
       if (!holds) {
         failed.add(claim.text());

@@ -47,7 +47,7 @@ public final class PlacementPicture {
       String fragment = fragments.get(node);
       return !fragment.isEmpty() && marks.get(node) == CopyState.STORED
           ? fragment
-          : fragment + marks.get(node).mark;
+          : fragment + marks.get(node).glyph;
     }
 
     /** Says to how much of their size the chunks are compressed; empty if they are not. */
@@ -94,7 +94,7 @@ public final class PlacementPicture {
         .distinct()
         .forEach(code -> lines.add(legend(code)));
     if (!used.isEmpty()) {
-      List<String> legend = used.stream().map(m -> m.mark + " " + m.legend).toList();
+      List<String> legend = used.stream().map(m -> m.glyph + " " + m.legend).toList();
       lines.add(String.join(", ", legend));
     }
     return List.copyOf(lines);

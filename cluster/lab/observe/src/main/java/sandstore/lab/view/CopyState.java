@@ -7,32 +7,28 @@ import sandstore.proto.ChunkState;
  * the nodes answer now; the views and the page draw the last survey.
  */
 public enum CopyState {
-  STORED('■', "has it", '●', "stored"),
-  MISSING('╳', "should have it, but has lost it", '○', "missing"),
-  CORRUPT('!', "has found its copy damaged", '!', "corrupt"),
-  WRITING('…', "is writing it", '~', "being written"),
-  EXTRA('+', "has it, but is not listed", '+', "stored, but not in the metadata"),
-  NONE('·', "does not have it", '·', "none"),
-  UNKNOWN('?', "has not reported whether it has it", '?', "unknown, the node does not answer"),
-  OFFLINE('▨', "is unavailable, so its copy does not count", 'x', "unavailable"),
-  TRASHED('□', "has it in the trash", 't', "in the trash");
+  STORED('■', "has it", "stored"),
+  MISSING('╳', "should have it, but has lost it", "missing"),
+  CORRUPT('!', "has found its copy damaged", "corrupt"),
+  WRITING('…', "is writing it", "being written"),
+  EXTRA('+', "has it, but is not listed", "stored, but not in the metadata"),
+  NONE('·', "does not have it", "none"),
+  UNKNOWN('?', "has not reported whether it has it", "unknown, the node does not answer"),
+  OFFLINE('▨', "is unavailable, so its copy does not count", "unavailable"),
+  TRASHED('□', "has it in the trash", "in the trash");
 
-  /** The sign in the views. */
+  /** The sign on all screens. */
   public final char glyph;
 
   /** Follows the name of the node in a sentence. */
   public final String predicate;
 
-  /** The sign in the table of the command. */
-  public final char mark;
-
-  /** Explains {@link #mark}. */
+  /** Explains {@link #glyph} below the table of the command. */
   public final String legend;
 
-  CopyState(char glyph, String predicate, char mark, String legend) {
+  CopyState(char glyph, String predicate, String legend) {
     this.glyph = glyph;
     this.predicate = predicate;
-    this.mark = mark;
     this.legend = legend;
   }
 

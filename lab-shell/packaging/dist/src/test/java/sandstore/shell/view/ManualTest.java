@@ -3,6 +3,10 @@ package sandstore.shell.view;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import sandstore.shell.view.draw.Palette;
+import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,10 +91,33 @@ class ManualTest {
     for (View view : ViewCatalog.ALL) {
       page.append("\n## ").append(view.name()).append("\n\nKey `").append(view.info().number());
       page.append("`: ").append(view.info().about()).append(".\n");
-      page.append(table("sign", view.legend()));
+      List<LegendEntry> own = new ArrayList<>(view.legend());
+      own.removeAll(Stream.of(Sign.values()).map(LegendEntry::of).toList()); // design.md has them
+      page.append(table("sign", own));
     }
     page.append("\n## Keys\n").append(table("key", ViewHelp.KEYS));
     matches("views.md", "<!-- signs -->", page.toString());
+  }
+
+  @Test
+  void thePageOfTheDesignHasEachSignAndColour() throws IOException {
+    StringBuilder page = new StringBuilder("\n| sign | ASCII | colour | meaning |\n|---|---|---|---|\n");
+    for (Sign sign : Sign.values()) {
+      page.append(
+          "| `%s` | `%s` | %s | %s |\n"
+              .formatted(sign.glyph(), sign.ascii(), sign.ink().label(), sign.meaning()));
+    }
+    page.append("\n| colour | on dark | on white | meaning |\n|---|---|---|---|\n");
+    for (Ink ink : Ink.withMeaning()) {
+      page.append(
+          "| %s | `%s` | `%s` | %s |\n"
+              .formatted(ink.label(), hex(ink, Theme.DARK), hex(ink, Theme.LIGHT), ink.meaning()));
+    }
+    matches("design.md", "<!-- signs -->", page.toString());
+  }
+
+  private static String hex(Ink ink, Theme theme) {
+    return Palette.hex(Palette.foreground(theme.look(ink), theme));
   }
 
   @Test
