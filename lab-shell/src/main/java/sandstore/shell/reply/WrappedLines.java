@@ -30,8 +30,12 @@ public final class WrappedLines {
     return lines(List.of(text), columns);
   }
 
-  /** Wraps each line. The rows of an indented table continue in the same column. */
-  public static List<String> lines(List<String> texts, int columns) {
+  /**
+   * Wraps each line. A table becomes a {@link NarrowTable} if it can; otherwise its rows continue
+   * in the same column.
+   */
+  public static List<String> lines(List<String> reply, int columns) {
+    List<String> texts = NarrowTable.fit(reply, columns);
     List<String> plain = texts.stream().map(Style::strip).toList();
     int[] starts = plain.stream().mapToInt(line -> secondColumn(line, columns)).toArray();
     for (int i = 1; i < starts.length; i++) {

@@ -67,6 +67,33 @@ class WrappedLinesTest {
   }
 
   @Test
+  void theGapsOfATableShrinkBeforeItsRowsWrap() {
+    List<String> table =
+        List.of(
+            "node       chunks        used", Style.NODE.of("node1") + "           3     8.6 MiB");
+    assertThat(WrappedLines.lines(table, 29)).isEqualTo(table);
+    assertThat(WrappedLines.lines(table, 22))
+        .containsExactly("node   chunks     used", Style.NODE.of("node1") + "       3  8.6 MiB");
+    assertThat(WrappedLines.lines(table, 20)).startsWith("node  chunks    used");
+  }
+
+  @Test
+  void aWideTableOfShortCellsContinuesBelow() {
+    List<String> table =
+        List.of(
+            "/big has 1 chunk",
+            "chunk   node1  node2  node3  node4  node5",
+            "0       a      b      c      d      e");
+    assertThat(WrappedLines.lines(table, 28))
+        .containsExactly(
+            "/big has 1 chunk",
+            "chunk  node1  node2  node3",
+            "0      a      b      c",
+            "chunk  node4  node5",
+            "0      d      e");
+  }
+
+  @Test
   void anErrorIsNoRowOfATable() {
     assertThat(
             WrappedLines.lines(

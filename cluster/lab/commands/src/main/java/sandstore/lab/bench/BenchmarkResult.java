@@ -1,10 +1,13 @@
 package sandstore.lab.bench;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.TextTable;
@@ -28,6 +31,9 @@ public record BenchmarkResult(
     Map<String, Double> cpuSeconds,
     Map<String, Double> residentMiB,
     double threadSwitches) {
+  /** With smaller files, the bytes per second say nothing, so the table leaves them out. */
+  private static final long LARGE_FILE_BYTES = 16 << 10;
+
   /** The first line of a file of {@link #csv} lines. */
   public static final String CSV_HEADER =
       "work,operation,threads,size_bytes,seconds,operations,failed,operations_per_s,bytes_per_s,"
@@ -102,18 +108,13 @@ public record BenchmarkResult(
         ",",
         "%s,%s,%s,%s".formatted(load.work().word(), kind.word(), load.threads(), load.size()),
         String.format(Locale.ROOT, "%.3f,%d,%d", seconds, latency.count(), latency.failed()),
-        rates("%.1f,%.0f", latency, 1),
+        String.format(
+            Locale.ROOT, "%.1f,%.0f", latency.count() / seconds, latency.bytes() / seconds),
         latency.columns("%.3f,%.3f,%.3f,%.3f,%.3f"),
         hasCpu() ? String.format(Locale.ROOT, "%.2f", cpu()) : "",
         cpuPer(bytes() / 1e9),
         cpuPer(operations() / 1e3),
         "\"" + guarantee + "\"");
-  }
-
-  /** Formats the operations per second, and the units of {@code unitBytes} per second. */
-  private String rates(String format, LatencyHistogram latency, double unitBytes) {
-    return String.format(
-        Locale.ROOT, format, latency.count() / seconds, latency.bytes() / seconds / unitBytes);
   }
 
   /** Processor seconds divided by the amount; empty if the amount is 0, or the time is unknown. */
@@ -155,38 +156,63 @@ public record BenchmarkResult(
         latency.millis(100));
   }
 
-  /** The result as text: one line for each kind of operation, then the costs. */
+  /** The result as text: one row for each kind of operation, the guarantee, and the cost. */
   public List<String> describe() {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "            count     ops/s      MiB/s      p50 ms       p90       p99     p99.9       max");
-    latencies.forEach(
-        (kind, latency) ->
-            lines.add(
-                TextTable.row("%-7s %9s ", kind.word(), latency.count())
-                    + rates("%9.1f %10.1f   ", latency, 1 << 20)
-                    + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
-    lines.add("promised: " + guarantee);
-    lines.add(costs());
-    if (threadSwitches > 0 && operations() > 0) {
-      lines.add(
-          String.format(
-              Locale.ROOT, "thread switches: %.1f per operation", threadSwitches / operations()));
-    }
-    lines.add("memory at most: " + join(residentMiB, "%.0f MiB"));
+    List<String> lines = new ArrayList<>(table());
     if (!failures.isEmpty()) {
-      lines.add("failed: " + failures);
+      List<String> counts = new ArrayList<>();
+      new TreeMap<>(failures).forEach((code, count) -> counts.add(count + " " + code));
+      lines.add("failed: " + String.join(", ", counts));
+    }
+    lines.add("promised: " + guarantee);
+    if (hasCpu() && operations() > 0) {
+      lines.add(
+          "processor: "
+              + digits(1000 * cpu() / operations())
+              + " ms per operation"
+              + (bytes() / operations() >= 1 << 20
+                  ? ", " + digits(cpu() / (bytes() / 1e9)) + " s per GB"
+                  : ""));
     }
     return lines;
   }
 
-  private String costs() {
-    return "processor: "
-        + join(cpuSeconds, "%.2f s")
-        + (operations() == 0 || !hasCpu()
-            ? ""
-            : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
-        + (bytes() == 0 || !hasCpu() ? "" : ", " + cpuPer(bytes() / 1e9) + " s per GB");
+  /** What each process has used, as text. */
+  public List<String> describeProcesses() {
+    List<String> lines = new ArrayList<>();
+    lines.add("processor time: " + join(cpuSeconds, "%.2f s"));
+    lines.add("memory at most: " + join(residentMiB, "%.0f MiB"));
+    if (threadSwitches > 0 && operations() > 0) {
+      lines.add("thread switches: " + digits(threadSwitches / operations()) + " per operation");
+    }
+    return lines;
+  }
+
+  private List<String> table() {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        Lists.newArrayList("", "count", "ops/s", "MiB/s", "p50 ms", "p90", "p99", "p99.9", "max"));
+    latencies.forEach(
+        (kind, latency) -> {
+          List<String> row = Lists.newArrayList(kind.word(), String.valueOf(latency.count()));
+          row.add(digits(latency.count() / seconds));
+          row.add(digits(latency.bytes() / seconds / (1 << 20)));
+          DoubleStream.of(50, 90, 99, 99.9, 100).forEach(p -> row.add(digits(latency.millis(p))));
+          rows.add(row);
+        });
+    if (bytes() == 0 || load.size() < LARGE_FILE_BYTES) {
+      int throughput = rows.get(0).indexOf("MiB/s");
+      rows.forEach(row -> row.remove(throughput));
+    }
+    return TextTable.ofNumbers(rows);
+  }
+
+  /** Three digits, as many as the histogram has; more for a number from 1000 on. */
+  private static String digits(double value) {
+    return String.format(
+        Locale.ROOT,
+        value == 0 || value >= 99.95 ? "%.0f" : value >= 9.995 ? "%.1f" : "%.2f",
+        value);
   }
 
   private static String join(Map<String, Double> by, String format) {

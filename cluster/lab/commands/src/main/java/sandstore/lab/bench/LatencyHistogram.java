@@ -1,7 +1,12 @@
 package sandstore.lab.bench;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+import sandstore.proto.LatencyMeasured;
 
 /**
  * The latencies of one kind of operation.
@@ -11,6 +16,9 @@ import org.HdrHistogram.Histogram;
  * @param failed the operations of this kind that have no latency, because they failed
  */
 record LatencyHistogram(Histogram nanos, long bytes, long failed) {
+  /** Each bin ends at this multiple of its start, which gives about 24 bins from 1 to 10. */
+  private static final double BIN_FACTOR = 1.1;
+
   long count() {
     return nanos.getTotalCount();
   }
@@ -18,6 +26,25 @@ record LatencyHistogram(Histogram nanos, long bytes, long failed) {
   /** The latency in milliseconds at a percentile from 0 to 100. */
   double millis(double percentile) {
     return nanos.getValueAtPercentile(percentile) / 1e6;
+  }
+
+  /** The bins that are not empty, in rising order. */
+  List<LatencyMeasured.Bin> bins() {
+    Map<Long, LatencyMeasured.Bin.Builder> bins = new TreeMap<>();
+    for (HistogramIterationValue value : nanos.recordedValues()) {
+      double micros = Math.max(1, value.getValueIteratedTo() / 1e3);
+      long index = (long) (Math.log(micros) / Math.log(BIN_FACTOR));
+      var bin = bins.computeIfAbsent(index, LatencyHistogram::emptyBin);
+      bin.setCount(bin.getCount() + value.getCountAtValueIteratedTo());
+    }
+    return bins.values().stream().map(LatencyMeasured.Bin.Builder::build).toList();
+  }
+
+  private static LatencyMeasured.Bin.Builder emptyBin(long index) {
+    double from = Math.pow(BIN_FACTOR, (double) index);
+    return LatencyMeasured.Bin.newBuilder()
+        .setFromMicros((long) from)
+        .setToMicros((long) Math.ceil(from * BIN_FACTOR));
   }
 
   /** Formats p50, p90, p99, p99.9 and the maximum, in milliseconds. */

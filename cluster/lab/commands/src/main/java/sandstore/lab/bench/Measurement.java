@@ -11,6 +11,9 @@ import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyMeasured;
@@ -76,19 +79,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
     String guarantee =
         counter.guarantee.describe(load.work(), cluster.spec(), cluster.view().voters().size());
     var latencies = counter.latencies();
-    latencies.forEach(
-        (kind, latency) ->
-            cluster
-                .labEvents()
-                .report(
-                    Event.newBuilder()
-                        .setLatencyMeasured(
-                            LatencyMeasured.newBuilder()
-                                .setKind(kind.word())
-                                .setCount(latency.count())
-                                .setP50Micros(Math.round(1000 * latency.millis(50)))
-                                .setP99Micros(Math.round(1000 * latency.millis(99)))
-                                .setHedges(operations.hedges() - hedges))));
+    latencies.forEach((kind, latency) -> report(kind, latency, operations.hedges() - hedges));
     return new BenchmarkResult(
         load,
         guarantee,
@@ -98,6 +89,27 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
         usage.cpuSeconds(),
         usage.peakMiB(),
         usage.threadSwitches());
+  }
+
+  private void report(OperationKind kind, LatencyHistogram latency, long hedges) {
+    ClusterView view = cluster.view();
+    long faults =
+        view.faults().size()
+            + view.nodeFaults().stream().filter(NodeFault::isFault).count()
+            + view.nodes().values().stream()
+                .filter(node -> node.process() != NodeView.Process.RUNNING)
+                .count();
+    var result =
+        LatencyMeasured.newBuilder()
+            .setKind(kind.word())
+            .setCount(latency.count())
+            .setP50Micros(Math.round(1000 * latency.millis(50)))
+            .setP99Micros(Math.round(1000 * latency.millis(99)))
+            .setHedges(hedges)
+            .addAllBins(latency.bins())
+            .setFaults((int) faults)
+            .setHedgingOff(SafetySetting.off(view).contains(SafetySetting.HEDGING));
+    cluster.labEvents().report(Event.newBuilder().setLatencyMeasured(result));
   }
 
   private double round(

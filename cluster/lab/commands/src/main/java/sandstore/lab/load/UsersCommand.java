@@ -60,7 +60,7 @@ public final class UsersCommand implements LabCommand {
   record Load(boolean running, List<Second> seconds) {}
 
   private static final int SECONDS_SHOWN = 10;
-  private static final int MAX_BAR = 40;
+  private static final int MAX_BAR = 26;
 
   static final class Actions implements Iterable<String> {
     @Override

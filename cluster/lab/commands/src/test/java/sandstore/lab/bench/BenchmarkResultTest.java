@@ -2,6 +2,7 @@ package sandstore.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import sandstore.lab.reply.JsonLines;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
+import sandstore.proto.LatencyMeasured;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.TopologyKind;
 
@@ -24,8 +26,8 @@ final class BenchmarkResultTest {
   @Test
   void aSystemWithoutProcessorTimeIsNamed() {
     BenchmarkResult result = result(Double.NaN);
-    assertThat(result.describe())
-        .contains("processor: client and lab 2.00 s, the system reports none for node1");
+    assertThat(result.describeProcesses())
+        .contains("processor time: client and lab 2.00 s, the system reports none for node1");
     assertThat(result.describe() + " " + result.csv() + result.fields()).doesNotContain("NaN");
   }
 
@@ -59,14 +61,37 @@ final class BenchmarkResultTest {
   void aPersonReadsRatesLatenciesPromiseAndCosts() {
     assertThat(result().describe())
         .containsExactly(
-            "            count     ops/s      MiB/s      p50 ms       p90       p99     p99.9       max",
-            "put           100      10.0       95.4       50.00     90.05     99.02    100.01    100.01",
+            "     count  ops/s  MiB/s  p50 ms   p90   p99  p99.9  max",
+            "put    100   10.0   95.4    50.0  90.0  99.0    100  100",
+            "failed: 1 NO_SPACE",
             "promised: each chunk fsynced with its CRC32C on 3 nodes (acknowledged with 2 or more),"
                 + " metadata fsynced on 2 of 3 voters",
-            "processor: node1 4.00 s, client and lab 2.00 s; 60.000 s per 1000 operations,"
-                + " 6.000 s per GB",
-            "memory at most: node1 150 MiB",
-            "failed: {NO_SPACE=1}");
+            "processor: 60.0 ms per operation, 6.00 s per GB");
+    assertThat(result().describeProcesses())
+        .containsExactly(
+            "processor time: node1 4.00 s, client and lab 2.00 s", "memory at most: node1 150 MiB");
+  }
+
+  @Test
+  void smallFilesHaveNoFiguresPerByte() {
+    OperationCounter counter = new OperationCounter(List.of(OperationKind.GET));
+    counter.done(OperationKind.GET, 5_000_000, 6);
+    var load = new BenchmarkLoad(BenchmarkLoad.Work.GETS, 1, 6, PUTS.time(), Duration.ZERO);
+    var result =
+        new BenchmarkResult(
+            load, "", 1, counter.latencies(), Map.of(), Map.of("node1", 0.5), Map.of(), 0);
+    assertThat(String.join("\n", result.describe()))
+        .contains("500 ms per operation")
+        .doesNotContain("MiB/s", "per GB");
+  }
+
+  @Test
+  void theBinsHaveEachLatencyOnce() {
+    var bins = Iterables.getOnlyElement(result().latencies().values()).bins();
+    assertThat(bins.stream().mapToLong(LatencyMeasured.Bin::getCount).sum()).isEqualTo(100);
+    assertThat(1_000L).isBetween(bins.get(0).getFromMicros(), bins.get(0).getToMicros());
+    var last = Iterables.getLast(bins);
+    assertThat(100_000L).isBetween(last.getFromMicros(), last.getToMicros());
   }
 
   @Test
@@ -135,6 +160,6 @@ final class BenchmarkResultTest {
             PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of(), Double.NaN);
     assertThat(JsonLines.fields(none.fields()))
         .doesNotContainKeys("cpuSecondsPerGB", "cpuSecondsPer1000");
-    assertThat(none.describe()).contains("processor: node1 1.00 s");
+    assertThat(none.describe()).noneMatch(line -> line.contains(" per "));
   }
 }

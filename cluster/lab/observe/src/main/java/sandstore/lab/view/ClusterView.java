@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sandstore.proto.AdminState;
 import sandstore.proto.ChunkSent;
 import sandstore.proto.ExitReason;
@@ -137,7 +138,7 @@ public record ClusterView(
    * Counts of the lab's own operations.
    *
    * @param chain the nodes to which the client sent its last chunk, in order
-   * @param measured the last two results of {@code bench}, oldest first
+   * @param measured the last three results of {@code bench}, oldest first
    */
   public record Operations(
       long invoked,
@@ -151,13 +152,9 @@ public record ClusterView(
     }
 
     Operations after(LatencyMeasured result) {
+      var kept = measured.stream().skip(Math.max(0, measured.size() - 2));
       return new Operations(
-          invoked,
-          ok,
-          failed,
-          unknown,
-          chain,
-          measured.isEmpty() ? List.of(result) : List.of(lastMeasured(), result));
+          invoked, ok, failed, unknown, chain, Stream.concat(kept, Stream.of(result)).toList());
     }
 
     /** Without a result, all its numbers are 0. */

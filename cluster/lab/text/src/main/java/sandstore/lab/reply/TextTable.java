@@ -2,6 +2,7 @@ package sandstore.lab.reply;
 
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,18 @@ public final class TextTable {
                       : "%$1" + (Integer.parseInt(place.group(2)) + styles) + "$3";
                 });
     return String.format(Locale.ROOT, widened, cells);
+  }
+
+  /** Rows whose columns are as narrow as their cells allow. All but the first align right. */
+  public static List<String> ofNumbers(List<List<String>> rows) {
+    StringBuilder layout = new StringBuilder();
+    for (int i = 0; i < rows.get(0).size(); i++) {
+      int column = i;
+      int width =
+          rows.stream().mapToInt(row -> Style.strip(row.get(column)).length()).reduce(1, Math::max);
+      layout.append(column == 0 ? "%-" : "  %").append(width).append('s');
+    }
+    return rows.stream().map(cells -> row(layout.toString(), cells.toArray())).toList();
   }
 
   /** The cell, followed by blanks up to this width. */

@@ -38,12 +38,13 @@ import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
+import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights
 @Allow(
     to = {LESSON, REMOTE},
-    options = "--threads --size --seconds --warm-up --csv --file --force")
+    options = "--threads --size --seconds --warm-up --csv --file --force --processes")
 @Command(
     name = "bench",
     headerHeading = "Scripts",
@@ -85,6 +86,11 @@ public final class Bench implements LabCommand {
       description =
           "the number of clients; each runs one operation at a time (default: ${DEFAULT-VALUE})")
   private int threads = 4;
+
+  @Option(
+      names = "--processes",
+      description = "also list the processor time and memory of each process")
+  private boolean processes;
 
   @Option(
       names = "--size",
@@ -165,17 +171,22 @@ public final class Bench implements LabCommand {
       append(file, result);
     }
     List<String> text = new ArrayList<>();
+    String warmUpSeconds =
+        BigDecimal.valueOf(warmUp.toMillis(), 3).stripTrailingZeros().toPlainString();
     text.add(
         String.format(
             Locale.ROOT,
-            "%s on %s, %d threads%s, %.1f s after a warm-up of %s s",
+            "%s on %s, %s%s, %.1f s%s",
             work.word(),
             cluster.spec().describe(),
-            threads,
-            work.movesBytes() ? " with files of " + ByteSizes.of(size) : "",
+            English.count(threads, "thread"),
+            work.movesBytes() ? ", files of " + ByteSizes.of(size) : "",
             result.seconds(),
-            BigDecimal.valueOf(warmUp.toMillis(), 3).stripTrailingZeros().toPlainString()));
+            warmUp.isZero() ? "" : " after a warm-up of " + warmUpSeconds + " s"));
     text.addAll(result.describe());
+    if (processes) {
+      text.addAll(result.describeProcesses());
+    }
     context.result(result.fields(), text);
   }
 
