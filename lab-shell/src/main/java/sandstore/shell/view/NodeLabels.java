@@ -63,7 +63,7 @@ public record NodeLabels(List<String> words, boolean faulty) {
   }
 
   /** The faults of the disk and the clock that a rule injects. */
-  static List<String> injected(NodeRule rule) {
+  public static List<String> injected(NodeRule rule) {
     List<String> words = new ArrayList<>();
     if (rule.getDiskFails()) {
       words.add(NodeCondition.DISK_FAILING.label());

@@ -21,6 +21,7 @@ import sandstore.proto.Event;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 import sandstore.shell.view.Walkthrough;
+import sandstore.shell.view.chart.LoadSection;
 import sandstore.shell.view.combined.StorySection;
 import sandstore.shell.view.events.EventSection;
 import sandstore.shell.view.events.MetricSection;
@@ -77,7 +78,8 @@ final class FrameWriter {
           new ChunkSection(),
           new StorySection(),
           new EventSection(),
-          new MetricSection());
+          new MetricSection(),
+          new LoadSection());
   private ClusterView view = ClusterView.EMPTY;
   private long order;
   private long nanos;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The picture beside a card: only the parts that it needs, with its objects marked.
-/* global h, scrolling, flowRows, shownFlows, CardMarks */
+/* global h, scrolling, flowRows, shownFlows, CardMarks, drawLoadCharts */
 /* exported viewForCard, drawCardPicture, scrollToMarks */
 
 /**
@@ -26,7 +26,7 @@ const LOOKUPS = /^(Stat|Conduit|Probe|Report)/;
 function viewForCard(view, {picture, asks}) {
   const parts = picture.parts.length ? picture.parts : ['nodes', 'logs', ...Object.keys(view.chunks ?? {}).length ? ['chunks'] : []];
   const cluster = asks && view.cluster ? {...view.cluster, sides: view.cluster.sides.map((/** @type {object} */ side) => ({...side, title: '', tone: 'dim'}))} : view.cluster;
-  return {...view, cluster, parts, marks: new CardMarks(picture), aboutChunks: picture.aboutChunks, flat: innerWidth >= 960 && (parts.includes('logs') || parts.includes('chunks'))};
+  return {...view, cluster, parts, marks: new CardMarks(picture), unmarked: !picture.marks.length, aboutChunks: picture.aboutChunks, flat: innerWidth >= 960 && (parts.includes('logs') || parts.includes('chunks'))};
 }
 
 /**
@@ -43,7 +43,7 @@ function drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, 
       !ring && [`${sign} ${state}`, ...view.cluster.nodeLabels?.[id] ?? []].map(text => h('div', {class: 'legend'}, text)));
   return [
     ring && drawRing(view, actions),
-    view.story.measured?.length > 0 && h('ul', {id: 'measured'}, view.story.measured.map((/** @type {string} */ line) => h('li', {}, line))),
+    drawLoadCharts(view, view.unmarked),
     shows('messages') && drawLastCalls(view),
     h('div', {class: 'parts'},
       shows('logs') && drawLogTable(view, actions, heading),

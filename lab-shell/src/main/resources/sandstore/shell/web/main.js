@@ -11,7 +11,7 @@ const VIEWS = {
   Logs: [drawLogs, 'entries'],
   Messages: [drawMessages, 'messages', 'labels'],
   Chunks: [drawChunks, 'chunks', 'chunkRows'],
-  Metrics: [drawMetrics, 'seconds'],
+  Metrics: [drawMetrics, 'metrics'],
 };
 
 const fragment = () => new URLSearchParams(location.hash.slice(1));
@@ -40,7 +40,7 @@ function draw() {
   const card = lesson?.card;
   const view = card ? lesson.withMarks(moment.view) : {...moment.view, marks: new CardMarks()};
   const [drawView, ...sections] = VIEWS[shownView];
-  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, selectedFile, card, card && view.messages, card && view.flows, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
+  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, selectedFile, card, card && view.messages, card && view.flows, card && view.loadCharts, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
   if (changed('status', moment.view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
   if (changed('tabs', shownView, source.newest.view.actions)) {
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>

@@ -149,7 +149,7 @@ final class BrowserTest {
     browser.awaitText("#events", MARKUP, "secret");
     assertSameAsTerminal(browser, web);
     assertFitsSmallWindows(browser);
-    Map.of("Logs", "put /", "Messages", "node1dead", "Metrics", "operations done")
+    Map.of("Logs", "put /", "Messages", "node1dead", "Metrics", "Operations done")
         .forEach(
             (view, text) -> {
               browser.click(view);
@@ -276,7 +276,7 @@ mkdir /x
       web.ok("invariants");
       browser.awaitText("#status", "invariants: I1");
       browser.click("Metrics");
-      browser.awaitText("#picture", "operation time p50last: none");
+      browser.awaitText("#picture", "Operation timep50 –");
       web.ok("hold AppendEntries; mkdir /a &");
       browser.click("Messages");
       browser.awaitText("#picture", "to node2: held");

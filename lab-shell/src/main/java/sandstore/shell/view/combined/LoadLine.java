@@ -1,91 +1,83 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
-import com.google.common.collect.EvictingQueue;
-import com.google.common.collect.Iterables;
-import java.util.List;
-import java.util.Objects;
-import java.util.Queue;
+import java.util.Optional;
 import sandstore.lab.card.Card;
+import sandstore.lab.chart.Distribution;
+import sandstore.lab.chart.TimeSeries;
 import sandstore.lab.event.EventMemory;
-import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.ChunkSentences;
-import sandstore.proto.LatencyMeasured;
-import sandstore.proto.LoadMeasured;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.chart.DistributionPainter;
+import sandstore.shell.view.chart.LoadCharts;
+import sandstore.shell.view.chart.TimeSeriesPainter;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /**
- * Draws what the simulated users of the command {@code users} achieve, while they run. Beside a
- * card, it also draws the last two results of {@code bench}.
+ * The pane with the chart of {@code users}, while they run. Beside a card, it also has the last
+ * results of {@code bench}, unless the card marks something else. If the card marks nothing, the
+ * chart is its highlight.
  */
 final class LoadLine {
-  private static final int SECONDS = 20;
-  private static final long STALE_MILLIS = 3_000;
-  private static final String BARS = "▁▂▃▄▅▆▇█";
-  private static final EventMemory<Queue<LabEvent>> MEASURED =
-      new EventMemory<>(
-          () -> EvictingQueue.create(SECONDS),
-          (seconds, at) -> {
-            if (at.event().hasLoadMeasured()) {
-              seconds.add(at);
-            }
-          });
+  private static final int USERS_ROWS = 6;
+  private static final int USERS_ROWS_BESIDE_CARD = 9;
+  private static final int SAMPLE_ROWS = 3;
 
-  private final List<LoadMeasured> seconds;
+  private static final EventMemory<LoadCharts> CHARTS =
+      new EventMemory<>(LoadCharts::new, LoadCharts::add);
 
-  private final List<LatencyMeasured> measured;
+  private final Moment moment;
+  private final boolean highlighted;
+  private final int usersRows;
+  private final Optional<Distribution> latencies;
 
   LoadLine(Moment moment, Card card) {
-    measured = card.isEmpty() ? List.of() : moment.view().operations().measured();
-    List<LabEvent> events = MEASURED.read(moment, List::copyOf);
-    boolean running =
-        !events.isEmpty()
-            && moment.ageMillis(Objects.requireNonNull(Iterables.getLast(events)).receivedNanos())
-                < STALE_MILLIS;
-    seconds =
-        running ? events.stream().map(at -> at.event().getLoadMeasured()).toList() : List.of();
+    this.moment = moment;
+    highlighted = !card.isEmpty() && card.picture().marks().isEmpty();
+    boolean running = CHARTS.read(moment, c -> c.hasUsers(moment.view(), moment.nowNanos()));
+    usersRows = !running ? 0 : card.isEmpty() ? USERS_ROWS : USERS_ROWS_BESIDE_CARD;
+    latencies = highlighted ? LoadCharts.latencies(moment.view()) : Optional.empty();
   }
 
+  /** The rows that it wants, with its headings; 0 if it has no chart. */
   int rows() {
-    return measured.size() + (seconds.isEmpty() ? 0 : 1);
+    return usersRows + latencies.map(chart -> 2 + SAMPLE_ROWS * chart.samples().size()).orElse(0);
   }
 
+  /** Fills the canvas. A chart needs four rows; with fewer, it shows only its figures. */
   void draw(Canvas canvas) {
-    long worst = measured.stream().mapToLong(LatencyMeasured::getP99Micros).reduce(1, Math::max);
-    for (int y = 0; y < measured.size(); y++) {
-      int x =
-          canvas.text(1, y, "%-58s".formatted(ChunkSentences.latency(measured.get(y))), Ink.PLAIN);
-      int room = Math.max(1, canvas.width() - x - 1);
-      canvas.text(
-          x,
-          y,
-          "█".repeat((int) Math.max(1, measured.get(y).getP99Micros() * room / worst)),
-          Ink.WARN);
+    int top = latencies.isEmpty() ? canvas.height() : canvas.height() * usersRows / rows();
+    if (usersRows > 0) {
+      drawUsers(canvas.rows(0, top));
     }
-    drawUsers(canvas.rows(measured.size(), 1));
+    latencies.ifPresent(chart -> drawLatencies(canvas.rows(top, canvas.height()), chart));
   }
 
-  private void drawUsers(Canvas line) {
-    if (seconds.isEmpty()) {
-      return;
-    }
-    LoadMeasured now = seconds.get(seconds.size() - 1);
-    int x =
-        line.text(
-            1,
-            0,
-            "users: %3s attempts/s, %3s retrying, %3s OK/s  "
-                .formatted(now.getAttempts(), now.getRetrying(), now.getOk()),
-            now.getRetrying() > 0 ? Ink.WARN : Ink.PLAIN);
-    int most = seconds.stream().mapToInt(LoadMeasured::getOk).reduce(1, Math::max);
-    for (LoadMeasured second : seconds) {
-      line.put(
-          x++,
-          0,
-          second.getOk() == 0 ? '·' : BARS.charAt(second.getOk() * (BARS.length() - 1) / most),
-          second.getOk() == 0 ? Ink.BAD : Ink.GOOD);
-    }
+  private void drawUsers(Canvas pane) {
+    Canvas body = body(pane);
+    int seconds = TimeSeriesPainter.seconds(body.width());
+    TimeSeries chart = CHARTS.read(moment, charts -> charts.users(seconds));
+    int x = heading(pane, chart.title());
+    x = pane.text(x, 0, " " + CHARTS.read(moment, LoadCharts::retrying) + " ", Ink.PLAIN);
+    TimeSeriesPainter.drawLegend(pane.part(x, 0, pane.width(), 1), chart);
+    TimeSeriesPainter.draw(body, chart);
+  }
+
+  private void drawLatencies(Canvas pane, Distribution chart) {
+    heading(pane, chart.title());
+    DistributionPainter.draw(body(pane), chart, Ink.STRONG);
+  }
+
+  private static Canvas body(Canvas pane) {
+    return pane.part(1, 1, pane.width() - 2, pane.height());
+  }
+
+  /** Returns the column after the title. */
+  private int heading(Canvas pane, String title) {
+    pane.row(0, '─', Ink.FRAME);
+    return highlighted
+        ? pane.text(0, 0, Sign.MARK.glyph() + title + " ", Sign.MARK.ink())
+        : pane.text(0, 0, " " + title + " ", Ink.TITLE);
   }
 }

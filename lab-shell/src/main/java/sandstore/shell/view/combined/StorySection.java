@@ -3,7 +3,6 @@ package sandstore.shell.view.combined;
 
 import java.util.Map;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.ChunkSentences;
 import sandstore.lab.health.Problems;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
@@ -36,9 +35,7 @@ public final class StorySection implements PageSection {
             "operation",
             scene.operation().toString(),
             "stage",
-            scene.stage(),
-            "measured",
-            view.operations().measured().stream().map(ChunkSentences::latency).toList()));
+            scene.stage()));
     state.replace(
         "health",
         Map.of(

@@ -1,142 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.events;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
+import sandstore.lab.chart.TimeSeries;
 import sandstore.lab.event.EventMemory;
-import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.NodeView;
+import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.chart.ChartMarks;
+import sandstore.shell.view.chart.TimeSeriesPainter;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.events.PerSecondCounts.Second;
+import sandstore.shell.view.draw.Sign;
 
-/** Rates and times for each second. */
+/** Charts of the rates and times of each second. The screen shows the page of the chosen chart. */
 @AutoService(View.class)
 public final class MetricsView implements View {
-  private static final String STEPS = "▁▂▃▄▅▆▇█";
-  private static final int LABEL = 25;
-  private static final int VALUE = 26;
+  /** The smallest chart, with its frame. */
+  private static final int CHART_ROWS = 7;
+
+  private static final int CHART_COLUMNS = 58;
 
   private final EventMemory<PerSecondCounts> memory =
       new EventMemory<>(PerSecondCounts::new, PerSecondCounts::add);
 
-  /** One line: its label, and how to compute it. */
-  record Measure(String label, String unit, Ink ink, ToDoubleFunction<Second> value) {
-    String format(double v) {
-      if (unit.equals("ms") && v == 0) {
-        return "none"; // a second without a call has no time
-      }
-      if (unit.equals("bytes/s")) {
-        return ByteSizes.perSecond(v);
-      }
-      String number =
-          String.format(Locale.ROOT, v >= 100 || v == Math.rint(v) ? "%.0f" : "%.1f", v);
-      return number + (unit.isEmpty() ? "" : " " + unit);
-    }
-  }
-
-  static final List<Measure> MEASURES =
-      List.of(
-          new Measure("operations done", "/s", Ink.GOOD, s -> s.ok),
-          new Measure("operations failed", "/s", Ink.WARN, s -> s.failed),
-          new Measure("outcome unknown", "/s", Ink.BAD, s -> s.unknown),
-          new Measure("operations running", "", Ink.ACCENT, s -> s.open),
-          time("operation time", 50, s -> s.operationMicros),
-          time("operation time", 99, s -> s.operationMicros),
-          new Measure("entries committed", "/s", Ink.GOOD, s -> s.committed),
-          time("append round trip", 50, s -> s.appendMicros),
-          time("append round trip", 99, s -> s.appendMicros),
-          new Measure("calls between nodes", "/s", Ink.ACCENT, s -> s.calls),
-          new Measure("calls lost to faults", "/s", Ink.BAD, s -> s.lost),
-          new Measure("chunk bytes stored", "bytes/s", Ink.GOOD, s -> s.bytes));
-
   @Override
   public Info info() {
-    return new Info("metrics", 6, "rates and times, second by second", "");
-  }
-
-  private static Measure time(String label, int p, Function<Second, List<Long>> micros) {
-    return new Measure(label + " p" + p, "ms", Ink.ACCENT, s -> percentile(micros.apply(s), p));
-  }
-
-  private static double percentile(List<Long> micros, int percent) {
-    if (micros.isEmpty()) {
-      return 0;
-    }
-    List<Long> sorted = micros.stream().sorted().toList();
-    int rank = (int) Math.ceil(percent / 100.0 * sorted.size()) - 1;
-    return sorted.get(Math.max(0, rank)) / 1000.0;
+    return new Info(
+        "metrics", 6, "rates and times, second by second", "up down: choose  Enter: enlarge");
   }
 
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("▁▄█", "one column a second; the newest is at the right"),
-        new LegendEntry("·", "nothing in that second"),
-        new LegendEntry("top", "the highest value in the row; it sets the scale"),
+        new LegendEntry("▁▄█ ⣀⣶⣿", "the first and the second figure; one column a second"),
+        new LegendEntry(
+            "%s %s %s".formatted(Sign.FAULT.glyph(), Sign.HEALED.glyph(), Sign.LEADER.glyph()),
+            "a fault begins, a fault ends, a new leader"),
+        new LegendEntry("12 max 40", "the value of the last second, and the highest in the chart"),
         new LegendEntry("operations", "of commands, load, S3 and REST; not of the client library"),
         new LegendEntry("p50 p99", "the median and the 99th percentile; under load, of a sample"),
+        new LegendEntry("calls", "between nodes; lost ones were lost to faults"),
         new LegendEntry("not applied", "log entries that the state machine has not applied yet"));
   }
 
   @Override
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    return key.is(KeyPress.Key.ENTER)
+        ? options.with(Flag.DETAIL, !options.has(Flag.DETAIL))
+        : options.at(Math.min(MetricCharts.CHARTS - 1, options.down() - key.rowsUp(1, 2)));
+  }
+
+  @Override
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
-    int nodes = moment.view().nodes().size();
-    int below = nodes + 3 + MEASURES.size() + 2 <= canvas.height() ? nodes + 3 : 0;
-    Canvas charts = canvas.rows(0, canvas.height() - below);
-    Canvas inside = charts.panel("Metrics");
-    int width = Math.max(10, inside.width() - LABEL - VALUE);
-    List<Second> seconds = seconds(moment, width);
-    int pitch = inside.height() >= 2 * MEASURES.size() + 1 ? 2 : 1;
-    for (int i = 0; i < MEASURES.size(); i++) {
-      line(inside, i * pitch, MEASURES.get(i), seconds, width, pitch);
+    boolean enlarged = options.has(Flag.DETAIL);
+    int table = moment.view().nodes().size() + 3;
+    int below = !enlarged && table + CHART_ROWS < canvas.height() ? table : 0;
+    Canvas grid = canvas.rows(0, canvas.height() - below);
+    int columns = enlarged || grid.width() < 2 * CHART_COLUMNS ? 1 : 2;
+    int rows =
+        enlarged
+            ? 1
+            : Math.max(1, Math.min(grid.height() / CHART_ROWS, MetricCharts.CHARTS / columns));
+    int chosen = Math.min(options.down(), MetricCharts.CHARTS - 1);
+    int page = rows * columns;
+    int first = Math.min(chosen / page * page, MetricCharts.CHARTS - page);
+    if (page < MetricCharts.CHARTS && !enlarged) {
+      grid = grid.rows(0, grid.height() - 1);
     }
-    charts.footer("one column a second, newest at the right; each row has its own scale");
+    int width = grid.width() / columns;
+    List<TimeSeries> charts = charts(moment, TimeSeriesPainter.seconds(width - 2));
+    for (int i = 0; i < page; i++) {
+      int top = i / columns * grid.height() / rows;
+      int bottom = (i / columns + 1) * grid.height() / rows;
+      Canvas pane = grid.part(i % columns * width, top, width, bottom - top);
+      chart(pane, charts.get(first + i), first + i == chosen);
+    }
+    hidden(
+        canvas.rows(grid.height(), canvas.height() - below - grid.height()),
+        charts,
+        first + page,
+        first);
     if (below > 0) {
-      nodes(canvas.rows(charts.height(), below).panel("Nodes"), moment);
+      nodes(canvas.rows(canvas.height() - below, below).panel("Nodes"), moment);
     }
   }
 
-  private List<Second> seconds(Moment moment, int width) {
-    TreeMap<Long, Second> all = memory.at(moment).all;
-    long now = moment.nowNanos() / 1_000_000_000;
-    // The present second is not over.
-    return LongStream.range(now - width, now)
-        .mapToObj(s -> all.getOrDefault(s, new Second()))
-        .toList();
+  /** The present second is not over, so the charts end before it. */
+  private List<TimeSeries> charts(Moment moment, int seconds) {
+    long last = ChartMarks.second(moment.nowNanos()) - 1;
+    return memory.read(moment, counts -> MetricCharts.of(counts, last, seconds));
   }
 
-  private static void line(
-      Canvas canvas, int y, Measure m, List<Second> seconds, int width, int pitch) {
-    double most = seconds.stream().mapToDouble(m.value()).max().orElse(0);
-    double last = seconds.isEmpty() ? 0 : m.value().applyAsDouble(seconds.get(seconds.size() - 1));
-    canvas.text(0, y, m.label(), Ink.PLAIN);
-    for (int i = 0; i < seconds.size(); i++) {
-      double v = m.value().applyAsDouble(seconds.get(i));
-      if (v <= 0) {
-        canvas.put(LABEL + i, y, '·', Ink.FRAME);
-      } else {
-        int step = (int) Math.min(STEPS.length() - 1, Math.floor(v / most * STEPS.length()));
-        canvas.put(LABEL + i, y, STEPS.charAt(step), m.ink());
-      }
-    }
-    canvas.text(LABEL + width + 1, y, m.format(last), Ink.STRONG);
-    String highest = "top " + m.format(most);
-    if (pitch > 1) {
-      canvas.text(LABEL + width + 1, y + 1, highest, Ink.DIM);
-    } else if (most > 0) {
-      canvas.textTo(canvas.width(), y, highest, Ink.DIM);
-    }
+  /** The bottom of the frame is the time axis. */
+  private static void chart(Canvas pane, TimeSeries chart, boolean chosen) {
+    pane.frame(Canvas.Line.SOFT, chosen ? Ink.FOCUS : Ink.FRAME);
+    String title = chosen ? Sign.NEXT.before(chart.title()) : chart.title();
+    int x = pane.fitted(1, 0, " " + title + " ", pane.width() - 2, Ink.TITLE);
+    TimeSeriesPainter.drawLegend(pane.part(x, 0, pane.width() - 1 - x, 1), chart);
+    TimeSeriesPainter.draw(pane.part(1, 1, pane.width() - 2, pane.height()), chart);
+  }
+
+  /** Names the charts of the other pages, beginning with the next one. */
+  private static void hidden(Canvas line, List<TimeSeries> charts, int next, int first) {
+    List<TimeSeries> others = new ArrayList<>(charts.subList(next, charts.size()));
+    others.addAll(charts.subList(0, first));
+    int x = line.text(1, 0, "↑↓ ", Ink.ACCENT);
+    String titles = others.stream().map(TimeSeries::title).collect(Collectors.joining(", "));
+    line.fitted(x, 0, others.size() + " more: " + titles, line.width() - x, Ink.DIM);
   }
 
   private static void nodes(Canvas canvas, Moment moment) {
@@ -156,14 +135,13 @@ public final class MetricsView implements View {
 
   @Override
   public List<String> describe(Moment moment) {
-    List<Second> seconds = seconds(moment, 60);
     List<String> lines = new ArrayList<>();
-    for (Measure m : MEASURES) {
-      double last = m.value().applyAsDouble(seconds.get(seconds.size() - 1));
-      double most = seconds.stream().mapToDouble(m.value()).max().orElse(0);
-      lines.add(
-          "%s: %s in the last second, at most %s in the last minute."
-              .formatted(m.label(), m.format(last), m.format(most)));
+    for (TimeSeries chart : charts(moment, 60)) {
+      for (TimeSeries.Curve curve : chart.curves()) {
+        lines.add(
+            "%s: %s in the last second, at most %s in the last minute."
+                .formatted(chart.title(), chart.latest(curve), chart.format(curve.max())));
+      }
     }
     return lines;
   }

@@ -9,6 +9,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.proto.RequestsCounted;
+import sandstore.shell.view.chart.ChartMarks;
 import sandstore.wire.NodeId;
 
 /** Counts events for each second. */
@@ -31,13 +32,15 @@ final class PerSecondCounts {
   }
 
   final TreeMap<Long, Second> all = new TreeMap<>();
+  final ChartMarks marks = new ChartMarks();
   private final Map<String, Long> invoked = new HashMap<>();
   private long committed = -1;
   private long unrecordedOpen;
 
   void add(LabEvent at) {
     Event e = at.event();
-    Second now = all.computeIfAbsent(at.receivedNanos() / 1_000_000_000, s -> new Second());
+    marks.add(at);
+    Second now = all.computeIfAbsent(ChartMarks.second(at.receivedNanos()), s -> new Second());
     switch (e.getKindCase()) {
       case OPERATION_INVOKED -> {
         if (invoked.size() < OPEN) {
