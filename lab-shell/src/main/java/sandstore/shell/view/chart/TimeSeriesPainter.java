@@ -58,7 +58,7 @@ public final class TimeSeriesPainter {
       gutter.put(GUTTER - 1, y, '│', Ink.FRAME);
     }
     gutter.put(GUTTER - 1, rows, '┴', Ink.FRAME);
-    for (ChartAxis.Tick tick : axis.ticks(axis.logarithmic() ? rows : (rows + 1) / 2)) {
+    for (ChartAxis.Tick tick : axis.ticks(axis.logarithmic() ? rows : rows / 2)) {
       int y = rows - (int) Math.ceil(tick.position() * rows - 1e-9);
       if (y < rows) {
         gutter.put(GUTTER - 1, y, '┤', Ink.FRAME);
