@@ -48,7 +48,7 @@ final class SteppedElectionTest {
         learner.step("d");
         screen.sees("entry " + index + " in 2 of 3 logs");
       }
-      learner.press("n", "node1: leader");
+      learner.press("n", "Details: node1");
       learner.press("k", "kill node1 → ");
       learner.stepUntil(
           view -> view.leader().filter(leader -> leader.commitIndex() >= index).isPresent());
@@ -57,8 +57,8 @@ final class SteppedElectionTest {
       } else {
         learner.press(
             "n" + "\033[D".repeat(learner.view().leader().orElseThrow().id().number() - 1),
-            "node1: dead");
-        learner.press("H", "H hold");
+            "Details: node1");
+        learner.press("H", " live");
         learner.press("s", "start node1 → ");
         learner.seesRow(index + "≠ put /file1 +╳t\\d╳");
       }

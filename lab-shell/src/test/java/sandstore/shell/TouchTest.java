@@ -48,6 +48,12 @@ final class TouchTest {
       screen.sees("› " + command);
     }
 
+    /** The line of keys has the general actions only while nothing is selected. */
+    void deselect() throws IOException {
+      screen.types(mouse ? "\033[<0;1;2M\033[<0;1;2m" : "\033");
+      await().until(screen::screen, all -> !all.contains("Details: "));
+    }
+
     void select(String box, String keys, String details) throws IOException {
       if (mouse) {
         click(box);
@@ -72,10 +78,12 @@ final class TouchTest {
       replaceLeader(hand, lab);
       diverge(hand, lab);
       repair(hand, lab);
+      hand.deselect();
       hand.act("H hold", "clock stop → ");
       hand.act("f write a file", "put --text hello /file2");
       screen.sees("… waiting");
       hand.select("■", "m", "u duplicate");
+      hand.deselect();
       hand.act("H release", "clock run");
       screen.sees("✔ OK");
       screen.types("q");
@@ -89,19 +97,19 @@ final class TouchTest {
   private static void replaceLeader(Hand hand, Lab lab) throws IOException {
     lab.runOrThrow("wait underReplicated == 0 within 60s");
     awaitEqualLogs(lab);
-    hand.select("★ node1 ━", "n", "node1: leader");
+    hand.select("★ node1 ━", "n", "Details: node1");
     hand.act("k kill", "kill node1");
     hand.screen.sees("node1 is dead");
-    hand.select("● node3", "\033[D", "node3: follower");
+    hand.select("● node3", "\033[D", "Details: node3");
     hand.act("t time out", "elect node3");
     hand.screen.sees("node3 leads; ");
-    hand.select("✖ node1", "\033[C", "node1: dead");
+    hand.select("✖ node1", "\033[C", "Details: node1");
     hand.act("s start", "start node1 → ");
     awaitEqualLogs(lab);
   }
 
   private static void diverge(Hand hand, Lab lab) throws IOException {
-    hand.select("● node2", "\033[C", "node2: follower");
+    hand.select("● node2", "\033[C", "Details: node2");
     if (hand.mouse) {
       int gap = hand.find(" ┏").get(0);
       hand.screen.types("\033[<0;%1$s;2M\033[<32;%1$s;9M".formatted(gap));
@@ -111,20 +119,21 @@ final class TouchTest {
       hand.act("x split after", "partition node1,node2 | node3");
     }
     hand.screen.sees("node3 leads, but reaches no majority");
-    hand.select("★ node3 ━", "\033[C", "node3: leader");
+    hand.select("★ node3 ━", "\033[C", "Details: node3");
     hand.act("d mkdir  o", "mkdir /dir1 --at node3");
     hand.screen.sees("in 1 of 3 logs");
-    hand.select("t2┆", "e", " of term 2: ");
+    hand.select("t2┆", "e", "Details: entry");
     hand.act("y why not", "why not committed");
     await()
         .until(
             hand.screen::screen,
             text -> text.matches("(?s).*why not committed \\d+ → (?!refused)\\w.*"));
-    hand.select("● node2", "n\033[D", "node2: follower");
+    hand.select("● node2", "n\033[D", "Details: node2");
     hand.act("t time out", "elect node2");
     hand.screen.sees("★ node2");
     hand.screen.sees("node3 is cut off");
     hand.screen.sees("≠ mkdir /dir1"); // its rival can be any entry of the new leader
+    hand.deselect();
     hand.act("a heal all", "heal");
     await()
         .untilAsserted(
@@ -133,7 +142,7 @@ final class TouchTest {
   }
 
   private static void repair(Hand hand, Lab lab) throws IOException {
-    hand.select("/file1 #0", "c", "Chunk 0 of /file1");
+    hand.select("/file1 #0", "c", "Details: chunk 0");
     hand.act("x corrupt", "corrupt node1");
     hand.screen.sees("This destroys data");
     assertThat(lab.timeline().orElseThrow().available())
@@ -165,6 +174,7 @@ final class TouchTest {
       screen.sees("N next");
       Hand hand = new Hand(screen, true);
       hand.select("‖ reply", "m", "node3 votes for node2: it has given no other vote in term 2");
+      hand.deselect();
       hand.act("N next", "step → node2 wins term 2");
       screen.types("q");
     }

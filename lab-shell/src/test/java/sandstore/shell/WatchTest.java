@@ -172,6 +172,18 @@ class WatchTest {
   }
 
   @Test
+  void enterOnACardAddsNothingToTheHistory() throws IOException {
+    Sums.in(home);
+    types("lesson start sums.md\r");
+    sees("What is one and one?");
+    types("a\r");
+    sees("> next");
+    types("\r");
+    sees("Do something.");
+    assertThat(LabHome.historyFile(home)).content().contains("sums.md").doesNotContain("next");
+  }
+
+  @Test
   void aCommandAfterEscapeReachesThePromptWithoutTheTerminalsReplies() throws IOException {
     types("watch\r");
     sees("No cluster is up.");

@@ -41,6 +41,10 @@ final class LabReader extends LineReaderImpl {
   private static final String NEXT = "next";
 
   private final boolean rewraps;
+
+  /** The accepted line was not typed, so it does not belong in the history. */
+  private boolean untyped;
+
   private Supplier<String> suggestion = () -> "";
 
   /** The last answer of {@link #suggestion}. Drawing a key never asks the lesson. */
@@ -143,11 +147,19 @@ final class LabReader extends LineReaderImpl {
   protected boolean acceptLine() {
     if (getBuffer().length() == 0 && suggestion.get().equals(NEXT)) {
       getBuffer().write(NEXT);
+      untyped = true;
     } else if (!suggested.isEmpty() && getBuffer().toString().equals(suggested + ".")) {
       getBuffer().cursor(getBuffer().length());
       getBuffer().backspace(); // the full stop was copied from the sentence of a task
     }
     return super.acceptLine();
+  }
+
+  @Override
+  protected String finishBuffer() {
+    boolean skips = untyped;
+    untyped = false;
+    return skips ? NEXT : super.finishBuffer();
   }
 
   /** The part of the suggestion after the typed text. */

@@ -58,8 +58,10 @@ public record ViewOptions(
     REPLAY,
     /** The run is computed in memory, so it has no clock, no client and no chunks. */
     IN_MEMORY,
-    /** A walk through an election explains the picture, in place of the details and actions. */
-    GUIDED
+    /** A walk through an election explains the picture, in place of the details. */
+    GUIDED,
+    /** The terminal has room for tall boxes of the nodes. */
+    TALL
   }
 
   public static ViewOptions of(String view, Theme theme) {
@@ -73,6 +75,11 @@ public record ViewOptions(
   /** Whether the view shows a cluster as it is now, and not its past or a recording. */
   public boolean showsPresent() {
     return !frozen() && !has(Flag.REPLAY);
+  }
+
+  /** Whether keys act on the picture, and not on a command line. */
+  public boolean pictureHasKeys() {
+    return mode != Mode.COMMANDING;
   }
 
   public boolean help() {
@@ -133,9 +140,7 @@ public record ViewOptions(
 
   /** Selects an object; null selects nothing. */
   public ViewOptions select(@Nullable Selection selection) {
-    return interacting(
-        new Interaction(
-            selection, interaction.command(), interaction.notice(), interaction.card()));
+    return interacting(interaction.with(selection, interaction.command()));
   }
 
   /**
@@ -143,8 +148,7 @@ public record ViewOptions(
    * first.
    */
   public ViewOptions run(String command, boolean destroys) {
-    return interacting(
-            new Interaction(selection(), command, interaction.notice(), interaction.card()))
+    return interacting(interaction.with(selection(), command))
         .with(destroys ? Mode.CONFIRMING : Mode.ACTING);
   }
 
@@ -155,7 +159,15 @@ public record ViewOptions(
 
   /** Sets the notice and the card for one frame. */
   public ViewOptions showing(String notice, Card card) {
-    return interacting(new Interaction(selection(), interaction.command(), notice, card));
+    return interacting(
+        new Interaction(
+            selection(), interaction.command(), notice, card, interaction.cardSinceNanos()));
+  }
+
+  /** Sets the time at which the reader left the card before this one. */
+  public ViewOptions cardSince(long nanos) {
+    return interacting(
+        new Interaction(selection(), interaction.command(), interaction.notice(), card(), nanos));
   }
 
   private ViewOptions interacting(Interaction next) {

@@ -3,6 +3,7 @@ package sandstore.shell.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -96,6 +97,27 @@ final class CombinedViewTest {
   void anActionMakesAFolderThatNoEntryNames(String taken, String free) {
     Scene scene = appended(Scene.of(3), "kind: 'Rename' paths: ['/x', '" + taken + "']");
     assertThat(press(scene, "no").interaction().command()).contains("mkdir " + free + " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n,Details: node1,role +leader",
+    "e,Details: entry 5,committed on +node1",
+    "c,Details: chunk 0 on node1,'stored +node1, 3 and 4'"
+  })
+  void aSelectionFillsTheDetails(String key, String heading, String fact) {
+    Scene scene = Stories.calm();
+    assertThat(draw(scene, press(scene, key))).contains(heading).containsPattern(fact);
+  }
+
+  @Test
+  void theRowsOfAShortListGoToTheLongOne() {
+    Scene scene = Scene.five().surveyed(1, 50);
+    List<String> screen =
+        Frame.draw(new FrameSize(120, 36), scene.now(), press(scene, ""), 0).lines();
+    int logs = Iterables.indexOf(screen, row -> row.startsWith(" Logs "));
+    assertThat(screen.get(logs + 4)).startsWith(" Chunks ");
+    assertThat(screen.stream().filter(row -> row.contains(".jpg #0"))).hasSizeGreaterThan(5);
   }
 
   @Test

@@ -143,15 +143,19 @@ final class HarmFirstTest {
   }
 
   @Test
-  void aBoxShowsEachFaultOfItsNode() {
+  void aBoxShowsTheWorstFaultOfItsNodeAndTheDetailsShowEach() {
     Scene scene =
         Stories.partition()
             .reports(
                 "lab",
                 "fault_set { node_rule { node: 'node2' disk_full: true skew_millis: 300000 } }")
             .reports("node3", "draining_set { index: 5 node: 'node4' on: true }");
-    assertThat(String.join("\n", lines(scene, "all").subList(4, 11)))
-        .contains("cut off", "disk full", "clock +5m", "draining");
+    assertThat(lines(scene, "all").get(4)).contains("no quorum", "disk fu… +1", "draining");
+    ViewOptions selected =
+        ViewOptions.of("all", Theme.DARK).select(new Selection.OfNode(NodeId.of(2)));
+    assertThat(
+            String.join("\n", Frame.draw(new FrameSize(80, 24), scene.now(), selected, 0).lines()))
+        .contains("cut off", "disk full", "clock +5m");
     assertThat(lines(scene, "all").get(1)).contains("node1 and node3 both");
   }
 
@@ -182,7 +186,7 @@ final class HarmFirstTest {
                 "request_served { operation: 'PutObject' key: 'b/k' writes: true "
                     + outcome
                     + " }");
-    assertThat(picture(scene)).contains("│ S3 Put b/k", "│ " + shown);
+    assertThat(picture(scene)).contains("│ S3 Put b/k", " " + shown + " ─");
   }
 
   @Test

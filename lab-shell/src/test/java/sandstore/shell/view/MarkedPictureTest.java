@@ -221,16 +221,34 @@ final class MarkedPictureTest {
   }
 
   @Test
-  void eachBoxHasAWholeLowerBorder() {
-    for (int nodes = 2; nodes <= 9; nodes++) {
-      Scene scene =
-          Stories.stopped(nodes)
-              .reports("lab", "fault_set { node_rule { node: 'node2' disk_full: true } }");
-      for (int rows : List.of(ROWS, 18)) {
-        assertThat(text(draw(scene, Card.NONE, 80, rows)))
-            .containsPattern("╰─+╯ +┗━+┛( ╰─+╯){" + (nodes - 1) + "}");
+  void theNodesKeepTheirRowsWhateverHappens() {
+    for (Setting one : settings()) {
+      for (int rows = 4; rows < 30; rows++) {
+        Canvas canvas = draw(one.scene, one.card(), 80, rows);
+        assertThat(
+                IntStream.range(0, rows)
+                    .filter(y -> canvas.targetAt(4, y) instanceof Selection.OfNode))
+            .as(text(canvas))
+            .containsExactly(1, 2, 3);
+        assertThat(canvas.overprints()).as(text(canvas)).isEmpty();
       }
     }
+  }
+
+  @Test
+  void aCardThatNamesOnlyTheNodesShowsTheMessages() {
+    Setting one = new Setting(Stories.election(), "nodes", "");
+    assertThat(text(draw(one.scene, one.card(), 80, ROWS))).contains(" Messages ", "for node3");
+  }
+
+  @Test
+  void anOutcomeOfAnEarlierCardSaysSo() {
+    Scene scene = Stories.calm();
+    ViewOptions options =
+        ViewOptions.of("all", Theme.MONO).showing("", new Setting(scene, "nodes", "").card());
+    Canvas canvas = new Canvas(80, ROWS);
+    new CombinedView().draw(canvas, scene.now(), options.cardSince(scene.now().nowNanos() + 1));
+    assertThat(canvas.lines().get(3)).contains("earlier: OK");
   }
 
   @Test

@@ -153,7 +153,7 @@ public final class Review implements CardSequence {
   }
 
   private Card.Builder builder(Card.Kind kind) {
-    CardPosition where = new CardPosition("review", (index + 1) + "/" + missed.size());
+    CardPosition where = new CardPosition(Card.REVIEW, (index + 1) + "/" + missed.size());
     return Card.builder(kind)
         .where(kind == Card.Kind.QUESTION ? where.asking() : where)
         .title("Review: " + missed.get(index).lesson().title())

@@ -11,6 +11,7 @@ import sandstore.lab.card.CardPicture;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.ClickTarget;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.storage.ChunkRow;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.wire.NodeId;
@@ -20,7 +21,6 @@ import sandstore.wire.NodeId;
  * visible. {@code marks.js} has the same rules for the page; {@code CardMarksTest} tests both.
  */
 public final class CardMarks {
-  private static final char SIGN = '»';
   private static final int ENTRIES_OF_A_FILE = 3;
 
   /**
@@ -37,23 +37,32 @@ public final class CardMarks {
   /**
    * Creates it.
    *
-   * @param selectedFile it is marked in each part of the picture; empty for none
+   * @param selectedFile its rows stand out in each pane, but have no mark; empty for none
    */
   CardMarks(Card card, String selectedFile) {
     picture = card.picture();
     this.selectedFile = selectedFile;
-    all =
-        selectedFile.isEmpty()
-            ? picture.marks()
-            : Stream.concat(picture.marks().stream(), Stream.of(new CardMark.OfFile(selectedFile)))
-                .toList();
+    all = picture.marks();
+  }
+
+  /** The file of the selected object; empty if there is none. */
+  String selectedFile() {
+    return selectedFile;
+  }
+
+  /** Whether the row belongs to the file of the selected object. */
+  boolean isRelated(ChunkRow row) {
+    return row.file().equals(selectedFile);
+  }
+
+  /** Whether the row is one of the newest entries for the file of the selected object. */
+  boolean isRelated(EntryRow row, List<EntryRow> log) {
+    return !selectedFile.isEmpty() && isAmongNewest(row, log, selectedFile);
   }
 
   /** The files whose entries or messages are marked. A card must name that part. */
   List<CardMark.OfFile> filesIn(CardPicture.Part part) {
-    return ofKind(CardMark.OfFile.class)
-        .filter(file -> picture.parts().contains(part) || file.path().equals(selectedFile))
-        .toList();
+    return ofKind(CardMark.OfFile.class).filter(file -> picture.parts().contains(part)).toList();
   }
 
   /** The marks of the card that the screen does not show. */
@@ -72,7 +81,7 @@ public final class CardMarks {
   /** Draws the sign if there are marks. Call it after {@link Canvas#onClick} for the same cells. */
   static void point(Canvas canvas, int x, int y, List<? extends CardMark> marks) {
     if (!marks.isEmpty()) {
-      canvas.put(x, y, SIGN, Ink.MARK);
+      canvas.put(x, y, Sign.MARK.glyph(), Sign.MARK.ink());
       canvas.part(x, y, 1, 1).onClick(new MarkedCell(List.copyOf(marks)));
     }
   }

@@ -73,8 +73,12 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
         + (hidden > 0 ? "; " + English.count(hidden, "more row") : "");
   }
 
-  /** The rows that the chunks fill if each has its own. */
-  int chunks() {
+  /** The rows that show all chunks. Beside a card, each chunk has its own. */
+  int filledRows() {
+    return content.card().isEmpty() ? content.chunks().size() : chunks();
+  }
+
+  private int chunks() {
     return content.chunks().stream().mapToInt(row -> row.chunks().size()).sum();
   }
 
@@ -115,7 +119,10 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
     int room = Math.max(1, listed(rows, canvas.height()));
     int chosen = ChunkRow.find(rows, content.selection());
     CardMarks marks = content.marks();
-    int anchor = chosen >= 0 ? chosen : Iterables.indexOf(rows, row -> !marks.on(row).isEmpty());
+    int anchor =
+        chosen >= 0
+            ? chosen
+            : Iterables.indexOf(rows, row -> !marks.on(row).isEmpty() || marks.isRelated(row));
     int first = (anchor >= 0 ? anchor : liveliest(rows)) / room * room;
     IntStream rest = IntStream.range(first, rows.size());
     if (!content.card().isEmpty()) {
@@ -130,6 +137,7 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
               IntStream.range(0, first).map(i -> first - 1 - i));
     }
     int y = 0;
+    Set<CardMark> named = new HashSet<>();
     for (ChunkRow row : VisibleRows.choose(rows, room, chosen, marks::on, rest)) {
       long folded =
           rows.size() >= content.chunks().size()
@@ -139,7 +147,8 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
           canvas.rows(y++, 1),
           row,
           folded == 0 ? " #" + row.positions() : " +" + English.count(folded, "file"),
-          chosen >= 0 && row.equals(rows.get(chosen)));
+          chosen >= 0 && row.equals(rows.get(chosen)),
+          named.addAll(marks.on(row)));
     }
     if (rows.isEmpty()) {
       canvas.text(1, 0, ChunkRows.whyEmpty(content.view()), Ink.DIM);
@@ -179,7 +188,8 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
         .orElse(0);
   }
 
-  private void chunk(Canvas line, ChunkRow row, String place, boolean chosen) {
+  /** Of the rows of one mark, only the {@code first} has its name in the mark's colour. */
+  private void chunk(Canvas line, ChunkRow row, String place, boolean chosen, boolean first) {
     List<CardMark> marks = content.marks().on(row);
     int end = columns.label + (columns.width - 4) / 2;
     int x =
@@ -187,8 +197,11 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
             1,
             0,
             Canvas.fitPath(row.file(), end - 1 - place.length()),
-            CardMarks.ink(chosen, marks, row.ink()));
-    int free = end - line.text(x, 0, place, CardMarks.ink(false, marks, Ink.DIM));
+            CardMarks.ink(
+                chosen,
+                first ? marks : List.of(),
+                content.marks().isRelated(row) ? Ink.ACCENT : row.ink()));
+    int free = end - line.text(x, 0, place, Ink.DIM);
     amounts(row)
         .filter(text -> text.length() < free)
         .findFirst()

@@ -25,6 +25,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.OperationInvoked;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
@@ -41,8 +42,19 @@ final class ClientStory {
    * @param progress the share of the chunks that are stored, 0 to 1; negative if no chunks are
    *     being sent
    * @param steps all steps so far, in one line
+   * @param endedNanos the time of its outcome; the highest value while it has none
    */
-  record Scene(OperationName operation, String stage, Ink ink, double progress, String steps) {}
+  record Scene(
+      OperationName operation,
+      String stage,
+      Ink ink,
+      double progress,
+      String steps,
+      long endedNanos) {
+    Scene(OperationName operation, String stage, Ink ink, double progress, String steps) {
+      this(operation, stage, ink, progress, steps, Long.MAX_VALUE);
+    }
+  }
 
   /** After this time, an outcome is no news. */
   private static final long NEWS_NANOS = 5_000_000_000L;
@@ -159,16 +171,19 @@ final class ClientStory {
     if (lostWrites.includes(endOrder)) {
       return new Scene(
           scene.operation,
-          "✘ lost after OK",
+          Sign.NO.before("lost after OK"),
           Ink.BAD,
           -1,
           Canvas.fitPath(scene.operation.toString(), 24)
               + " → acknowledged → lost: no log has its entry now");
     }
     boolean ended = request == null ? hasEnded() : request.hasRequestServed();
-    return ended && view.clock().elapsedNanos(endNanos, nowNanos) > NEWS_NANOS
-        ? new Scene(scene.operation, scene.stage, Ink.DIM, -1, "earlier: " + scene.steps)
-        : scene;
+    if (!ended) {
+      return scene;
+    }
+    return view.clock().elapsedNanos(endNanos, nowNanos) > NEWS_NANOS
+        ? new Scene(scene.operation, scene.stage, Ink.DIM, -1, "earlier: " + scene.steps, endNanos)
+        : new Scene(scene.operation, scene.stage, scene.ink, -1, scene.steps, endNanos);
   }
 
   private boolean hasEnded() {
@@ -205,9 +220,9 @@ final class ClientStory {
                 + '"'
                 + (end.getOperationOk().getStale() ? ", a stale read" : "");
         return new Scene(
-            name, "✔ " + content, Ink.GOOD, -1, steps.add(content).add("OK").toString());
+            name, Sign.YES.before(content), Ink.GOOD, -1, steps.add(content).add("OK").toString());
       }
-      return new Scene(name, "✔ OK", Ink.GOOD, -1, steps.add("OK").toString());
+      return new Scene(name, Sign.YES.before("OK"), Ink.GOOD, -1, steps.add("OK").toString());
     }
     if (index > 0) {
       List<NodeId> logs =
@@ -224,8 +239,8 @@ final class ClientStory {
     if (end.hasOperationFailed() || end.hasOperationUnknown()) {
       return new Scene(
           name,
-          end.hasOperationFailed() ? "✘ failed" : "? unknown",
-          Ink.BAD,
+          end.hasOperationFailed() ? Sign.NO.before("failed") : Sign.UNKNOWN.before("unknown"),
+          end.hasOperationFailed() ? Sign.NO.ink() : Sign.UNKNOWN.ink(),
           -1,
           steps
               .add(end.hasOperationFailed() ? "did not happen" : "the client got no OK")
@@ -233,7 +248,7 @@ final class ClientStory {
     }
     return new Scene(
         name,
-        "… waiting",
+        Sign.OPEN.before("waiting"),
         Ink.WARN,
         index == 0 && lastChunk.getChunks() > 0 ? (double) stored.cardinality() / chunks : -1,
         steps.add("…").toString());

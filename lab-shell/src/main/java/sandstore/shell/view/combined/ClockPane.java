@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
-import java.util.List;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
-/** Draws the controls of a stopped or slow clock, and its last step, below a close-up. */
+/** Draws the last step of a stopped or slow clock below a close-up. */
 public final class ClockPane {
   private static final int ROWS = 3;
 
@@ -26,14 +25,9 @@ public final class ClockPane {
       return body;
     }
     int top = body.height() - ROWS;
-    ControlBar.draw(body.rows(top, 1), new OfferedActions(moment, options), List.of(), 0);
-    ActionPane.paragraph(body.rows(top + 1, ROWS - 1), news(moment, options), Ink.ACCENT);
+    PaneHeading.draw(body.rows(top, 1), "Last step", "", false);
+    Details.drawLines(
+        body.rows(top + 1, ROWS - 1), PictureNews.lines(moment, options, body.width()), Ink.ACCENT);
     return body.rows(0, top);
-  }
-
-  /** The reply to the last action, or else the sentence of the last step; may be empty. */
-  static String news(Moment moment, ViewOptions options) {
-    String notice = options.interaction().notice();
-    return notice.isEmpty() ? moment.view().clock().sentence() : notice;
   }
 }

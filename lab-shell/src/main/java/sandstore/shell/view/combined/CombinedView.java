@@ -20,7 +20,7 @@ import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.events.RecentEvents;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.network.MessageRows;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.shell.view.storage.EntryRows;
@@ -28,11 +28,18 @@ import sandstore.shell.view.storage.EntryRows;
 /** Shows the nodes, their messages, their logs and the chunks together. */
 @AutoService(View.class)
 public final class CombinedView implements View {
-  /** With fewer rows, a command line hides the details and the actions. */
+  /** With fewer rows, a command line hides the details. */
   private static final int ROOMY = 20;
 
-  /** From this height on, the latest events are listed. */
-  private static final int TALL = 36;
+  private static final int LEAST_DETAILS = 4;
+
+  /**
+   * The rows that the picture of a card asks for.
+   *
+   * @param needed they show each mark
+   * @param wanted they show all that the card speaks of
+   */
+  public record PictureRows(int needed, int wanted) {}
 
   @Override
   public Info info() {
@@ -40,7 +47,7 @@ public final class CombinedView implements View {
         ViewCatalog.FIRST,
         0,
         "nodes, logs and chunks together; select and act",
-        "click, n l m e c, arrows: select  drag: partition");
+        "n l m e c: select  drag: partition  f: write  a: heal");
   }
 
   @Override
@@ -50,17 +57,18 @@ public final class CombinedView implements View {
         new LegendEntry("✖ ‖ …", "a node that is dead, paused, starting"),
         new LegendEntry("╭──┬──╮", "these nodes follow the leader; ~ is a bad link"),
         new LegendEntry("t3 ━━─┤", "term 3; time without a heartbeat, up to the timeout ┤"),
-        new LegendEntry("!", "below a node: it has a fault; select it to see which"),
+        new LegendEntry("!", "in a node's border: it has a fault; select it to see which"),
         new LegendEntry("║", "a partition: no message passes in either direction"),
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
         new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
         new LegendEntry("▸", "the next step, by the key N; dim timers change nothing"),
-        new LegendEntry("»", "named by the card, or a part of the selected file"),
+        new LegendEntry("»", Sign.MARK.meaning()),
         new LegendEntry("✔ rank 1", "chosen by the chunk's hash; other words say why not"),
         new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
-        new LegendEntry("● 1 P ~", "a copy of a chunk, a fragment, a parity; being written"),
+        new LegendEntry(
+            Sign.COPY.before("1 P ~"), "a copy of a chunk, a fragment, a parity; being written"),
         new LegendEntry("! x - ○", "damaged, on an unavailable node, lost, in the trash"),
         new LegendEntry("★ ▲", "on the timeline: a new leader; a fault or its end"));
   }
@@ -85,12 +93,12 @@ public final class CombinedView implements View {
   @Override
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     PictureContent content = PictureContent.at(moment, options);
-    int dock =
+    int details =
         options.has(Flag.GUIDED) || (canvas.height() < ROOMY && options.mode() == Mode.COMMANDING)
             ? 0
-            : ActionPane.ROWS;
-    int events = canvas.height() >= TALL && options.card().isEmpty() ? canvas.height() / 7 : 0;
-    Canvas picture = canvas.rows(1, canvas.height() - 1 - dock - events);
+            : Math.max(
+                canvas.height() < ROOMY ? LEAST_DETAILS - 1 : LEAST_DETAILS, canvas.height() / 6);
+    Canvas picture = canvas.rows(1, canvas.height() - 1 - details);
     HealthHeadlines health = HealthHeadlines.at(moment);
     String sentence =
         options.card().asks()
@@ -103,28 +111,35 @@ public final class CombinedView implements View {
         canvas.width() - 1,
         health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
-    RowSections sections = new RowSections(content, columns);
+    NodeRow nodes = new NodeRow(content, columns);
     LoadLine load = new LoadLine(moment, options.card());
-    int top = new NodeBoxes(content, columns).draw(picture, sections.leastRows() + load.rows());
-    load.draw(picture.rows(top, load.rows()));
-    sections.draw(picture.rows(top + load.rows(), picture.height()));
-    columns.drawWalls(picture);
-    if (events > 0) {
-      Canvas list = canvas.rows(1 + picture.height(), events);
-      RowSections.heading(list, "Events", "");
-      RecentEvents.draw(list.rows(1, events - 1), moment);
-    }
-    if (dock > 0) {
-      new ActionPane(content).draw(canvas.rows(canvas.height() - dock, dock));
+    RowSections sections = new RowSections(content, columns);
+    int top = nodes.usedRows();
+    int loadRows = Math.max(0, Math.min(load.rows(), picture.height() - top));
+    Canvas walled = picture.rows(0, picture.height() - loadRows);
+    nodes.draw(picture);
+    sections.draw(walled.rows(top, walled.height()));
+    columns.drawWalls(walled);
+    load.draw(picture.rows(walled.height(), loadRows));
+    if (details > 0) {
+      new DetailsPane(content, canvas.width())
+          .draw(canvas.rows(canvas.height() - details, details));
     }
   }
 
-  /**
-   * Draws only the four rows with the details of the selection and the actions. {@link Flag#GUIDED}
-   * hides those of the view.
-   */
-  public static void drawActions(Canvas canvas, Moment moment, ViewOptions options) {
-    new ActionPane(PictureContent.at(moment, options)).draw(canvas);
+  /** The rows of the sentence and the nodes, which the picture always has. */
+  public static int leastRows(boolean tall) {
+    return 1 + NodeRow.rows(tall);
+  }
+
+  /** The rows that the picture asks for at this width, beside the card of the options. */
+  public static PictureRows rows(Moment moment, ViewOptions options, int width) {
+    PictureContent content = PictureContent.at(moment, options);
+    NodeColumns columns = new NodeColumns(moment.view(), width);
+    RowSections sections = new RowSections(content, columns);
+    int fixed =
+        1 + new NodeRow(content, columns).usedRows() + new LoadLine(moment, options.card()).rows();
+    return new PictureRows(fixed + sections.neededRows(), fixed + sections.wantedRows());
   }
 
   @Override

@@ -11,6 +11,7 @@ import sandstore.lab.view.ClockView;
 import sandstore.lab.view.EntryState;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.wire.NodeId;
 
@@ -46,7 +47,9 @@ record EntryLines(PictureContent content, NodeColumns columns) {
         Iterables.indexOf(all, row -> row.has(content.selection())),
         this::marksOn,
         Stream.concat(
-                rivals, VisibleEntries.byPriority(all, Math.max(0, rows), content.selection()))
+                Stream.concat(
+                    rivals, all.stream().filter(row -> content.marks().isRelated(row, all))),
+                VisibleEntries.byPriority(all, Math.max(0, rows), content.selection()))
             .mapToInt(all::indexOf));
   }
 
@@ -57,7 +60,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
   String note(int rows) {
     List<EntryRow> shown = shown(rows);
     if (shown.stream().anyMatch(EntryRow::isRemoved)) {
-      return "╳ struck out";
+      return Sign.LOST.before("struck out");
     }
     return shown.stream()
         .filter(row -> row.cells().containsValue(EntryState.WRITTEN))
@@ -84,21 +87,20 @@ record EntryLines(PictureContent content, NodeColumns columns) {
 
   private void line(Canvas line, EntryRow row) {
     List<CardMark> marks = marksOn(row);
+    List<CardMark> ofRow = marks.stream().filter(mark -> nodeOf(mark).isEmpty()).toList();
     line.onClick(row.id());
     Ink ink =
         row.isRemoved() ? Ink.BAD : row.diverges() ? Ink.WARN : row.byUser() ? Ink.STRONG : Ink.DIM;
-    int x =
-        line.text(
-            1,
-            0,
-            row.indexes() + (row.diverges() ? "≠" : "") + " ",
-            CardMarks.ink(false, marks, ink));
+    int x = line.text(1, 0, row.indexes() + (row.diverges() ? "≠" : "") + " ", ink);
     line.text(
         x,
         0,
         label(row, columns.label + (columns.width - 6) / 2 - x),
-        CardMarks.ink(row.has(content.selection()), marks, ink));
-    CardMarks.point(line, 0, 0, marks.stream().filter(mark -> nodeOf(mark).isEmpty()).toList());
+        CardMarks.ink(
+            row.has(content.selection()),
+            ofRow,
+            content.marks().isRelated(row, content.entries()) ? Ink.ACCENT : ink));
+    CardMarks.point(line, 0, 0, ofRow);
     String term = (columns.width < 6 ? "" : "t") + row.term();
     for (NodeId node : columns.nodes) {
       int left = columns.middle(node) - (term.length() + 1) / 2;
@@ -140,7 +142,8 @@ record EntryLines(PictureContent content, NodeColumns columns) {
         cell.text(1, 0, text, bright ? Ink.block(term) : ink);
       }
       case WRITTEN -> cell.text(0, 0, "┆" + text + "┆", ink);
-      case REMOVED -> cell.text(0, 0, "╳" + text + "╳", Ink.BAD);
+      case REMOVED ->
+          cell.text(0, 0, Sign.LOST.glyph() + text + Sign.LOST.glyph(), Sign.LOST.ink());
       case COMPACTED -> cell.text(0, 0, "░".repeat(text.length() + 2), Ink.DIM);
     }
   }

@@ -33,11 +33,13 @@ public record OfferedActions(Moment moment, ViewOptions options) {
     return possible(new ClockActions(moment.view()).breakpoints());
   }
 
-  List<LabAction> general() {
+  /** The actions that need no selection. */
+  public List<LabAction> general() {
     return choose(LabActions::general);
   }
 
-  List<LabAction> onSelection() {
+  /** The actions on the selected object. */
+  public List<LabAction> onSelection() {
     Selection selection = options.selection();
     if (selection instanceof Selection.OfNode node) {
       return choose(all -> all.onNode(node.node()));

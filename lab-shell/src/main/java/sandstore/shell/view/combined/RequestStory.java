@@ -8,6 +8,7 @@ import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.text.English;
 
 /** Describes an S3 write for the client's box. */
@@ -26,7 +27,7 @@ final class RequestStory {
       OperationName name =
           ClientWrites.s3Name(
               event.getRequestWaiting().getOperation(), event.getRequestWaiting().getKey());
-      return new ClientStory.Scene(name, "… waiting", Ink.WARN, -1, name + " → …");
+      return new ClientStory.Scene(name, Sign.OPEN.before("waiting"), Ink.WARN, -1, name + " → …");
     }
     RequestServed request = event.getRequestServed();
     OperationName name = ClientWrites.s3Name(request.getOperation(), request.getKey());
@@ -39,13 +40,18 @@ final class RequestStory {
     }
     if (request.getUnknown() || request.getAnswerLost()) {
       return new ClientStory.Scene(
-          name, "? unknown", Ink.BAD, -1, steps.add("the client got no OK").toString());
+          name,
+          Sign.UNKNOWN.before("unknown"),
+          Sign.UNKNOWN.ink(),
+          -1,
+          steps.add("the client got no OK").toString());
     }
     return request.getStatus() < 300
-        ? new ClientStory.Scene(name, "✔ OK", Ink.GOOD, -1, steps.add("OK").toString())
+        ? new ClientStory.Scene(
+            name, Sign.YES.before("OK"), Ink.GOOD, -1, steps.add("OK").toString())
         : new ClientStory.Scene(
             name,
-            "✘ error " + request.getStatus(),
+            Sign.NO.before("error " + request.getStatus()),
             Ink.BAD,
             -1,
             steps.add(request.getStatus() + " " + request.getError()).toString());

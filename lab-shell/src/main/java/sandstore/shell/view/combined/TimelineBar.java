@@ -14,6 +14,7 @@ import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.Walkthrough;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /**
  * Draws the time from the oldest saved event to the newest, with marks for elections and faults.
@@ -50,6 +51,7 @@ final class TimelineBar {
     int left = line.text(0, 0, " past ", Ink.DIM);
     Canvas bar = line.part(left, 0, line.width() - left, 1);
     long cell = span / Math.max(1, bar.width()) + 1;
+    bar.row(0, '─', Ink.FRAME);
     for (int x = 0; x <= (end - begin) / cell; x++) {
       bar.put(x, 0, '━', Ink.DIM);
       bar.part(x, 0, 1, 1).onClick(new TimeSteps.Point(begin + (x + 1) * cell));
@@ -57,9 +59,9 @@ final class TimelineBar {
     List<LabEvent> marks =
         MARKS.read(new Moment(moment.view(), timeline, timeline.last(), end, false), List::copyOf);
     for (LabEvent mark : marks) {
-      boolean win = Walkthrough.isWin(mark.event());
+      Sign sign = Walkthrough.isWin(mark.event()) ? Sign.LEADER : Sign.FAULT;
       Canvas place = bar.part((int) Math.floorDiv(mark.receivedNanos() - begin, cell), 0, 1, 1);
-      place.put(0, 0, win ? '★' : '▲', win ? Ink.LEADER : Ink.WARN);
+      place.put(0, 0, sign.glyph(), sign.ink());
       place.onClick(new TimeSteps.Point(mark.receivedNanos()));
     }
     if (options.frozen() || options.has(Flag.REPLAY)) {

@@ -12,10 +12,10 @@
  * {@code NextRows} replaces the recent messages. Nothing here runs a command: the terminal does
  * that.
  *
- * <p>Beside a card, {@code RowSections} shows only the parts that the card asks for, and {@code
- * CardMarks} marks its objects. While the card asks a question, the picture shows the state, but
- * draws no conclusions from it. {@code SketchPicture} draws the situation of a quiz in place of the
- * cluster.
+ * <p>Beside a card, {@code RowSections} shows the panes that the card asks for, {@code PaneHeights}
+ * divides the rows, and {@code CardMarks} marks its objects. While the card asks a question, the
+ * picture shows the state, but draws no conclusions from it. {@code SketchPicture} draws the
+ * situation of a quiz in place of the cluster.
  */
 @NullMarked
 package sandstore.shell.view.combined;

@@ -46,7 +46,7 @@ enum ExportFormat {
     return OutputFile.of(path, of(path).kind().orAnyIf(force));
   }
 
-  /** A frame begins with the status bar, and ends with the list of the views. */
+  /** A frame begins with the status bar, and ends with the line of keys. */
   OutputKind kind() {
     return switch (this) {
       case PNG -> ExportedPng::recognises;
@@ -54,10 +54,10 @@ enum ExportFormat {
           beginning(
                   "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 \\d+ \\d+\""
                       + " font-family=\"monospace\" font-size=\"13\" xml:space=\"preserve\">\n")
-              .and(ending(" q leave *</text>\n</svg>\n"));
+              .and(ending("leave *</text>\n</svg>\n"));
       case TXT ->
           beginning(" ([a-z]+ \\d+|no cluster)\\b.*\n")
-              .and(ending("\n \\d [a-z]+ \\d [a-z]+ .* q leave *\n"));
+              .and(ending("\n .* \\? (help  )?q leave *\n"));
       case CAST ->
           beginning(
                   "\\{\"version\": 2, \"width\": \\d+, \"height\": \\d+, \"title\": \"Sandstore Lab: ")

@@ -19,6 +19,7 @@ public final class Canvas {
   private final String[] cells;
   private final byte[] inks;
   private final @Nullable ClickTarget[] targets;
+  private final List<String> overprints;
   private final int stride;
   private final int left;
   private final int top;
@@ -30,6 +31,7 @@ public final class Canvas {
         new String[width * height],
         new byte[width * height],
         new ClickTarget[width * height],
+        new ArrayList<>(),
         width,
         0,
         0,
@@ -42,6 +44,7 @@ public final class Canvas {
       String[] cells,
       byte[] inks,
       @Nullable ClickTarget[] targets,
+      List<String> overprints,
       int stride,
       int left,
       int top,
@@ -50,6 +53,7 @@ public final class Canvas {
     this.cells = cells;
     this.inks = inks;
     this.targets = targets;
+    this.overprints = overprints;
     this.stride = stride;
     this.left = left;
     this.top = top;
@@ -72,7 +76,15 @@ public final class Canvas {
     int toX = Math.max(fromX, Math.min(x + w, width));
     int toY = Math.max(fromY, Math.min(y + h, height));
     return new Canvas(
-        cells, inks, targets, stride, left + fromX, top + fromY, toX - fromX, toY - fromY);
+        cells,
+        inks,
+        targets,
+        overprints,
+        stride,
+        left + fromX,
+        top + fromY,
+        toX - fromX,
+        toY - fromY);
   }
 
   /** A part with the whole width. */
@@ -151,12 +163,27 @@ public final class Canvas {
     for (String glyph : Glyphs.split(text)) {
       boolean wide = Glyphs.width(glyph) == 2;
       boolean half = wide && (column < 0 || column + 1 >= width);
+      if (contains(column, y) && isLetter(cellAt(column, y)) && !cellAt(column, y).equals(glyph)) {
+        overprints.add(text);
+      }
       put(column++, y, half ? " " : glyph, ink);
       if (wide) {
         put(column++, y, half ? " " : Glyphs.COVERED, ink);
       }
     }
     return column;
+  }
+
+  private static boolean isLetter(String cell) {
+    return !cell.isEmpty() && Character.isLetterOrDigit(cell.charAt(0));
+  }
+
+  /**
+   * The texts that were written over the letters of other text, anywhere on the whole canvas. A
+   * part that covers others on purpose is cleared first, with {@link #fill}.
+   */
+  public List<String> overprints() {
+    return overprints.stream().distinct().toList();
   }
 
   /** Writes text that ends before this column. */
@@ -347,6 +374,6 @@ public final class Canvas {
   /** A copy with only ASCII characters. */
   public Canvas inAscii() {
     String[] plain = Arrays.stream(cells).map(AsciiCharacters::of).toArray(String[]::new);
-    return new Canvas(plain, inks, targets, stride, left, top, width, height);
+    return new Canvas(plain, inks, targets, overprints, stride, left, top, width, height);
   }
 }

@@ -4,6 +4,7 @@ package sandstore.shell.view.ownraft;
 import java.util.List;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.combined.PaneHeading;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -15,8 +16,7 @@ final class StepPane {
 
   StepPane(int width, int rows, String title) {
     canvas = new Canvas(width, rows);
-    canvas.row(0, '─', Ink.FRAME);
-    canvas.text(0, 0, " " + title + " ", Ink.TITLE);
+    PaneHeading.draw(canvas, title, "", false);
   }
 
   static List<String> wrap(String text, int width) {

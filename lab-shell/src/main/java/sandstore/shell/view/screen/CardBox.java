@@ -45,10 +45,14 @@ final class CardBox {
     return rows.size() + 2;
   }
 
-  /** Draws the box, with its text from the row {@code first} on. */
-  void draw(Canvas box, int first) {
-    box.frame(Canvas.Line.SOFT, border());
-    drawHeading(box);
+  /**
+   * Draws the box, with its text from the row {@code first} on.
+   *
+   * @param focused whether the card and its command line have the keys
+   */
+  void draw(Canvas box, int first, boolean focused) {
+    box.frame(focused ? Canvas.Line.HEAVY : Canvas.Line.SOFT, focused ? border() : Ink.FRAME);
+    drawHeading(box, focused);
     Canvas inside = box.part(2, 1, box.width() - CardLayout.BORDER_COLUMNS, box.height() - 2);
     for (int i = first; i < rows.size(); i++) {
       CardLines.Row row = rows.get(i);
@@ -62,7 +66,7 @@ final class CardBox {
     }
   }
 
-  private void drawHeading(Canvas box) {
+  private void drawHeading(Canvas box, boolean focused) {
     String title = " " + Style.sanitize(card.title()) + (waitsForLearner() ? " · your turn " : " ");
     String name = card.where().name();
     String number =
@@ -75,7 +79,7 @@ final class CardBox {
             .findFirst()
             .map(text -> " " + text + " ")
             .orElse("");
-    box.fitted(2, 0, title.isBlank() ? "" : title, room, Ink.TITLE);
+    box.fitted(2, 0, title.isBlank() ? "" : title, room, focused ? Ink.FOCUS : Ink.STRONG);
     box.textTo(box.width() - 2, 0, place, Ink.DIM);
   }
 
@@ -98,7 +102,7 @@ final class CardBox {
     return switch (card.verdict().map(Card.Judgement::ruling).orElse(Card.Ruling.UNGRADED)) {
       case RIGHT -> Ink.GOOD;
       case WRONG -> Ink.WARN;
-      case UNGRADED -> card.asks() || waitsForLearner() ? Ink.ACCENT : Ink.FRAME;
+      case UNGRADED -> Ink.FOCUS;
     };
   }
 }

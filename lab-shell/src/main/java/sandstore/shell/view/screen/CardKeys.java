@@ -5,12 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import sandstore.lab.card.Card;
 import sandstore.shell.view.KeyPress;
-import sandstore.shell.view.draw.Canvas;
-import sandstore.shell.view.draw.ClickTarget;
-import sandstore.shell.view.draw.Glyphs;
 
 /**
- * Draws the keys that work now into the bottom border of a card, the most useful one first. Pure.
+ * Lists the keys of a card that work now, the most useful one first. Pure.
  *
  * @param typing whether the command line has the keys
  * @param pictured whether the picture shows a cluster to act on
@@ -18,18 +15,7 @@ import sandstore.shell.view.draw.Glyphs;
  * @param longReply whether a reply takes room from the picture
  */
 record CardKeys(Card card, boolean typing, boolean pictured, boolean cut, boolean longReply) {
-  private record KeyButton(String key, String meaning, ClickTarget target) {}
-
-  void draw(Canvas border) {
-    int x = 2;
-    for (KeyButton button : buttons()) {
-      if (x + Glyphs.width(button.key + button.meaning) + 3 < border.width()) {
-        x = border.button(x, 0, " " + button.key, button.meaning + " ", button.target) + 1;
-      }
-    }
-  }
-
-  private List<KeyButton> buttons() {
+  List<KeyButton> buttons() {
     List<KeyButton> all = new ArrayList<>();
     if (cut) {
       all.add(new KeyButton("PgDn", "more text", CardControl.SCROLL_DOWN));
@@ -52,7 +38,7 @@ record CardKeys(Card card, boolean typing, boolean pictured, boolean cut, boolea
       all.add(new KeyButton("hint", "helps", CardControl.HINT));
     }
     if (!card.back().isEmpty()) {
-      all.add(new KeyButton(typing ? "←" : "[", "back", CardControl.BACK));
+      all.add(new KeyButton("[", "back", CardControl.BACK));
     }
     if (typing) {
       if (pictured) {
@@ -61,8 +47,6 @@ record CardKeys(Card card, boolean typing, boolean pictured, boolean cut, boolea
       all.add(new KeyButton("F2", "plain prompt", KeyPress.of(KeyPress.Key.PLAIN_PROMPT)));
     } else {
       all.add(new KeyButton(":", "command", CardControl.LINE));
-      all.add(new KeyButton("?", "help", KeyPress.of('?')));
-      all.add(new KeyButton("q", "leave", KeyPress.of('q')));
     }
     return all;
   }

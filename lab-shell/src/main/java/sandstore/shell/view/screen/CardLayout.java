@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.screen;
 
-import com.google.common.primitives.Ints;
 import sandstore.lab.card.Card;
+import sandstore.shell.view.combined.CombinedView;
 import sandstore.shell.view.draw.FrameSize;
 
 /**
- * Divides the screen below the status bar between the picture, a card, and the replies. Pure.
+ * Divides the screen below the status bar between the picture and the lower part: the card, the
+ * replies, the command line and the line of keys. Pure.
  *
  * <ul>
- *   <li>The card gets its rows first, then the replies, then the picture.
- *   <li>All cards of a usual length begin in the same row.
+ *   <li>The card gets its rows first, then the replies, then the picture. The nodes always stay.
+ *   <li>All cards of a usual length begin in the same row. A card begins lower only if the picture
+ *       needs the rows that would be blank.
  * </ul>
  *
  * @param pictured whether there is a picture; without one, the card is at the top
@@ -21,21 +23,16 @@ public record CardLayout(FrameSize size, boolean pictured) {
 
   private static final int WIDEST_CARD = Card.COLUMNS + BORDER_COLUMNS;
 
-  /** Tables in replies are made for this width. */
+  /** Tables in replies are made for this width, so the replies are never narrower. */
   private static final int REPLY_COLUMNS = 80;
 
-  private static final FrameSize LEAST_WIDE = new FrameSize(120, 30);
-  private static final int USUAL_PICTURE_ROWS = 13;
-  private static final int SMALL_PICTURE_ROWS = 11;
+  private static final FrameSize LEAST_WIDE = new FrameSize(Frame.LEAST_WIDTH + REPLY_COLUMNS, 30);
 
-  /** A long reply leaves the top sentence and the names of the nodes. */
-  private static final int LEAST_PICTURE_ROWS = 3;
+  /** A card of five lines, two rows of replies, the command line and the keys. */
+  private static final int LEAST_LOWER_ROWS = 11;
 
-  private static final int PICTURE_WITH_ACTIONS_ROWS = 20;
-  private static final int LEAST_LOWER_ROWS = 10;
-
-  /** The longest card, and four rows below it. */
-  private static final int ROOMY_LOWER_ROWS = Card.ROWS + 6;
+  /** The rows that a reply gets in any case. */
+  static final int LEAST_REPLY_ROWS = 2;
 
   /** Whether the replies are beside the card. */
   boolean isWide() {
@@ -44,9 +41,7 @@ public record CardLayout(FrameSize size, boolean pictured) {
 
   /** The width of the card with its border. */
   int cardColumns() {
-    return isWide()
-        ? Ints.constrainToRange(size.columns() - REPLY_COLUMNS, Frame.LEAST_WIDTH, WIDEST_CARD)
-        : size.columns();
+    return isWide() ? Math.min(size.columns() - REPLY_COLUMNS, WIDEST_CARD) : size.columns();
   }
 
   /** The width at which replies are wrapped. */
@@ -54,33 +49,25 @@ public record CardLayout(FrameSize size, boolean pictured) {
     return isWide() ? size.columns() - cardColumns() - 1 : size.columns();
   }
 
-  /** Whether the picture has room for the actions. Otherwise they take the place of the replies. */
-  boolean hasActionsInPicture() {
-    return isWide() || size.rows() - 1 - usualLowerRows() >= PICTURE_WITH_ACTIONS_ROWS;
+  /** The rows of a card and of the replies or details together. */
+  int stacked(int card, int beside) {
+    return isWide() ? Math.max(card, beside) : card + beside;
   }
 
-  private int usualLowerRows() {
-    return Math.max(
-        size.rows() / 3,
-        Ints.constrainToRange(
-            size.rows() - 1 - USUAL_PICTURE_ROWS, LEAST_LOWER_ROWS, ROOMY_LOWER_ROWS));
+  /** The rows of the lower part that leave the picture so many, but no more than usual. */
+  int leaving(int pictureRows) {
+    return Math.min(Math.max(LEAST_LOWER_ROWS, size.rows() / 3), size.rows() - 1 - pictureRows);
   }
 
   /**
-   * How many of these rows can be kept free from the start, so that a card does not move when the
-   * learner acts.
+   * The rows of the lower part.
+   *
+   * @param needed for the whole card, even if the nodes lose their rows
+   * @param wanted for the whole reply
    */
-  int reserve(int rows) {
-    return isWide() ? 0 : Math.min(rows, size.rows() - 1 - SMALL_PICTURE_ROWS);
-  }
-
-  /** The rows below the picture, given the rows that the card, the replies and the line want. */
-  int lowerRows(int card, int replies, int line) {
+  int lowerRows(int needed, int wanted) {
     int all = size.rows() - 1;
-    int needed = Math.max(usualLowerRows(), card + line + (isWide() ? 0 : Math.min(2, replies)));
-    int wanted = (isWide() ? 0 : card) + replies + line;
-    return pictured
-        ? Math.min(all, Math.max(needed, Math.min(wanted, all - LEAST_PICTURE_ROWS)))
-        : all;
+    int most = all - CombinedView.leastRows(Frame.isTall(size));
+    return pictured ? Math.min(all, Math.max(needed, Math.min(wanted, most))) : all;
   }
 }

@@ -1,9 +1,8 @@
 package sandstore.shell.view.screen;
 
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 import sandstore.lab.card.CardSketch;
-import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
@@ -21,14 +20,18 @@ public final class Frame {
   public static final int LEAST_WIDTH = 60;
   public static final int LEAST_HEIGHT = 16;
 
-  /** From this width on, the bottom line has the whole names of the views. */
-  private static final int ALL_NAMES = 79;
+  /** From this height on, the boxes of the nodes are tall. */
+  private static final int TALL = 30;
 
   private Frame() {}
 
   /** Whether a view can be drawn in this size. */
   public static boolean fits(FrameSize size) {
     return size.columns() >= LEAST_WIDTH && size.rows() >= LEAST_HEIGHT;
+  }
+
+  static boolean isTall(FrameSize size) {
+    return size.rows() >= TALL;
   }
 
   /**
@@ -50,8 +53,9 @@ public final class Frame {
     Optional<CardSketch> sketch = options.card().picture().sketch();
     if (sketch.isPresent()) {
       SketchPicture.draw(whole, sketch.get());
-    } else if (!moment.view().topology().isEmpty()) {
-      view.draw(ClockPane.draw(whole, moment, options), moment, options);
+    } else if (!moment.view().topology().isEmpty() && options.card().isAboutCluster()) {
+      view.draw(
+          ClockPane.draw(whole, moment, options), moment, options.with(Flag.TALL, isTall(size)));
     } else if (options.card().isEmpty() && !options.has(Flag.GUIDED)) {
       drawEmpty(whole, moment.live() || options.frozen());
     }
@@ -62,7 +66,7 @@ public final class Frame {
       BreakpointMenu.draw(whole, new OfferedActions(moment, options).breakpoints());
     }
     if (below == 0) {
-      bottom(canvas.part(0, height - 1, width, 1), view, options);
+      bottom(canvas.part(0, height - 1, width, 1), moment, options);
     }
     return canvas;
   }
@@ -85,38 +89,14 @@ public final class Frame {
     body.text((body.width() - hint.length()) / 2, y + 1, hint, Ink.DIM);
   }
 
-  private static void bottom(Canvas bar, View shown, ViewOptions options) {
-    bar.row(0, ' ', Ink.BAR);
-    int x = 1;
-    if (options.mode() == ViewOptions.Mode.FILTERING) {
-      x = bar.text(x, 0, "filter: ", Ink.BAR);
-      x = bar.text(x, 0, options.filter() + "█", Ink.BAR_STRONG);
-      bar.text(x + 2, 0, "Enter keeps it, Esc shows all", Ink.BAR);
+  private static void bottom(Canvas bar, Moment moment, ViewOptions options) {
+    if (options.mode() != ViewOptions.Mode.FILTERING) {
+      KeyLine.draw(bar, new ViewKeys(moment, options).buttons(List.of()), options);
       return;
     }
-    Ink current = StatusBar.highlight(options);
-    boolean wide = bar.width() >= ALL_NAMES;
-    for (View view : ViewCatalog.ALL) {
-      boolean here = view.equals(shown);
-      int begin = x;
-      x = bar.text(x, 0, String.valueOf(view.info().number()), Ink.BAR_STRONG);
-      String name = wide || here ? view.name() : view.name().substring(0, 3);
-      x = bar.text(x + 1, 0, name, here ? current : Ink.BAR) + 1;
-      bar.part(begin, 0, x - begin, 1)
-          .onClick(KeyPress.of(Character.forDigit(view.info().number(), 10)));
-    }
-    String keys = ": command  space " + (options.frozen() ? "now" : "past") + "  ? help  q leave";
-    if (x + keys.length() >= bar.width()) {
-      keys = wide ? "? help  q leave" : "? q leave";
-    }
-    String own = shown.info().keys();
-    int end = bar.width() - 1 - keys.length();
-    if (!own.isEmpty() && x + 2 + own.length() + 2 < end) {
-      bar.text(x + 1, 0, "│ " + own.toLowerCase(Locale.ROOT), Ink.BAR);
-    }
-    bar.text(end, 0, keys, Ink.BAR);
-    for (char key : new char[] {'?', 'q'}) {
-      bar.part(end + keys.indexOf(key), 0, keys.length(), 1).onClick(KeyPress.of(key));
-    }
+    bar.row(0, ' ', Ink.BAR);
+    int x = bar.text(1, 0, "filter: ", Ink.BAR);
+    x = bar.text(x, 0, options.filter() + "█", Ink.BAR_STRONG);
+    bar.text(x + 2, 0, "Enter keeps it, Esc shows all", Ink.BAR);
   }
 }

@@ -82,6 +82,14 @@ public final class ReplyArea {
     begin("");
   }
 
+  /** Another lesson begins. Only the reply of a command that still runs is kept. */
+  public void forget() {
+    blocks.subList(0, blocks.size() - (running ? 1 : 0)).clear();
+    ofCards.clear();
+    fresh &= running;
+    scrolledTo = -1;
+  }
+
   /** A move has ended at this card. A card that is read again gets its own replies again. */
   public void arrive(Card card) {
     if (failed || blocks.isEmpty() || card.number() == 0) {

@@ -21,6 +21,7 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.text.English;
 
 /**
@@ -43,8 +44,7 @@ final class StatusBar {
   static void draw(Canvas bar, Moment moment, ViewOptions options) {
     bar.row(0, ' ', Ink.BAR);
     Card card = options.card();
-    if (card.picture().sketch().isPresent()
-        || (!card.isEmpty() && moment.view().topology().isEmpty())) {
+    if (!card.isAboutCluster() || (!card.isEmpty() && moment.view().topology().isEmpty())) {
       bar.text(1, 0, "Sandstore Lab", Ink.BAR_STRONG); // the card is about no running cluster
       return;
     }
@@ -120,10 +120,10 @@ final class StatusBar {
 
   private static BarField leaders(List<NodeView> leaders) {
     if (leaders.size() == 1) {
-      return new BarField("★ " + leaders.get(0).id(), Ink.BAR_STRONG);
+      return new BarField(Sign.LEADER.before(leaders.get(0).id().name()), Ink.BAR_STRONG);
     }
     StringJoiner names = new StringJoiner(" ").setEmptyValue("no leader");
-    leaders.forEach(node -> names.add("★ " + node.id() + " t" + node.term()));
+    leaders.forEach(node -> names.add(Sign.LEADER.before(node.id() + " t" + node.term())));
     return new BarField(names.toString(), Ink.BAR_WARN);
   }
 
@@ -138,8 +138,8 @@ final class StatusBar {
                 .formatted(
                     quorum.working(), English.count(quorum.voters(), "voter"), quorum.needed());
     return quorum.hasMajority()
-        ? new BarField("quorum ✔" + numbers, Ink.BAR)
-        : new BarField("no quorum ✘" + numbers, Ink.BAR_BAD);
+        ? new BarField("quorum " + Sign.YES.glyph() + numbers, Ink.BAR)
+        : new BarField("no quorum " + Sign.NO.glyph() + numbers, Ink.BAR_BAD);
   }
 
   private static BarField alerts(Moment moment, ViewOptions options) {
@@ -167,7 +167,7 @@ final class StatusBar {
       return "in memory ";
     }
     if (!options.frozen()) {
-      return as + (!moment.live() ? played(moment) : showsClock ? "" : "● live ");
+      return as + (!moment.live() ? played(moment) : showsClock ? "" : "live ");
     }
     if (options.frozenAt() == options.card().picture().moment()) {
       return as + "◂ recorded ";

@@ -94,6 +94,11 @@ public record EntryRow(
         && (entry.term() == term || entry.term() == 0);
   }
 
+  /** What the entry holds, with an explanation. */
+  public String content() {
+    return first == last && isKnown() ? EntryText.explained(operation) : label(false).toString();
+  }
+
   /** The operation, and what each node knows about it. */
   public String describe() {
     StringJoiner text = new StringJoiner("; ", "", ".");
@@ -103,7 +108,7 @@ public record EntryRow(
                 first == last ? "Entry" : "Entries",
                 indexes(),
                 term == 0 ? "" : " of term " + term,
-                first == last && isKnown() ? EntryText.explained(operation) : label(false)));
+                content()));
     for (EntryState state : EntryState.values()) {
       if (cells.containsValue(state)) {
         text.add(

@@ -22,6 +22,9 @@ record CardInput(ViewState state, CommandBar bar, CardScreen screen) {
     if (!state.showsCard() || state.past().isGuiding()) {
       return Optional.empty();
     }
+    if (state.isTyping() && bar.editor().begun().isEmpty() && (key.is('[') || key.is(']'))) {
+      return Optional.of(key.is('[') ? CardControl.BACK : CardControl.ONWARD);
+    }
     if (state.isTyping()) {
       return Optional.ofNullable(
           key.is(KeyPress.Key.PAGE_UP)

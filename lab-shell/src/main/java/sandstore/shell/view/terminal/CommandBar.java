@@ -289,9 +289,19 @@ public final class CommandBar implements AutoCloseable {
     if (!now.suggestion().equals(card.suggestion())) {
       editor.showNewSuggestion();
     }
+    if (beginsLesson(now)) {
+      output.replies().forget();
+    }
     card = now;
     lessonTried |= !now.isEmpty();
     output.inLesson(!now.isEmpty());
+  }
+
+  /** Whether this card follows a card of another lesson, or of another run of the same one. */
+  private boolean beginsLesson(Card now) {
+    return !now.isEmpty()
+        && (!now.where().name().equals(card.where().name())
+            || (now.number() == 1 && card.number() > 1 && !now.earlier() && !card.earlier()));
   }
 
   /** Whether the lesson below the picture did not start, or the learner has quit it. */
@@ -357,13 +367,13 @@ public final class CommandBar implements AutoCloseable {
     Iterables.consumingIterable(notes).forEach(output::note);
     editor.resize(width);
     TerminalCells typed = editor.cells();
-    String status = typing ? status() : "Keys act on the picture now. 0 to 6 choose the view.";
+    String status = typing ? status() : "";
     boolean edits = typing && (status.isEmpty() || !editor.begun().isEmpty());
     Canvas canvas = new Canvas(width, (edits ? typed.rowsUsed() : 0) + (status.isEmpty() ? 0 : 1));
     editor.draw(canvas, typed);
     if (!status.isEmpty()) {
       canvas.row(0, ' ', Ink.PLAIN);
-      canvas.fitted(0, 0, status, width, typing ? Ink.DIM : Ink.WARN);
+      canvas.fitted(0, 0, status, width, Ink.DIM);
     }
     return canvas;
   }

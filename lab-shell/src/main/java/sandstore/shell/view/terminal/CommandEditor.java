@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import sandstore.wire.transport.DaemonThreads;
 final class CommandEditor implements AutoCloseable {
   private static final int MAX_PASTED = 500;
   private static final String ERASE_LINE = "\025";
+  private static final String BACKSPACE = "\177";
+  private static final Pattern PLAIN_TEXT = Pattern.compile("\\p{Print}+");
 
   private final MemoryTerminal terminal;
   private final Function<Terminal, LineReader> readers;
@@ -57,7 +60,11 @@ final class CommandEditor implements AutoCloseable {
   }
 
   void type(String keys) {
-    begun.append(keys);
+    if (keys.equals(BACKSPACE) && PLAIN_TEXT.matcher(begun).matches()) {
+      begun.setLength(begun.length() - 1);
+    } else {
+      begun.append(keys);
+    }
     if (keys.endsWith("\r")
         || keys.endsWith("\n")
         || keys.equals(ERASE_LINE)

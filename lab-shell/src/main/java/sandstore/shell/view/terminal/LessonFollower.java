@@ -16,6 +16,12 @@ public final class LessonFollower {
   private Card card = Card.NONE;
   private boolean nodeSelected;
   private boolean pictured = true;
+  private long restedNanos = Long.MIN_VALUE;
+
+  /** No command runs at this time. What ends later may belong to the next card. */
+  void restsAt(long nanos) {
+    restedNanos = nanos;
+  }
 
   /**
    * Returns the options that show this card.
@@ -35,14 +41,15 @@ public final class LessonFollower {
     if (otherView || (turned && playing)) {
       options = options.withView(view.isEmpty() ? ViewCatalog.FIRST : view);
     }
+    if (turned && !now.isEmpty()) {
+      options = options.cardSince(restedNanos).select(null);
+    }
     if (turned && playing) {
       options =
-          options
-              .select(null)
-              .with(
-                  options.mode() == ViewOptions.Mode.LOOKING
-                      ? ViewOptions.Mode.COMMANDING
-                      : options.mode());
+          options.with(
+              options.mode() == ViewOptions.Mode.LOOKING
+                  ? ViewOptions.Mode.COMMANDING
+                  : options.mode());
     }
     if ((turned && playing) || now.picture().moment() != card.picture().moment()) {
       options = options.frozenAt(now.picture().moment());
@@ -56,7 +63,7 @@ public final class LessonFollower {
 
   /** What stays the same while checks are ticked. */
   private static List<Object> identity(Card card) {
-    return List.of(card.kind(), card.title(), card.number(), card.earlier());
+    return List.of(card.where().name(), card.kind(), card.title(), card.number(), card.earlier());
   }
 
   /**
@@ -65,9 +72,9 @@ public final class LessonFollower {
    */
   CardLayout layout(FrameSize size, Moment moment, boolean busy) {
     pictured =
-        !moment.view().topology().isEmpty()
-            || card.picture().sketch().isPresent()
-            || (pictured && busy);
+        card.picture().sketch().isPresent()
+            || (card.isAboutCluster()
+                && (!moment.view().topology().isEmpty() || (pictured && busy)));
     return new CardLayout(size, pictured);
   }
 

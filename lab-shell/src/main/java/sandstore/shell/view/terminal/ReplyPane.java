@@ -2,6 +2,7 @@
 package sandstore.shell.view.terminal;
 
 import java.util.List;
+import sandstore.shell.view.combined.PaneHeading;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -20,11 +21,9 @@ final class ReplyPane {
   static Canvas draw(List<String> lines, String failure, int width, int mostRows, int emptyRows) {
     int shown = linesToShow(lines, Math.max(0, Math.min(MAX_LINES, mostRows - emptyRows - 1)));
     Canvas canvas = new Canvas(width, shown + emptyRows + 1);
-    canvas.row(0, '─', Ink.FRAME);
     String hint =
         lines.size() > shown ? "the last " + shown + " of " + lines.size() + " lines" : "";
-    canvas.text(2, 0, " command · Tab completes, Esc closes ", Ink.TITLE);
-    canvas.textTo(width - 2, 0, hint, Ink.DIM);
+    PaneHeading.draw(canvas, "Command · Tab completes, Esc closes", hint, true);
     for (int i = 0; i < shown; i++) {
       String line = lines.get(lines.size() - shown + i);
       boolean bad = !failure.isEmpty() && line.equals(failure);

@@ -120,6 +120,9 @@ final class ViewSession {
       bar.receive();
       bar.actions().followClock(source.newest().view().clock().sentence());
       state.change(lesson.follow(options(), bar.card(), bar.isPlaying()));
+      if (!bar.isBusy()) {
+        lesson.restsAt(System.nanoTime());
+      }
       for (ScreenResult asked : bar.output().takeRequests()) {
         follow(asked, bar);
       }
@@ -173,7 +176,7 @@ final class ViewSession {
             .with(Flag.GUIDED, guided);
     if (bar != null && state.showsCard() && !guided && !coversBottom()) {
       Canvas line = bar.drawLine(size.columns(), state.isTyping());
-      editorTop = size.rows() - line.height();
+      editorTop = size.rows() - 1 - line.height();
       return cardScreen.draw(lesson.layout(size, moment, bar.isBusy()), moment, shown, line);
     }
     Canvas bottom = bottom(size, moment);

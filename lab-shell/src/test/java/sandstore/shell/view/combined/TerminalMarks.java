@@ -25,6 +25,9 @@ public final class TerminalMarks {
       marks.on(node).forEach(mark -> marked.add(node.name()));
     }
     for (EntryRow row : Lists.reverse(content.entries())) {
+      if (marks.isRelated(row, content.entries()) && marks.on(row, content.entries()).isEmpty()) {
+        marked.add(row.indexes() + "/t" + row.term());
+      }
       marks.on(row, content.entries()).stream()
           .map(mark -> mark instanceof CardMark.OfEntry entry ? entry.node() : "")
           .distinct()
@@ -32,7 +35,7 @@ public final class TerminalMarks {
           .forEach(node -> marked.add((row.indexes() + "/t" + row.term() + " " + node).strip()));
     }
     for (ChunkRow row : content.chunks()) {
-      if (!marks.on(row).isEmpty()) {
+      if (!marks.on(row).isEmpty() || marks.isRelated(row)) {
         marked.add(row.file() + " #" + row.positions());
       }
     }

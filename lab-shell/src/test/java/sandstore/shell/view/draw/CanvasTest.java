@@ -54,4 +54,15 @@ class CanvasTest {
       }
     }
   }
+
+  @Test
+  void textOverOtherTextIsReportedUnlessItWasCleared() {
+    Canvas canvas = new Canvas(10, 2);
+    canvas.text(0, 0, "one", Ink.PLAIN);
+    canvas.text(0, 1, "two", Ink.PLAIN);
+    canvas.rows(1, 1).fill(' ', Ink.PLAIN);
+    canvas.text(0, 1, "cleared", Ink.PLAIN);
+    canvas.part(2, 0, 8, 1).text(0, 0, "over", Ink.PLAIN);
+    assertThat(canvas.overprints()).containsExactly("over");
+  }
 }

@@ -103,9 +103,32 @@ final class CardScreenTest {
   }
 
   @Test
+  void anotherLessonBeginsWithoutTheOldReplies() {
+    reply(1, false);
+    replies.turn();
+    replies.forget();
+    assertThat(draw("80x24")).doesNotContain("reply 1.");
+  }
+
+  @Test
+  void theBorderShowsWhichPaneHasTheKeys() {
+    assertThat(draw("80x24")).contains("┏━ Two nodes", " Messages ─", "[ back");
+    options = options.with(ViewOptions.Mode.LOOKING);
+    assertThat(draw("80x24")).contains("╭─ Two nodes", " Messages ━", "[ back");
+  }
+
+  @Test
+  void aReviewHasNoPictureOfTheRunningCluster() {
+    options =
+        options.showing(
+            "", Stories.task().toBuilder().where(new CardPosition(Card.REVIEW, "1/1")).build());
+    assertThat(draw("80x24")).contains("Two nodes").doesNotContain("client", "quorum");
+  }
+
+  @Test
   void aWideScreenHasTheRepliesBesideTheCard() {
     reply(1, false);
-    assertThat(draw("140x45")).containsPattern("Kill node1.*│ reply 1");
+    assertThat(draw("140x45")).containsPattern("Kill node1.*┃ reply 1");
   }
 
   @Test

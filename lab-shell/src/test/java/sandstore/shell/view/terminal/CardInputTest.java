@@ -111,6 +111,11 @@ final class CardInputTest {
       click("Enter next");
       sees("What is one and one?");
 
+      type("x\177");
+      type("[");
+      sees("Freeze time.");
+      type("]");
+      sees("What is one and one?");
       type("x" + LEFT + RIGHT + "\177" + LEFT); // only the last arrow finds an empty line
       sees("Freeze time.", "◂ recorded");
       type(RIGHT);

@@ -33,8 +33,8 @@ import sandstore.shell.view.draw.FrameSize;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Plays the solutions of each lesson and puzzle, and draws every card at 80x24 and 140x45. No text
- * may be cut or paged, and each marked object must be visible.
+ * Plays the solutions of each lesson and puzzle, and draws every card at 80x24 and 120x36. {@link
+ * DrawnCards} has the checks.
  *
  * <p>{@code -Dlessons=lock,cap} chooses lessons. {@code -Dcards.dump=FOLDER} writes their screens
  * as text.

@@ -54,6 +54,9 @@ public record Card(
   /** The field that is true in a result whose text a card shows, too. */
   public static final String ON_CARD = "onCard";
 
+  /** The name in the position of a review's cards. */
+  public static final String REVIEW = "review";
+
   /** No lesson, puzzle or quiz is active. */
   public static final Card NONE =
       new AutoBuilder_Card_Builder()
@@ -173,6 +176,14 @@ public record Card(
 
   public boolean isEmpty() {
     return where.name().isEmpty();
+  }
+
+  /**
+   * Whether the running cluster belongs beside this card. A quiz draws its own situation, and a
+   * review asks about the clusters of earlier lessons.
+   */
+  public boolean isAboutCluster() {
+    return picture.sketch().isEmpty() && !where.name().equals(REVIEW);
   }
 
   /** Whether this card waits for an answer. */

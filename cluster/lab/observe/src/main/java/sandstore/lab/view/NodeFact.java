@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
 public enum NodeFact {
   FIRST_INDEX("firstIndex", NodeView::firstIndex, ""),
-  LAST_INDEX(
-      "lastIndex", NodeView::lastIndex, "", "last", "its log ends at entry", "log up to", "log"),
+  LAST_INDEX("lastIndex", NodeView::lastIndex, "", "last", "log ends at", "log up to", "log"),
   COMMIT_INDEX(
       "commitIndex",
       NodeView::commitIndex,
       "committed",
       "commit",
-      "committed up to entry",
+      "committed",
       "committed",
       "commit"),
-  APPLIED_INDEX("appliedIndex", NodeView::appliedIndex, "applied", "applied", "", "applied", ""),
+  APPLIED_INDEX(
+      "appliedIndex", NodeView::appliedIndex, "applied", "applied", "applied", "applied", ""),
   SNAPSHOT_INDEX("snapshotIndex", NodeView::snapshotIndex, ""),
   CHUNKS("chunks", NodeView::chunks, ""),
   CHUNK_BYTES("chunkBytes", NodeView::chunkBytes, "");
