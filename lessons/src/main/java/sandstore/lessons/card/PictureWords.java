@@ -22,7 +22,7 @@ public final class PictureWords {
   /** An instruction begins its sentence or its clause. */
   private static final Pattern INSTRUCTION =
       Pattern.compile(
-          "(?i)(^|, |, and |\\b(then|now) )(watch|click|press|type|select|open|compare)\\b|`(why|events) |\\b(pictures?|star|bars?|mark at)\\b");
+          "(?i)(^|, |, and |\\b(then|now) )(watch|click|press|type|select|open|compare|find)\\b|`(why|events) |\\b(pictures?|chart|star|the bars?)\\b");
 
   private static final Splitter SENTENCES = Splitter.onPattern("(?<=[.!?])\\s+");
 
