@@ -28,6 +28,8 @@ final class CardAgreementTest {
   private static final Pattern OLD_LOOKS =
       Pattern.compile("(?i)\\b(dots?|ring|yellow|top line)\\b");
 
+  private static final String MEASUREMENT = "seen\\('\\w+Measured',[^()]*\\)";
+
   private record Written(String place, CardSpan span, List<ScreenPart> parts) {
     ScreenPart last() {
       return Iterables.getLast(parts);
@@ -103,6 +105,25 @@ final class CardAgreementTest {
   @Test
   void noCardNamesAColourOrASignThatThePicturesDoNotShare() {
     assertThat(cardsWhere(card -> OLD_LOOKS.matcher(card.text()).find())).isEmpty();
+  }
+
+  /**
+   * Without named evidence, a verdict shows an event of the right choice, or else one of {@code
+   * when}. That proves the answer only if {@code when} waits for nothing but a measurement.
+   */
+  @Test
+  void aPredictionNamesItsEvidenceUnlessItsConditionsDo() {
+    assertThat(
+            cardsWhere(
+                card -> card.last() instanceof ScreenPart.Question asked && lacksEvidence(asked)))
+        .isEmpty();
+  }
+
+  private static boolean lacksEvidence(ScreenPart.Question question) {
+    return question.evidence().isEmpty()
+        && question.when().filter(when -> !when.condition().matches(MEASUREMENT)).isPresent()
+        && !question.right().values().stream()
+            .allMatch(right -> right.condition().matches("(?s)false|(seen|last)\\(.*"));
   }
 
   @Test
