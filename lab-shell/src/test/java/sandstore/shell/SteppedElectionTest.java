@@ -42,11 +42,11 @@ final class SteppedElectionTest {
       learner.press("f", "… waiting");
       learner.stepUntil(learner::isPutNext);
       long index = learner.putIndex();
-      screen.sees("entry " + index + " in 1 of 3 logs");
+      learner.seesRow(index + " put /file1 +┆t\\d┆ +· +·");
       if (delivered) {
         learner.press("m", "d deliver");
         learner.step("d");
-        screen.sees("entry " + index + " in 2 of 3 logs");
+        learner.seesRow(index + " put /file1 +┆t\\d┆ .*┆t\\d┆");
       }
       learner.press("n", "Details: node1");
       learner.press("k", "kill node1 → ");

@@ -82,7 +82,7 @@ final class TouchTest {
       hand.act("H hold", "clock stop → ");
       hand.act("f write a file", "put --text hello /file2");
       screen.sees("… waiting");
-      hand.select("■", "m", "u duplicate");
+      hand.select("■┄", "m", "u duplicate");
       hand.deselect();
       hand.act("H release", "clock run");
       screen.sees("✔ OK");

@@ -116,7 +116,7 @@ final class CombinedViewTest {
     List<String> screen =
         Frame.draw(new FrameSize(120, 36), scene.now(), press(scene, ""), 0).lines();
     int logs = Iterables.indexOf(screen, row -> row.startsWith(" Logs "));
-    assertThat(screen.get(logs + 4)).startsWith(" Chunks ");
+    assertThat(screen.get(logs + 3)).startsWith(" Chunks ");
     assertThat(screen.stream().filter(row -> row.contains(".jpg #0"))).hasSizeGreaterThan(5);
   }
 

@@ -5,6 +5,8 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.eventtext.ClockSentences;
 import sandstore.lab.reply.Style;
 import sandstore.lab.step.NextSteps;
@@ -53,24 +55,37 @@ public final class CombinedView implements View {
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
-        new LegendEntry("✖ ‖ …", "a node that is dead, paused, starting"),
-        new LegendEntry("╭──┬──╮", "these nodes follow the leader; ~ is a bad link"),
+        new LegendEntry(
+            signs(Sign.LEADER, Sign.FOLLOWER, Sign.CANDIDATE),
+            "a leader, a follower or backup, a candidate"),
+        new LegendEntry(
+            signs(Sign.DEAD, Sign.WAITS, Sign.OPEN), "a node that is dead, paused, starting"),
+        new LegendEntry(
+            "╭──┬──╮", "these nodes follow the leader; " + Sign.FAULT.glyph() + " is a bad link"),
         new LegendEntry("t3 ━━─┤", "term 3; time without a heartbeat, up to the timeout ┤"),
-        new LegendEntry("!", "in a node's border: it has a fault; select it to see which"),
-        new LegendEntry("║", "a partition: no message passes in either direction"),
+        LegendEntry.of(Sign.DAMAGED, "in a node's border: it has a fault; select it to see which"),
+        LegendEntry.of(Sign.WALL),
         new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
         new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
-        new LegendEntry("▸", "the next step, by the key N; dim timers change nothing"),
-        new LegendEntry("»", Sign.MARK.meaning()),
+        LegendEntry.of(Sign.NEXT, "the next step, by the key N; dim timers change nothing"),
+        LegendEntry.of(Sign.MARK),
         new LegendEntry("✔ rank 1", "chosen by the chunk's hash; other words say why not"),
-        new LegendEntry("╳", "the message was lost, or the node did not store the chunk"),
+        LegendEntry.of(Sign.LOST, "the message was lost, or the node did not store the chunk"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
         new LegendEntry(
-            Sign.COPY.before("1 P ~"), "a copy of a chunk, a fragment, a parity; being written"),
-        new LegendEntry("! x - ○", "damaged, on an unavailable node, lost, in the trash"),
-        new LegendEntry("★ ▲", "on the timeline: a new leader; a fault or its end"));
+            Sign.COPY.before("1 P " + Sign.OPEN.glyph()),
+            "a copy of a chunk, a fragment, a parity; being written"),
+        new LegendEntry(
+            signs(Sign.DAMAGED, Sign.UNAVAILABLE, Sign.LOST, Sign.TRASH),
+            "damaged, on an unavailable node, lost, in the trash"),
+        new LegendEntry(
+            signs(Sign.LEADER, Sign.FAULT, Sign.HEALED),
+            "on the timeline: a new leader, a fault, the end of a fault"));
+  }
+
+  private static String signs(Sign... signs) {
+    return Stream.of(signs).map(Sign::text).collect(Collectors.joining(" "));
   }
 
   @Override
@@ -112,15 +127,10 @@ public final class CombinedView implements View {
         health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
     NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
     NodeRow nodes = new NodeRow(content, columns);
-    LoadLine load = new LoadLine(moment, options.card());
-    RowSections sections = new RowSections(content, columns);
-    int top = nodes.usedRows();
-    int loadRows = Math.max(0, Math.min(load.rows(), picture.height() - top));
-    Canvas walled = picture.rows(0, picture.height() - loadRows);
     nodes.draw(picture);
-    sections.draw(walled.rows(top, walled.height()));
-    columns.drawWalls(walled);
-    load.draw(picture.rows(walled.height(), loadRows));
+    int top = nodes.usedRows();
+    int panes = new RowSections(content, columns).draw(picture.rows(top, picture.height()));
+    columns.drawWalls(picture.rows(0, top + panes));
     if (details > 0) {
       new DetailsPane(content, canvas.width())
           .draw(canvas.rows(canvas.height() - details, details));
@@ -137,8 +147,7 @@ public final class CombinedView implements View {
     PictureContent content = PictureContent.at(moment, options);
     NodeColumns columns = new NodeColumns(moment.view(), width);
     RowSections sections = new RowSections(content, columns);
-    int fixed =
-        1 + new NodeRow(content, columns).usedRows() + new LoadLine(moment, options.card()).rows();
+    int fixed = 1 + new NodeRow(content, columns).usedRows();
     return new PictureRows(fixed + sections.neededRows(), fixed + sections.wantedRows());
   }
 

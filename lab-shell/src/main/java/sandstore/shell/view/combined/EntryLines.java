@@ -65,7 +65,11 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     return shown.stream()
         .filter(row -> row.cells().containsValue(EntryState.WRITTEN))
         .max(Comparator.comparing(EntryRow::diverges))
-        .map(row -> row.diverges() ? "≠ the logs differ" : "dashed: not known to be committed")
+        .map(
+            row ->
+                row.diverges()
+                    ? Sign.DIFFERS.before("the logs differ")
+                    : "dashed: not known to be committed")
         .orElse("");
   }
 
@@ -91,7 +95,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     line.onClick(row.id());
     Ink ink =
         row.isRemoved() ? Ink.BAD : row.diverges() ? Ink.WARN : row.byUser() ? Ink.STRONG : Ink.DIM;
-    int x = line.text(1, 0, row.indexes() + (row.diverges() ? "≠" : "") + " ", ink);
+    int x = line.text(1, 0, row.indexes() + (row.diverges() ? Sign.DIFFERS.text() : "") + " ", ink);
     line.text(
         x,
         0,
@@ -106,7 +110,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
       int left = columns.middle(node) - (term.length() + 1) / 2;
       EntryState state = row.cells().get(node);
       if (state == null) {
-        line.put(columns.middle(node), 0, '·', Ink.FRAME);
+        line.put(columns.middle(node), 0, Sign.NONE.glyph(), Ink.FRAME);
       } else {
         cell(
             line.part(left, 0, term.length() + 2, 1),

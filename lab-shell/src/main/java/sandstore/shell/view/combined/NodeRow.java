@@ -15,6 +15,7 @@ import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.shell.view.network.HeartbeatAges;
 import sandstore.wire.NodeId;
 
@@ -120,7 +121,10 @@ record NodeRow(PictureContent content, NodeColumns columns) {
       boolean bad =
           view.rule(leader.id(), follower).or(() -> view.rule(follower, leader.id())).isPresent();
       row.put(
-          x, 0, bad ? '~' : x < left ? '╭' : x > right ? '╮' : '┬', bad ? Ink.WARN : Ink.LEADER);
+          x,
+          0,
+          bad ? Sign.FAULT.glyph() : x < left ? '╭' : x > right ? '╮' : '┬',
+          bad ? Ink.WARN : Ink.LEADER);
       left = Math.min(left, x);
       right = Math.max(right, x);
     }

@@ -16,7 +16,7 @@ public final class PaneHeading {
    */
   public static int draw(Canvas pane, String title, String note, boolean focused) {
     pane.row(0, focused ? '━' : '─', focused ? Ink.FOCUS : Ink.FRAME);
-    int x = pane.fitted(0, 0, " " + title + " ", pane.width(), focused ? Ink.FOCUS : Ink.STRONG);
+    int x = pane.fitted(0, 0, " " + title + " ", pane.width(), focused ? Ink.FOCUS : Ink.TITLE);
     if (!note.isEmpty()) {
       pane.textTo(pane.width(), 0, " " + Canvas.fit(note, pane.width() - x - 3) + " ", Ink.DIM);
     }

@@ -16,7 +16,9 @@ import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.combined.PaneHeights.Claim;
 import sandstore.shell.view.draw.Canvas;
 
-/** Chooses which of the panes Messages, Logs and Chunks are shown, and draws them. */
+/**
+ * Chooses which of the panes Messages, Logs and Chunks are shown, and draws them above the charts.
+ */
 final class RowSections {
   private static final List<Part> PANES = List.of(Part.MESSAGES, Part.LOGS, Part.CHUNKS);
 
@@ -32,36 +34,38 @@ final class RowSections {
   private static final int MAX_WANTED = 12;
 
   /** A list that may grow gets its rows in steps of this size, so that the panes seldom move. */
-  private static final int STEP = 3;
+  private static final int STEP = 2;
 
   private final PictureContent content;
   private final MessagePane messages;
   private final EntryLines entries;
   private final ChunkLines chunks;
+  private final LoadLine charts;
 
   RowSections(PictureContent content, NodeColumns columns) {
     this.content = content;
     messages = new MessagePane(content, columns);
     entries = new EntryLines(content, columns);
     chunks = new ChunkLines(content, columns);
+    charts = new LoadLine(content.moment(), content.card());
   }
 
   /** The rows that show each mark of the card. */
   int neededRows() {
-    return named().stream().mapToInt(part -> claim(part).needed()).sum();
+    return claims(named()).stream().mapToInt(Claim::needed).sum();
   }
 
   /** The rows that show all that the card speaks of. */
   int wantedRows() {
-    return named().stream()
-        .map(this::claim)
+    return claims(named()).stream()
         .mapToInt(claim -> Math.max(claim.wanted(), Math.min(claim.filled(), USEFUL + 1)))
         .sum();
   }
 
-  void draw(Canvas canvas) {
+  /** Returns the rows of the panes that have a column for each node. */
+  int draw(Canvas canvas) {
     List<Part> parts = shown(canvas.height());
-    int[] heights = PaneHeights.of(parts.stream().map(this::claim).toList(), canvas.height());
+    int[] heights = PaneHeights.of(claims(parts), canvas.height());
     int y = 0;
     for (Part part : PANES) {
       int height = parts.contains(part) ? heights[parts.indexOf(part)] : 0;
@@ -71,6 +75,8 @@ final class RowSections {
         y += height;
       }
     }
+    charts.draw(canvas.rows(y, canvas.height()));
+    return y;
   }
 
   /** The panes of the selection and of the card, the most important one first. */
@@ -105,13 +111,12 @@ final class RowSections {
         parts.add(part);
       }
     }
-    return parts.isEmpty() ? List.of(Part.MESSAGES) : parts;
+    return claims(parts).isEmpty() ? List.of(Part.MESSAGES) : parts;
   }
 
   /** The rows that these panes do not give to another one. */
   private int reserved(List<Part> parts, int rows) {
-    return parts.stream()
-        .map(this::claim)
+    return claims(parts).stream()
         .mapToInt(
             claim ->
                 rows >= ROOMY || claim.filled() == Integer.MAX_VALUE
@@ -128,6 +133,16 @@ final class RowSections {
     return selection instanceof Selection.OfEntry
         ? Part.LOGS
         : selection instanceof Selection.OfChunk ? Part.CHUNKS : Part.MESSAGES;
+  }
+
+  /** The claims of these panes, and then that of the charts, if there are any. */
+  private List<Claim> claims(List<Part> parts) {
+    List<Claim> claims = new ArrayList<>(parts.stream().map(this::claim).toList());
+    int rows = charts.rows();
+    if (rows > 0) {
+      claims.add(new Claim(Math.min(rows, USEFUL + 1), rows, rows, 1));
+    }
+    return claims;
   }
 
   private Claim claim(Part part) {

@@ -71,8 +71,8 @@ public final class SketchPicture {
   private static void arrow(Canvas canvas, CardSketch.Exchange message) {
     Ink ink = message.incoming() ? Ink.WARN : Ink.DIM;
     canvas.row(0, message.incoming() ? '━' : '─', ink);
-    canvas.put(0, 0, message.incoming() ? '◀' : '●', ink);
-    canvas.put(canvas.width() - 1, 0, message.incoming() ? '●' : '▶', ink);
+    canvas.put(0, 0, message.incoming() ? '◀' : '├', ink);
+    canvas.put(canvas.width() - 1, 0, message.incoming() ? '┤' : '▶', ink);
     NodeBoxes.centred(
         canvas.part(1, 0, canvas.width() - 2, 1),
         0,

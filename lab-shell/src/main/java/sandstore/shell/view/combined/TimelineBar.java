@@ -59,7 +59,10 @@ final class TimelineBar {
     List<LabEvent> marks =
         MARKS.read(new Moment(moment.view(), timeline, timeline.last(), end, false), List::copyOf);
     for (LabEvent mark : marks) {
-      Sign sign = Walkthrough.isWin(mark.event()) ? Sign.LEADER : Sign.FAULT;
+      Sign sign =
+          Walkthrough.isWin(mark.event())
+              ? Sign.LEADER
+              : mark.event().hasFaultCleared() ? Sign.HEALED : Sign.FAULT;
       Canvas place = bar.part((int) Math.floorDiv(mark.receivedNanos() - begin, cell), 0, 1, 1);
       place.put(0, 0, sign.glyph(), sign.ink());
       place.onClick(new TimeSteps.Point(mark.receivedNanos()));

@@ -79,7 +79,7 @@ final class CardBox {
             .findFirst()
             .map(text -> " " + text + " ")
             .orElse("");
-    box.fitted(2, 0, title.isBlank() ? "" : title, room, focused ? Ink.FOCUS : Ink.STRONG);
+    box.fitted(2, 0, title.isBlank() ? "" : title, room, focused ? Ink.FOCUS : Ink.TITLE);
     box.textTo(box.width() - 2, 0, place, Ink.DIM);
   }
 

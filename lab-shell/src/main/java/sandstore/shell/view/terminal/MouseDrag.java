@@ -10,7 +10,7 @@ import sandstore.shell.view.Selection;
 import sandstore.shell.view.combined.NodeColumns;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.ClickTarget;
-import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 
 /**
  * The way of the mouse since its button was pressed.
@@ -52,8 +52,8 @@ record MouseDrag(Canvas frame, TerminalInput.Mouse from, TerminalInput.Mouse to)
       canvas.put(
           from.x() + (to.x() - from.x()) * i / steps,
           from.y() + (to.y() - from.y()) * i / steps,
-          '╳',
-          Ink.BAD);
+          Sign.WALL.glyph(),
+          Sign.WALL.ink());
     }
   }
 }
