@@ -114,16 +114,16 @@ final class ClockPictureTest {
   @Test
   void aMessageTravelsUnlessARuleHoldsIt() {
     Scene scene = Stories.stopped(3).clock(0.01);
-    assertThat(draw(scene, "")).contains("●■┄");
-    assertThat(draw(scene.after(1_000), "")).contains("━■┄");
-    assertThat(draw(scene.after(1_000), "")).contains("━■▶");
-    assertThat(draw(scene.holds("AppendEntries"), "")).contains("●‖┄").doesNotContain("■");
+    assertThat(draw(scene, "")).contains("┠▶··");
+    assertThat(draw(scene.after(1_000), "")).contains("─▶··");
+    assertThat(draw(scene.after(1_000), "")).contains("─▶│");
+    assertThat(draw(scene.holds("AppendEntries"), "")).contains("─‖  │").doesNotContain("▶│");
   }
 
   @Test
   void withoutMessagesATimerIsNext() {
     assertThat(draw(Stories.stopped(3).killed("node1"), ""))
-        .containsPattern("▸election timeout +in 700 ms +in 800 ms");
+        .containsPattern("▸ │ +election timeout +in 700 ms +in 800 ms");
   }
 
   @ParameterizedTest
@@ -132,7 +132,7 @@ final class ClockPictureTest {
     Scene scene = Stories.stopped(nodes);
     int lesson = 8; // the rows of a card
     assertThat(draw(scene, press(scene, ""), lesson))
-        .contains("▸append entry 5", "┆t1┆", "node1 appends entry 5");
+        .contains("▸ │  append entry 5", "┆t1┆", "node1 appends entry 5");
     ViewOptions options = press(scene, "m");
     for (int n = 2; n <= nodes; n++) {
       assertThat(draw(scene, options, lesson)).contains("node1 -> node" + n);
@@ -153,6 +153,6 @@ final class ClockPictureTest {
                 "node3",
                 "rpc_held { held: 1 from: 'node2' to: 'node3' kind: 'RequestVote' reply: true"
                     + " for_clock: true detail { term: 2 granted: true } }");
-    assertThat(draw(scene, "")).contains("▸vote: yes", "has 1 of the 2 needed");
+    assertThat(draw(scene, "")).contains("▸ │  vote: yes", "has 1 of the 2 needed");
   }
 }

@@ -165,11 +165,13 @@ final class HarmFirstTest {
         Scene.five()
             .reports(
                 "client", "chunk_sent { id { upload: 'u' } path: '/f' nodes: ['node2', 'node3'] }")
-            .reports("node2", "chunk_stored { id { upload: 'u' } }");
-    assertThat(picture(scene)).contains("stored ▶", "… ▶");
-    assertThat(
-            picture(scene.reports("client", "operation_failed { id: 1 kind: 'put' path: '/f' }")))
-        .contains("stored ▶", "failed ╳");
+            .reports("node2", "chunk_stored { id { upload: 'u' } from: 'client' }");
+    assertThat(picture(scene)).containsOnlyOnce("▶").doesNotContain("failed");
+    scene.reports(
+        "client",
+        "chunk_written { id { upload: 'u' } replicas { node: 'node2' stored: true }"
+            + " replicas { node: 'node3' } }");
+    assertThat(picture(scene)).contains("too few: 1 of 2", "■ stored", "✘ failed");
   }
 
   @ParameterizedTest

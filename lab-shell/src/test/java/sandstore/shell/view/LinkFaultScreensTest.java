@@ -28,8 +28,8 @@ import sandstore.proto.LinkRule;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.network.ClusterSection;
-import sandstore.shell.view.network.MessageRows;
 import sandstore.shell.view.screen.CardScreen;
+import sandstore.shell.view.sequence.LinkRows;
 import sandstore.wire.NodeId;
 
 /** Takes the effects from the message {@link LinkRule}, so a new field fails until it has words. */
@@ -46,8 +46,7 @@ final class LinkFaultScreensTest {
           "bug report", rule -> view(rule).describe(),
           "history", LinkFaultScreensTest::periods,
           "selected link",
-              rule ->
-                  MessageRows.link(view(rule), new Selection.OfLink(NodeId.of(1), NodeId.of(3))),
+              rule -> LinkRows.row(view(rule), new Selection.OfLink(NodeId.of(1), NodeId.of(3))),
           "diagram", LinkFaultScreensTest::diagram,
           "sites", rule -> SiteLink.of(Scene.five().inSites().fault(rule).now().view()),
           "page", LinkFaultScreensTest::page);

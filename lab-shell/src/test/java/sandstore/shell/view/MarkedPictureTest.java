@@ -272,7 +272,7 @@ final class MarkedPictureTest {
   }
 
   @Test
-  void aTaskThatHasNotBegunRecallsNoOldMessage() {
+  void aTaskThatHasNotBegunMarksNoOldMessage() {
     Scene scene =
         Scene.of(3)
             .holds("CommitFile")
@@ -285,8 +285,10 @@ final class MarkedPictureTest {
                   .kind(Card.Kind.TASK)
                   .checklist(List.of(new Card.Tick(first, "reply held")))
                   .build();
-      assertThat(text(draw(scene, task, 80, ROWS)).contains("lost"))
-          .isEqualTo(first == Card.TickState.TICKED);
+      assertThat(text(draw(scene, task, 80, ROWS)).lines())
+          .filteredOn(line -> line.contains("╳"))
+          .singleElement()
+          .matches(line -> line.startsWith("»") == (first == Card.TickState.TICKED));
     }
   }
 
@@ -300,6 +302,6 @@ final class MarkedPictureTest {
                 "rpc_sent { " + call + " detail { term: 1 previous_index: 8 entries: 1 } }")
             .reports("node1", "rpc_answered { " + call + " detail { term: 2 } }");
     Card card = new Setting(scene, "messages", "message node1 node3").card();
-    assertThat(text(draw(scene, card, 80, ROWS))).contains("refused ▶");
+    assertThat(text(draw(scene, card, 80, ROWS))).containsPattern("◀╌+ refused ╌");
   }
 }

@@ -23,7 +23,7 @@ class ScreenTextTest {
   @Test
   void aCallOfTheClientHasItsName() {
     Scene scene = Scene.five().received(7, "client", "node1", "CommitFile");
-    assertThat(draw("messages", "80x24", scene)).contains("CommitFile");
+    assertThat(draw("messages", "80x24", scene)).contains("commit the file");
   }
 
   @Test

@@ -23,7 +23,7 @@ import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.draw.Sign;
-import sandstore.shell.view.network.MessageRows;
+import sandstore.shell.view.sequence.Sequence;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.shell.view.storage.EntryRows;
 
@@ -65,12 +65,13 @@ public final class CombinedView implements View {
         new LegendEntry("t3 ━━─┤", "term 3; time without a heartbeat, up to the timeout ┤"),
         LegendEntry.of(Sign.DAMAGED, "in a node's border: it has a fault; select it to see which"),
         LegendEntry.of(Sign.WALL),
-        new LegendEntry("●──▶ yes", "a message of the last three seconds, and its answer"),
-        new LegendEntry("●━■┄▶", "with a stopped or slow clock: a message ■ on its way"),
+        new LegendEntry("├──▶ ◀╌╌┤", "a request and a reply; key 3 has the signs of messages"),
+        new LegendEntry(
+            signs(Sign.CAUSE, Sign.EFFECT), "a cause, and an effect, of the selected message"),
         LegendEntry.of(Sign.NEXT, "the next step, by the key N; dim timers change nothing"),
         LegendEntry.of(Sign.MARK),
         new LegendEntry("✔ rank 1", "chosen by the chunk's hash; other words say why not"),
-        LegendEntry.of(Sign.LOST, "the message was lost, or the node did not store the chunk"),
+        LegendEntry.of(Sign.LOST, "the message was lost"),
         new LegendEntry("▐t1▌ ┆t1┆", "an entry of term 1: committed, or not known to be"),
         new LegendEntry("≠ ╳t1╳ ░░░", "the logs differ here; struck out; in a snapshot"),
         new LegendEntry(
@@ -158,7 +159,7 @@ public final class CombinedView implements View {
     if (!moment.view().clock().isNormal()) {
       NextSteps next = NextSteps.of(moment.view(), moment.nowNanos());
       lines.add(ClockSentences.state(moment.view().clock()) + ".");
-      MessageRows.inFlight(moment).forEach(row -> lines.add(row.sentence() + "."));
+      Sequence.at(moment, false).held().forEach(row -> lines.add(row.sentence() + "."));
       next.timers().forEach(timer -> lines.add("Timer: " + timer.line() + "."));
     }
     List<EntryRow> entries = EntryRows.at(moment);

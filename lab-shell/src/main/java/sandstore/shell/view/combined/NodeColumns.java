@@ -2,6 +2,7 @@
 package sandstore.shell.view.combined;
 
 import com.google.common.primitives.Ints;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.view.ClusterView;
@@ -9,6 +10,7 @@ import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.action.LabActions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Sign;
 import sandstore.wire.NodeId;
 
 /**
@@ -16,6 +18,9 @@ import sandstore.wire.NodeId;
  * The names of the rows and the client are at the left.
  */
 public final class NodeColumns {
+  /** The column of the client's lifeline. The signs of a row stand to the left of it. */
+  static final int CLIENT = 3;
+
   private static final int MIN_LABEL = 20;
   private static final int MAX_LABEL = 44;
   private static final int MAX_COLUMN = 26;
@@ -42,9 +47,14 @@ public final class NodeColumns {
     return label + nodes.indexOf(node) * width + 1;
   }
 
-  /** A client has the last cell of the names. */
+  /** Whether the node has a column. All clients share one. */
+  boolean has(NodeId end) {
+    return !end.isNode() || nodes.contains(end);
+  }
+
+  /** The column of the lifeline. */
   int middle(NodeId node) {
-    return nodes.contains(node) ? left(node) + (width - 2) / 2 : label - 1;
+    return nodes.contains(node) ? left(node) + (width - 2) / 2 : CLIENT;
   }
 
   /** The command that cuts the network at this column of the screen. */
@@ -61,17 +71,30 @@ public final class NodeColumns {
         : LabActions.partition(nodes, nodes.subList(Math.min(a, b), Math.max(a, b) + 1));
   }
 
-  /** Draws a wall between two sides. It covers lines, but no text. */
-  void drawWalls(Canvas canvas) {
+  /** The columns between the sides of a partition. */
+  List<Integer> walls() {
+    List<Integer> walls = new ArrayList<>();
     int x = label;
     for (List<NodeId> side : sides) {
-      for (int y = 0; x > label && x + 1 < canvas.width() && y < canvas.height(); y++) {
-        if (canvas.cellAt(x, y).equals("─")
-            || (canvas.cellAt(x, y).equals(" ") && canvas.inkAt(x, y) == Ink.PLAIN)) {
-          canvas.put(x, y, '║', Ink.BAD);
-        }
+      if (x > label) {
+        walls.add(x);
       }
       x += side.size() * width;
+    }
+    return walls;
+  }
+
+  /** Draws a wall between two sides. It covers headings, but no text and no sequence diagram. */
+  void drawWalls(Canvas canvas) {
+    for (int x : walls()) {
+      for (int y = 0; x + 1 < canvas.width() && y < canvas.height(); y++) {
+        String cell = canvas.cellAt(x, y);
+        Ink ink = canvas.inkAt(x, y);
+        if ((cell.equals(" ") && ink == Ink.PLAIN)
+            || (cell.matches("[─━]") && (ink == Ink.FRAME || ink == Ink.FOCUS))) {
+          canvas.put(x, y, Sign.WALL.glyph(), Sign.WALL.ink());
+        }
+      }
     }
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,8 @@ import sandstore.lab.view.NodeView;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.Selection;
-import sandstore.shell.view.network.MessageRow;
+import sandstore.shell.view.sequence.Sequence;
+import sandstore.shell.view.sequence.SequenceRow;
 import sandstore.shell.view.storage.ChunkRow;
 import sandstore.shell.view.storage.EntryRow;
 import sandstore.wire.NodeId;
@@ -22,7 +25,7 @@ import sandstore.wire.NodeId;
  * nodes or links.
  */
 record SelectionKeys(PictureContent content) {
-  private static final int PAGE = 10;
+  static final int PAGE = 10;
 
   /** The selection after a key. */
   @Nullable Selection after(KeyPress key) {
@@ -49,7 +52,7 @@ record SelectionKeys(PictureContent content) {
               .filter(link -> link.one().equals(node) || link.other().equals(node))
               .findFirst()
               .map(Selection.class::cast);
-      case 'm' -> content.messages().stream().findFirst().map(MessageRow::id);
+      case 'm' -> firstMessage();
       case 'e' ->
           VisibleEntries.choose(content.entries(), 1, null).stream().findFirst().map(EntryRow::id);
       case 'c' -> content.chunks().stream().findFirst().map(row -> firstCopy(row, nodes));
@@ -92,10 +95,53 @@ record SelectionKeys(PictureContent content) {
     return all.get(Math.floorMod(all.indexOf(one) + step, all.size()));
   }
 
+  /** The rows of the sequence diagram that can be selected, from top to bottom. */
+  private List<Selection> messages() {
+    return content.sequence().rows().stream()
+        .filter(row -> row.kind() != SequenceRow.Kind.FOLD)
+        .map(SequenceRow::id)
+        .distinct()
+        .toList();
+  }
+
+  /** The first message that waits, or else the newest arrow. */
+  private Optional<Selection> firstMessage() {
+    Sequence sequence = content.sequence();
+    return Stream.concat(sequence.held().stream(), Lists.reverse(sequence.past()).stream())
+        .filter(SequenceRow::isArrow)
+        .findFirst()
+        .map(SequenceRow::id);
+  }
+
+  /** A selected message may have joined the row of another one. */
+  private @Nullable Selection selectedRow() {
+    return content
+        .sequence()
+        .find(content.selection())
+        .map(SequenceRow::id)
+        .orElse(content.selection());
+  }
+
+  /** The row so many steps below the selected one, or else the last row. */
+  @Nullable Selection amongMessages(int step) {
+    List<Selection> messages = messages();
+    int position = messages.indexOf(selectedRow());
+    return position < 0
+        ? Iterables.getLast(messages, null)
+        : messages.get(Ints.constrainToRange(position + step, 0, messages.size() - 1));
+  }
+
   private Selection vertically(int step, NodeId node) {
     List<Selection> rows = new ArrayList<>(List.of(new Selection.OfNode(node)));
-    content.messages().forEach(row -> rows.add(row.id()));
-    int position = rows.indexOf(content.selection());
+    List<Selection> messages = messages();
+    rows.addAll(messages);
+    int position = rows.indexOf(selectedRow());
+    // The diagram is long, and shows its end.
+    if (position <= 0
+        && !messages.isEmpty()
+        && (position == 0 ? step > 0 : content.selection() == null && step < 0)) {
+      return firstMessage().orElse(messages.get(0));
+    }
     for (EntryRow row : content.entries()) {
       position = row.has(content.selection()) ? rows.size() : position;
       rows.add(row.id());

@@ -9,9 +9,9 @@ final class AsciiCharacters {
   private static final String PAIRS =
       """
     ─- ━= ┄- │| ┃H ┆: ┊: ╭. ╮. ╰' ╯' ┏# ┓# ┗# ┛# █# ▐[ ▌]
-    ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ◂< ▼v →> ←< ↔= ↑^
-    ↓v ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ╌- ╎: ›> ┸+ ◆d –- «<
-    ×x ┣+ ┫+ ╂+ ±~
+    ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ◂< ▼v →> ←< ↔=
+    ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ╌- ╎: ›> ┸+ ◆d –- «<
+    ×x ┠+ ┨+ ┈- ┣+ ┫+ ╂+ ±~
     """
           + Arrays.stream(Sign.values())
               .map(sign -> "" + sign.glyph() + sign.ascii())

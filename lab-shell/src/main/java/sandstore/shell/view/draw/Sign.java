@@ -38,6 +38,8 @@ public enum Sign {
   DIFFERS('≠', '/', Ink.WARN, "the logs differ, or differed, at this entry"),
   NOTE('✎', '"', Ink.PLAIN, "a note of the user"),
   FOLDED('⋯', ':', Ink.DIM, "rows or routine messages that are left out here"),
+  CAUSE('↑', 'C', Ink.ACCENT, "it happened before the selected row"),
+  EFFECT('↓', 'E', Ink.ACCENT, "it happened after the selected row"),
   NEXT('▸', '>', Ink.ACCENT, "the next step, or the selected row"),
   MARK('»', '}', Ink.MARK, "the card speaks of this");
 

@@ -1,13 +1,8 @@
 package sandstore.shell.view.network;
 
-import java.util.Collection;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
-import sandstore.shell.view.draw.Canvas;
-import sandstore.shell.view.events.EventList;
 
 /** Writes events onto the lanes of a space-time diagram: starts, pauses, votes, elections. */
 final class DiagramEvents {
@@ -50,34 +45,5 @@ final class DiagramEvents {
               : null;
       default -> null;
     };
-  }
-
-  /** How an operation ended; null for other events. A client reports this, and not each reply. */
-  static @Nullable Label outcome(Event e) {
-    return switch (e.getKindCase()) {
-      case OPERATION_OK ->
-          new Label(e.getNode(), EventSentence.command(e.getOperationOk().getKind()) + " ok");
-      case OPERATION_FAILED ->
-          new Label(
-              e.getNode(), EventSentence.command(e.getOperationFailed().getKind()) + " failed");
-      case OPERATION_UNKNOWN ->
-          new Label(
-              e.getNode(), EventSentence.command(e.getOperationUnknown().getKind()) + " unknown");
-      default -> null;
-    };
-  }
-
-  static void draw(LabelLayer labels, int width, Diagram.Grid grid, Collection<LabEvent> points) {
-    for (LabEvent e : points) {
-      Label outcome = outcome(e.event());
-      Label label = outcome == null ? label(e.event()) : outcome;
-      Integer x = label == null ? null : grid.laneX().get(label.node());
-      Integer y = grid.row(e);
-      if (label != null && x != null && y != null) {
-        String shown = Canvas.fit(label.words(), outcome == null ? grid.gap() - 2 : 2 * grid.gap());
-        int at = Math.min(x - shown.length() / 2, width - shown.length());
-        labels.add(Math.max(Diagram.Grid.CLOCK, at), y, shown, EventList.ink(e.event()));
-      }
-    }
   }
 }

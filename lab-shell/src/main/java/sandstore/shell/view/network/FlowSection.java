@@ -9,6 +9,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
+import sandstore.shell.view.Selection;
 
 /**
  * The ways of the latest chunks, for the web page: the same rows as in the terminal. Each item of
@@ -45,7 +46,7 @@ public final class FlowSection implements PageSection {
     for (ChunkTraffic.Flow flow : Iterables.limit(Lists.reverse(traffic.flows(view)), KEPT)) {
       MessageRow row = flow.row();
       flows.put(
-          Long.toString(MessageRows.order(row)),
+          Long.toString(((Selection.OfMessage) row.id()).order()),
           Map.of(
               "file",
               row.subject().file(),

@@ -83,7 +83,7 @@ public final class WaitingSection implements PageSection {
     for (Held held : Iterables.limit(view.heldMessages().held(), MAX_WAITING)) {
       Map<String, Object> fields = fields(state, held, MessageFlight.travels(view, held));
       if (held.message().getForClock() && !view.clock().showsBookkeeping()) {
-        String label = MessageRows.flightLabel(held, bookkeeping, view);
+        String label = MessageWords.held(held, bookkeeping, view);
         fields.put("name", label);
         fields.put("text", held.from() + " → " + held.to() + ": " + label);
       }

@@ -230,8 +230,30 @@ final class ChunkWrites {
                       "acks",
                       Hop.time(at),
                       Hop.arrived(at, head, client, left, Hop.time(at)).saying(words, ink));
-          return List.of(row.about(at.event().getPath(), 0));
+          return Stream.concat(outcomes(at, result).stream(), Stream.of(row))
+              .map(one -> one.about(at.event().getPath(), 0))
+              .toList();
         });
+  }
+
+  /** What has become of a chunk on each node, unless all have stored it. */
+  private static Optional<SequenceRow> outcomes(LabEvent at, ChunkWritten result) {
+    if (result.getReplicasList().stream().allMatch(ReplicaOutcome::getStored)) {
+      return Optional.empty();
+    }
+    List<Hop> words = result.getReplicasList().stream().map(one -> outcome(at, one)).toList();
+    return Optional.of(
+        SequenceRow.of(Kind.CHOICE, "who has it?", Hop.time(at) + 1, words.get(0)).with(words));
+  }
+
+  /** Only the first node that fails is at fault in a chain. The chunk has not reached the rest. */
+  private static Hop outcome(LabEvent at, ReplicaOutcome replica) {
+    if (replica.getStored()) {
+      return Hop.note(at, replica.getNode(), Sign.COPY.before("stored"), Ink.PLAIN);
+    }
+    return replica.getUnreached()
+        ? Hop.note(at, replica.getNode(), "not reached", Ink.DIM)
+        : Hop.note(at, replica.getNode(), Sign.NO.before("failed"), Ink.BAD);
   }
 
   /** Only the leader reports the sources of a rebuilt fragment, and the copies of older nodes. */

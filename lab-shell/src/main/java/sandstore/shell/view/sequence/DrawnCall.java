@@ -151,7 +151,7 @@ final class DrawnCall {
       hop = hop.saying("", Ink.WARN).ending(Fate.OPEN);
     }
     return SequenceRow.of(Kind.REQUEST, label(), place(), hop)
-        .with(weight(Weight.MAIN))
+        .with(weight(hop.word().equals("refused") ? Weight.MINOR : Weight.MAIN))
         .about(file, entry());
   }
 
@@ -168,7 +168,7 @@ final class DrawnCall {
             : call.received == null ? Hop.UNKNOWN : Math.max(place(), decided);
     long at = Math.max(Math.max(left, place()) + 1, Hop.time(ended));
     boolean lost = call.fate == RpcCall.Fate.REPLY_DROPPED;
-    String word = lost && call.replyWait == null ? "reply" : MessageWords.reply(call);
+    String word = lost && call.replyWait == null ? "reply lost" : MessageWords.reply(call);
     Hop hop =
         new Hop(
             new Selection.OfMessage(ended.order()),

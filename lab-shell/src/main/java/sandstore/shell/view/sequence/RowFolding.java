@@ -78,13 +78,15 @@ final class RowFolding {
     return switch (row.kind()) {
       case REQUEST ->
           row.first().from().equals(hop.from())
+              // A request that follows a refusal is a retry, and no part of a broadcast.
+              && (hop.fate() != Fate.ARRIVED || row.first().ink() != Ink.BAD)
               && row.hops().stream().noneMatch(other -> other.to().equals(hop.to()));
       case REPLY ->
           hop.fate() == Fate.ARRIVED
               && row.first().to().equals(hop.to())
               && row.hops().stream().noneMatch(other -> other.from().equals(hop.from()));
       case NOTE -> row.hops().stream().noneMatch(other -> other.to().equals(hop.to()));
-      case DATA, CHOICE, CLUSTER, FOLD -> false;
+      case DATA, CHOICE, LINK, CLUSTER, FOLD -> false;
     };
   }
 

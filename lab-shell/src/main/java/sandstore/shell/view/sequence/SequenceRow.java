@@ -26,6 +26,8 @@ public record SequenceRow(
     NOTE,
     /** Each hop is what a decision says about one node. It is no event on that node's line. */
     CHOICE,
+    /** It is no message, but the present state of a link. */
+    LINK,
     /** The label goes across all lines: a fault of the network, or its end. */
     CLUSTER,
     /** The label goes across all lines: a time with nothing but routine messages. */
