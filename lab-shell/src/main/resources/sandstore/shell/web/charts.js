@@ -79,7 +79,7 @@ function drawChartMarks(marks, x, {top, bottom, width}) {
  */
 const chartFigure = (title, figures, {width, height, marked, says}, ...shapes) => h('figure', {class: `chart ${marked ? 'highlight' : ''} ${width < 560 ? 'narrow' : ''}`},
   h('figcaption', {}, h('strong', {}, marked && `${SIGNS.MARK.glyph} `, title), figures),
-  h('svg', {width, height, role: 'img', 'aria-label': says}, shapes));
+  h('svg', {width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-label': says}, shapes));
 
 /**
  * The first curve has solid bars, and the second one pale bars.
@@ -129,8 +129,8 @@ function drawDistribution(chart, {width, marked}) {
       beside && h('text', {x: 0, y: base + 9, class: 'name dim'}, size),
       histogram(false), histogram(true),
       h('path', {class: 'range', d: `M${x(p50[0])} ${base}v8m0 -4H${x(p99[0])}m0 -4v8`}),
-      label(left99, p99[1], 'warn figure', 'after'),
-      label(Math.max(0, Math.min(left99, Math.round(x(p50[0]))) - width50), p50[1], 'figure', 'before'),
+      label(left99, p99[1], 'warn', 'after'),
+      label(Math.max(0, Math.min(left99, Math.round(x(p50[0]))) - width50), p50[1], 'plain', 'before'),
     ];
   });
   const says = [chart.title, ...chart.samples.map(({name, p50, p99}) => `${name}: ${p50[1]}, ${p99[1]}`)].join('; ');

@@ -75,9 +75,10 @@ final class LoadLine {
 
   /** Returns the column after the title. */
   private int heading(Canvas pane, String title) {
-    pane.row(0, '─', Ink.FRAME);
-    return highlighted
-        ? pane.text(0, 0, Sign.MARK.glyph() + title + " ", Sign.MARK.ink())
-        : pane.text(0, 0, " " + title + " ", Ink.TITLE);
+    int end = PaneHeading.draw(pane, title, "", false);
+    if (highlighted) {
+      pane.text(0, 0, Sign.MARK.glyph() + title, Sign.MARK.ink());
+    }
+    return end;
   }
 }
