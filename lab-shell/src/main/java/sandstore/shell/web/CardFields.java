@@ -171,7 +171,7 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
         LongStream.rangeClosed(sketch.firstIndex(), sketch.lastIndex()).boxed().toList());
   }
 
-  private static Map<String, Object> mark(CardMark mark) {
+  static Map<String, Object> mark(CardMark mark) {
     if (mark instanceof CardMark.OfNode node) {
       return Map.of("kind", "node", "node", node.node());
     }

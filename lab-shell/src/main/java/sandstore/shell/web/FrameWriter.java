@@ -26,7 +26,6 @@ import sandstore.shell.view.combined.StorySection;
 import sandstore.shell.view.events.EventSection;
 import sandstore.shell.view.events.MetricSection;
 import sandstore.shell.view.network.ClusterSection;
-import sandstore.shell.view.network.FlowSection;
 import sandstore.shell.view.network.MessageSection;
 import sandstore.shell.view.network.WaitingSection;
 import sandstore.shell.view.sequence.SequenceSection;
@@ -70,7 +69,6 @@ final class FrameWriter {
       Lists.newArrayList(
           new ClusterSection(),
           new MessageSection(),
-          new FlowSection(),
           new SequenceSection(),
           new WaitingSection(),
           new ClockSection(), // it lists the waiting messages

@@ -15,7 +15,8 @@ import sandstore.lab.text.ResourceText;
  */
 public final class PageDocument {
   private static final String LIVE_SCRIPT = script("live");
-  private static final String STYLE = PageDesign.css() + resource("page.css");
+  private static final String STYLE =
+      PageDesign.css() + resource("page.css") + resource("picture.css");
   private static final String LIVE_STYLE = STYLE + resource("lesson.css");
 
   private static final String SITE_STYLE = LIVE_STYLE + resource("site.css");

@@ -19,6 +19,9 @@ class Actions {
   #rateChanges = Promise.resolve();
   /** @type {Promise<unknown>} */
   #others = Promise.resolve();
+  /** @type {{object: string, inputs: unknown[], actions: LabAction[]}} the actions of the selected object, and the state for which they were asked */
+  listed = {object: '', inputs: [], actions: []};
+  #asks = false;
   #source;
   #runner;
 
@@ -128,6 +131,23 @@ class Actions {
     const shortcut = key === '+' ? 'Plus' : /[A-Z]/.test(key) ? `Shift+${key}` : key;
     return h('button', {id: `do-${id}`, disabled: Boolean(whyNot), title: capital(whyNot) || line, 'aria-keyshortcuts': shortcut, onclick: () => this.press(id)},
       icon, capital(label), keyHint(key));
+  }
+
+  /**
+   * The buttons of the selected object. It asks the lab again when an input has changed; then `listed` changes.
+   * @param {string} object
+   * @param {unknown[]} inputs
+   */
+  buttonsOn(object, ...inputs) {
+    const {listed} = this;
+    if (!this.#asks && (listed.object !== object || inputs.some((input, i) => input !== listed.inputs[i]))) {
+      this.#asks = true;
+      this.on(object).then(actions => {
+        this.listed = {object, inputs, actions};
+        this.#asks = false;
+      });
+    }
+    return listed.object === object && listed.actions.map(action => this.#menuButton(action, action.line));
   }
 
   /**

@@ -6,6 +6,16 @@
 /** @typedef {any[]} Prose the tree that MarkdownTree.java makes */
 /** @typedef {{letter: string, text: Prose, chosen: boolean}} CardChoice */
 /**
+ * @typedef {object} CardPicture
+ * @property {string} view
+ * @property {string[]} parts empty if the card leaves the choice to the page
+ * @property {string[]} named the parts without those that only a mark needs
+ * @property {boolean} aboutChunks
+ * @property {CardMark[]} marks
+ * @property {{t: number, e: number}} [moment]
+ * @property {Sketch} [sketch]
+ */
+/**
  * CardFields.java describes the fields.
  * @typedef {object} Card
  * @property {'text' | 'question' | 'task' | 'verdict' | 'end'} kind

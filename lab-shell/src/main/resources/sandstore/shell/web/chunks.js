@@ -19,54 +19,83 @@ async function turnChunkPage(from, changed) {
   if (chunkPage === asked) chunkPage = {from, changed, rows};
 }
 
-function drawChunks(view, actions) {
-  const {files, chunks, underReplicated, safety} = view.cluster;
+const turnsChunkPages = ({chunkRows}) => player.mode === 'live' && shownView === 'Chunks' && chunkRows?.all > chunkRows?.page;
+const firstChunkRow = view => turnsChunkPages(view) && chunkPage.from < view.chunkRows.all ? chunkPage.from : 0;
+const chunkKey = row => `${row.chunk} ${row.offset} ${row.file}`;
+
+/** The least safe files are first. */
+function shownChunkRows(view) {
+  const rows = firstChunkRow(view) > 0 ? chunkPage.rows : view.chunks;
+  return view.marks.chunkRows(Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank));
+}
+
+/**
+ * @param {PictureView} view
+ * @param {Child[]} more below the rows
+ */
+function drawChunks(view, ...more) {
+  const {marks, related, columns, asks} = view;
+  const rows = shownChunkRows(view);
+  const drawChunkRow = row => {
+    const subject = {kind: 'chunk', key: chunkKey(row), file: row.file};
+    const room = columns.label + columns.width / 2 - columns.measure(`${SIGNS.MARK.glyph} ${row.file} #${row.range}   `, Boolean(marks.chunk(row)));
+    return drawRow(subject, {classes: [row.tone, related.chunk(row) && 'related'], marked: marks.chunk(row), title: `${row.file} #${row.range}${asks ? '' : `: ${row.summary}`}`},
+      [h('span', {}, row.file), ' ', h('span', {class: 'index'}, `#${row.range}`), ' ', h('small', {}, columns.fit(room, [row.summary, row.summary.replace(/,.*/, ''), '']))],
+      columns.nodes.map(({id}) => drawCopy(row, {...subject, node: id})));
+  };
+  const marked = [...new Set(rows.filter(row => marks.chunk(row)).map(row => row.summary))];
+  const note = !rows.length ? 'nothing is stored yet' : marked.length === 1 && !asks ? `${SIGNS.MARK.glyph} ${marked[0]}` : !view.isCard && chunkTotals(view.cluster);
+  return drawPane('Chunks', note, drawList('Chunks', false, rows.map(drawChunkRow)), more);
+}
+
+function chunkTotals({files, chunks, underReplicated}) {
+  return files === undefined ? 'the leader has not counted the files yet' : [count(files, 'file'),
+    chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} under-replicated`];
+}
+
+/** The close-up also says which losses the data survives, and turns to further rows. */
+function drawAllChunks(view) {
   const {all = 0, page = 0, changed} = view.chunkRows ?? {};
-  const turns = player.mode === 'live' && all > page;
-  const from = turns && chunkPage.from < all ? chunkPage.from : 0;
+  const from = firstChunkRow(view);
   if (from > 0 && chunkPage.changed !== changed) turnChunkPage(from, changed);
   const turn = (name, to) => h('button', {disabled: to < 0 || to >= all || to === from, onclick: () => turnChunkPage(to, changed)}, name);
-  return [
-    h('p', {}, files === undefined ? 'The leader has not counted the files yet.' : [count(files, 'file'),
-      chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} under-replicated`]),
-    h('ul', {}, safety?.map(line => h('li', {}, line))), // always there, so the table below keeps its scroll position
-    drawChunkTable(view, from > 0 ? chunkPage.rows : view.chunks, actions, node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))),
+  return drawChunks(view,
+    !view.asks && view.cluster.safety?.map(line => h('p', {}, line)),
     all > page && h('p', {class: 'row'}, `Rows ${from + 1} to ${Math.min(all, from + page)} of ${all}`,
-      turns && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]),
-    legend(...COPIES.map(signEntry), '1, 2, 3: data fragments. P, Q: parity fragments.',
-      'The least safe files are first.'),
-  ];
+      turnsChunkPages(view) && [turn('First rows', 0), turn('Previous rows', from - page), turn('Next rows', from + page), turn('Last rows', page * Math.floor((all - 1) / page))]));
+}
+
+/** @returns {Sign} */
+function copySign(row, node) {
+  const glyph = row.copies[node] ?? SIGNS.NONE.glyph;
+  return COPIES.find(sign => sign.glyph === glyph) ?? {...SIGNS.COPY, glyph, meaning: `fragment ${glyph}`};
 }
 
 /**
- * @param {any} view
- * @param {object | undefined} rows
- * @param {Actions | undefined} actions
- * @param {(node: any) => object} heading draws the head of a node's column
+ * @param {ChunkRow} row
+ * @param {Subject} subject
  */
-function drawChunkTable(view, rows, actions, heading) {
-  const sites = view.cluster.sites?.map(site => ({...site, nodes: nodesOf(view).filter(node => site.processes.includes(node.id))}));
-  const nodes = sites?.flatMap(site => site.nodes) ?? nodesOf(view);
-  return scrolling('Chunks', h('table', {id: 'chunks', class: 'grid'},
-    sites && h('tr', {}, h('td', {}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
-    h('tr', {}, h('th', {scope: 'col'}, 'chunk'), nodes.map(heading)),
-    view.marks.chunkRows(Object.values(rows ?? {}).sort((a, b) => a.rank - b.rank)).map(row => h('tr', {class: `${row.tone} ${view.marks.chunk(row)}`},
-      h('td', {onclick: () => selectFile(selectedFile === row.file ? '' : row.file)}, `${row.file} #${row.range} `, h('span', {class: 'legend'}, row.summary)),
-      nodes.map(node => drawCopy(row, node.id, actions))))));
-}
-
-/**
- * @param {{file: string, chunk: string, first: number, offset: number, summary: string, copies: Record<string, string>}} row
- * @param {string} node
- * @param {Actions | undefined} actions
- */
-function drawCopy(row, node, actions) {
-  const sign = row.copies[node] ?? SIGNS.NONE.glyph;
-  const {meaning, tone} = COPIES.find(({glyph}) => glyph === sign) ?? {...SIGNS.COPY, meaning: `fragment ${sign}`};
-  const details = `Chunk ${row.first} of ${row.file}: ${row.summary}. On ${node}: ${meaning}.`;
-  const open = () => {
-    selectFile(row.file);
-    showDetails(details, actions, `copy=${node},${row.chunk},${row.offset}`);
+function drawCopy(row, subject) {
+  const {glyph, meaning, tone} = copySign(row, subject.node);
+  const selected = isSelected(subject) && selection.node === subject.node;
+  const onclick = event => {
+    event.stopPropagation();
+    select(subject);
   };
-  return h('td', {}, h('button', {class: `bare copy ${tone}`, title: meaning, 'aria-label': `${node}: ${meaning}`, onclick: open}, sign));
+  return h('span', {class: `cell copy ${tone} ${selected ? 'selected' : ''}`, role: 'img', 'aria-label': `${subject.node}: ${meaning}`, title: meaning, onclick}, glyph);
+}
+
+/**
+ * @param {PictureView} view
+ * @param {Subject} subject
+ * @returns {Description | undefined}
+ */
+function describeChunk(view, {key, node}) {
+  const row = shownChunkRows(view).find(one => chunkKey(one) === key);
+  if (!row) return undefined;
+  const nodes = node ? [node] : view.columns.nodes.map(({id}) => id).filter(id => copySign(row, id) !== SIGNS.NONE);
+  return {
+    text: [`Chunk ${row.range} of ${row.file}: ${row.summary}.`, ...nodes.map(id => `On ${id}: ${copySign(row, id).meaning}.`)].join(' '),
+    object: node && `copy=${node},${row.chunk},${row.offset}`,
+  };
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cluster's clock: its sign, its controls, and the list of what can happen next.
-/* global $, h, render, capital, keyHint */
-/* exported drawClockSign, drawClock, drawNextSteps */
+/* global SIGNS, $, h, render, capital, keyHint */
+/* exported drawClockSign, drawClock, drawNextSteps, pickedMessage */
 
 /**
  * ClockSection.java describes the fields.
@@ -89,15 +89,19 @@ function drawNextSteps({clock, next, waiting = {}, marks}, time, actions) {
  * @param {string} [mark] its class, if a card names it
  */
 function drawNextMessage(id, {text}, clock, actions, mark) {
-  if (!actions) return h('li', {class: mark, 'data-message': id}, text);
+  const label = [mark && `${SIGNS.MARK.glyph} `, text];
+  if (!actions) return h('li', {class: mark, 'data-message': id}, label);
   const object = `held=${id}`;
   // The rows of travelling messages change too quickly to aim at a button.
   const travels = clock.state === 'slow';
   const pick = travels ? actions.onMessage(id, text) : {title: `Deliver ${id}`, onclick: () => actions.runOn(object, 'deliver')};
   return h('li', {class: mark, 'data-message': id, 'data-object': object},
-    h('button', {class: 'pick', ...pick}, text),
+    h('button', {class: 'pick', ...pick}, label),
     !travels && h('button', {'aria-label': `Drop ${text}`, onclick: () => actions.runOn(object, 'drop')}, 'Drop'));
 }
+
+/** The id of the message that the user points at in the list. */
+const pickedMessage = () => ($('next').querySelector('li:has(:focus-visible)') ?? $('next').querySelector('li:hover'))?.getAttribute('data-message');
 
 /** @param {number} millis */
 const duration = millis => millis <= 999 ? `${Math.max(0, Math.ceil(millis))} ms` : `${(millis / 1000).toFixed(1)} s`;

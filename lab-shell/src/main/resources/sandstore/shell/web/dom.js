@@ -64,11 +64,24 @@ function setAttributes(element, attributes) {
     const value = attributes[name] ?? false;
     if (value === element.drawn?.[name]) continue;
     if (name.startsWith('on')) element[name] = value || null;
-    else if (name === 'left') element.style.left = value; // the security policy forbids style attributes
+    else if (name === 'style') setStyle(element.style, value || {}, element.drawn?.style);
     else if (value === false) element.removeAttribute(name);
     else element.setAttribute(name, visible(value));
   }
   element.drawn = attributes;
+}
+
+/**
+ * The security policy forbids the attribute `style`, so each property is set by itself.
+ * @param {CSSStyleDeclaration} style
+ * @param {object} wanted
+ * @param {object} [before]
+ */
+function setStyle(style, wanted, before) {
+  const [now, old] = /** @type {Record<string, string>[]} */ ([wanted, before || {}]);
+  for (const name in {...old, ...now}) {
+    if (now[name] !== old[name]) style.setProperty(name, now[name] ?? '');
+  }
 }
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Computes where the messages are that wait, or that travel in slow motion.
 /* global clusterTime */
-/* exported flights */
+/* exported flights, partAt */
 
 /**
  * WaitingSection.java describes the fields.
@@ -9,24 +9,21 @@
  * @property {string} from
  * @property {string} to
  * @property {string} text
- * @property {string} name
- * @property {string} letter
- * @property {string} word
+ * @property {string} word empty for a heartbeat
  * @property {boolean} reply
  * @property {number} [sent]
  * @property {number} [due]
  */
 /** @typedef {WaitingMessage & {t: number, lost: boolean}} ReleasedMessage */
 /**
- * A message on its link. `part` goes from 0 at the sender to 1 at the receiver. Messages that would cover each other get different lanes.
- * @typedef {WaitingMessage & {id?: string, part: number, lane: number, lost?: boolean}} Flight
+ * A message on its link. `part` goes from 0 at the sender to 1 at the receiver.
+ * @typedef {WaitingMessage & {id?: string, part: number, lost?: boolean}} Flight
  */
 
 /** A message waits a little outside its sender's box. */
 const FIRST_PART = 0.18;
 const ARRIVAL_MILLIS = 350;
 const LOSS_MILLIS = 1200;
-const LAST_LANE = 3;
 
 /**
  * @param {{clock: ClockState, waiting?: Record<string, WaitingMessage>, released?: Record<string, ReleasedMessage>}} view
@@ -36,17 +33,12 @@ const LAST_LANE = 3;
 function flights({clock, waiting = {}, released = {}}, time, moving) {
   const now = clusterTime(clock, time);
   /** @type {Flight[]} */
-  const all = [];
-  for (const [id, message] of Object.entries(waiting)) {
-    const part = partAt(message, now);
-    const near = all.filter(other => other.from === message.from && other.to === message.to && Math.abs(other.part - part) < FIRST_PART);
-    all.push({...message, id, part, lane: Math.min(LAST_LANE, near.length)});
-  }
+  const all = Object.entries(waiting).map(([id, message]) => ({...message, id, part: partAt(message, now)}));
   for (const message of Object.values(released)) {
     const age = Math.max(0, time - message.t);
     const part = partAt(message, clusterTime(clock, message.t));
-    if (message.lost && age < LOSS_MILLIS) all.push({...message, part, lane: 0});
-    else if (moving && age < ARRIVAL_MILLIS && part < 1) all.push({...message, part: part + (1 - part) * age / ARRIVAL_MILLIS, lane: 0});
+    if (message.lost && age < LOSS_MILLIS) all.push({...message, part});
+    else if (moving && age < ARRIVAL_MILLIS && part < 1) all.push({...message, part: part + (1 - part) * age / ARRIVAL_MILLIS});
   }
   return all;
 }

@@ -18,6 +18,9 @@ class LessonPage {
   /** The card that was turned last, and when its line ended. */
   #turned = {};
   #showsMoment = false;
+  /** The page's time at which the reader left the card before this one. Without a press in this page, it is when that card appeared. */
+  #since = 0;
+  #leftAt = 0;
 
   /**
    * @param {LabSource | RecordedSource} source
@@ -31,7 +34,6 @@ class LessonPage {
     this.#runner = runner;
     this.#ballot = new Ballot(source);
     new ResizeObserver(() => $('card-body') && fitCard($('card-body'))).observe($('card'));
-    new ResizeObserver(scrollToMarks).observe($('picture'));
     if (!runner) return;
     this.#course = course;
     runner.onCourse = () => this.#openCourse();
@@ -64,16 +66,14 @@ class LessonPage {
     // A card can arrive before the frame of its moment.
     const moment = card?.picture.moment?.e <= this.#source.newest.e ? card.picture.moment : undefined;
     if (changed('moment', card?.number, moment?.e, this.#source.run)) this.#showMoment(moment);
-    const {story, health, cluster} = this.#player.moment.view;
-    if (changed('headline', card, story, health)) {
-      render($('headline'), card && !card.picture.sketch && cluster?.topology && h('strong', {class: !card.asks && health.harm && 'bad'}, card.asks ? story.facts : story.state));
-    }
     if (changed('card', this.#source.newest.view.lesson, this.#ballot.version, this.#hasSelected)) this.#drawCard(card);
   }
 
   /** @param {Card | undefined} card */
   #turn(card) {
     this.#hasSelected = false;
+    select(undefined);
+    [this.#since, this.#leftAt] = [Math.min(this.#leftAt, this.#source.end), this.#source.end];
     // Or Enter would press the last card's button again.
     if (document.activeElement?.closest('#card, #stage, .help, #suggestion')) document.activeElement.blur();
     if (card?.presented) this.#runner?.clearOldReplies();
@@ -135,29 +135,31 @@ class LessonPage {
     if (!line || this.#moves || stale) return;
     if (document.activeElement?.closest('#lesson')) document.activeElement.blur();
     this.#moves = true;
+    this.#leftAt = this.#source.end;
     await this.#runner.turnCard(line);
     this.#turned = {card, at: performance.now()};
     this.#moves = false;
   }
 
-  /** @param {object} view gets the marks of the present card */
-  withMarks(view) {
-    return viewForCard(view, this.card);
-  }
-
-  scrollToMarks() {
-    scrollToMarks();
+  /**
+   * What the present card adds to a `PictureView`.
+   * @param {any} state of the shown moment
+   */
+  needs({chunks = {}, cluster}) {
+    const {picture, asks, kind, checklist} = this.card;
+    const onlyHeld = kind === 'task' && cluster?.holds && checklist[0]?.state === 'open';
+    const parts = picture.parts.length ? picture.parts : [...asks ? [] : ['messages'], 'logs', ...Object.keys(chunks).length ? ['chunks'] : []];
+    // The outcome of a task is the evidence for the verdict after it, and a card with a moment speaks of the past.
+    const since = kind === 'verdict' || picture.moment ? 0 : this.#runner?.since ?? this.#since;
+    return {isCard: true, asks, parts, onlyHeld, marks: new CardMarks(picture), aboutChunks: picture.aboutChunks, since};
   }
 
   /**
    * The card's own picture; false if the page draws its usual one.
-   * @param {any} view see `viewForCard`
-   * @param {Actions | undefined} actions
+   * @param {PictureView} view
    */
-  drawPicture(view, actions) {
+  drawPicture(view) {
     const {sketch} = this.card.picture;
-    if (sketch) return drawSketch(sketch);
-    if (!nodesOf(view).length) return h('div', {id: 'no-picture'});
-    return shownView === 'Overview' && drawCardPicture(view, actions, {drawRing, drawSiteLinks, drawLogTable, drawChunkTable});
+    return sketch ? drawSketch(sketch) : !nodesOf(view).length && h('div', {id: 'no-picture'});
   }
 }

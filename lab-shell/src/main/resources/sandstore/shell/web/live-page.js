@@ -15,10 +15,10 @@ start(labSource, player => {
   if (!labSource.mayAct) return {lesson: new LessonPage(labSource, player, undefined, undefined)};
   const runner = new CommandRunner(labSource, () => player.goLive());
   const actions = new Actions(labSource, runner);
+  new Gestures(actions);
   return {
     runner,
     actions,
-    gestures: new Gestures(actions),
     lesson: new LessonPage(labSource, player, runner, new CourseDialog(labSource, runner)),
     line: new CommandLine(labSource, runner),
   };

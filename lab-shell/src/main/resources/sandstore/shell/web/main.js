@@ -5,14 +5,17 @@ const FRAME_MILLIS = 1000 / 30;
 const STILL_FRAME_MILLIS = 500;
 const COUNTDOWN_MILLIS = 200;
 
-/** Each view, and the sections of the state that it shows besides the nodes and the cluster. */
+/** What each view draws. All but the links begin with the row of nodes. */
 const VIEWS = {
-  Overview: [drawOverview, 'entries', 'chunks', 'story', 'clock'],
-  Logs: [drawLogs, 'entries'],
-  Messages: [drawMessages, 'messages', 'labels'],
-  Chunks: [drawChunks, 'chunks', 'chunkRows'],
-  Metrics: [drawMetrics, 'metrics'],
+  Overview: view => drawPicture(view),
+  Logs: view => drawPicture(view, drawLogs),
+  Messages: view => drawPicture(view, drawSequence),
+  Chunks: view => drawPicture(view, drawAllChunks),
+  Metrics: view => drawPicture(view, () => drawPane('Metrics', '', drawMetrics(view))),
+  Links: drawRing,
 };
+/** The sections of the state that the picture shows. The others only move its bars and dots. */
+const SECTIONS = ['cluster', 'nodes', 'story', 'clock', 'sequence', 'waiting', 'entries', 'chunks', 'chunkRows'];
 
 const fragment = () => new URLSearchParams(location.hash.slice(1));
 
@@ -23,7 +26,6 @@ let player;
 let isSite;
 let runner;
 let actions;
-let gestures;
 let lesson;
 let shownView = 'Overview';
 
@@ -38,9 +40,13 @@ function draw() {
   lesson?.draw();
   const {mode, moment, time} = player;
   const card = lesson?.card;
-  const view = card ? lesson.withMarks(moment.view) : {...moment.view, marks: new CardMarks()};
-  const [drawView, ...sections] = VIEWS[shownView];
-  const fresh = changed('picture', shownView, innerWidth, mode, chunkPage, selectedFile, card, card && view.messages, card && view.flows, card && view.loadCharts, moment.view.cluster, view.nodes, ...sections.map(name => view[name]));
+  const view = {
+    ...moment.view, marks: new CardMarks(), parts: ['messages', 'logs', 'chunks'], since: 0, ...card && lesson.needs(moment.view),
+    actions: mode === 'live' ? actions : undefined, picked: pickedMessage() ?? moment.view.next?.messages?.[0],
+  };
+  const fresh = changed('picture', shownView, $('picture').clientWidth, mode, chunkPage, selection, actions?.listed, card, view.since, view.picked,
+    shownView === 'Metrics' && view.metrics, card && view.loadCharts, ...SECTIONS.map(name => view[name]));
+  if (changed('headline', card, view.story, view.health)) render($('headline'), !card?.picture.sketch && drawHeadline(view));
   if (changed('status', moment.view.cluster, view.nodes, view.health) && view.cluster) render($('status'), drawStatus(view));
   if (changed('tabs', shownView, source.newest.view.actions)) {
     render($('tabs'), Object.keys(VIEWS).map((name, i) =>
@@ -49,14 +55,17 @@ function draw() {
   }
   if (view.clock) showClock(view);
   if (fresh && view.cluster) {
-    render($('picture'), card && lesson.drawPicture(view, actions) || (nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.')));
-    if (card) lesson.scrollToMarks();
+    render($('picture'), card && lesson.drawPicture(view) || (nodesOf(view).length ? VIEWS[shownView](view) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.')));
+    placeLists(changed('lists', shownView, card?.number, card?.title, card?.kind));
   }
-  const moves = changed('motion', mode, gestures?.drag?.to, pickedMessage(), view.waiting, view.flows, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
-  if ((fresh || moves) && $('dots')) drawMotion(view, player, actions, gestures?.drag);
+  if (changed('motion', mode, view.waiting, view.clock, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n) || fresh) {
+    moveTimers(view, time);
+    moveArrows(view, time);
+    if ($('dots')) moveDots(view, player);
+  }
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
-  if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
+  if (changed('time', mode, player.speed, player.problem, source.marks, $('marks').clientWidth, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
   runner?.follow();
   if (changed('event', moment.e)) document.body.dataset.event = moment.e;
@@ -77,6 +86,9 @@ function showClock(view) {
   const counting = view.next?.timers?.length > 0 && Math.floor(time / COUNTDOWN_MILLIS);
   if (changed('next', past, view.clock, present.actions, view.next, lesson?.card, counting)) render($('next'), drawNextSteps(view, time, past ? undefined : actions));
 }
+
+/** While a question is open, the sentence judges nothing. */
+const drawHeadline = ({cluster, story, health, asks}) => cluster?.topology && h('strong', {class: !asks && health.harm && 'bad'}, asks ? story.facts : story.state);
 
 function drawStatus(view) {
   const {topology, term, unsafe, invariants} = view.cluster;
@@ -156,9 +168,11 @@ async function openPage(connect) {
   addEventListener('hashchange', followLink);
   await source.open();
   const parts = connect(player);
-  ({isSite, runner, actions, gestures, lesson} = parts);
+  ({isSite, runner, actions, lesson} = parts);
+  document.body.classList.toggle('acting', Boolean(actions));
+  new ResizeObserver(() => placeLists()).observe($('picture'));
   const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
-  new Keys({...viewKeys, ...connectTimeControls(source, player), N: isSite ? () => runner.step() : undefined}, actions && {
+  new Keys({...viewKeys, ...connectTimeControls(source, player), Escape: () => select(undefined), N: isSite ? () => runner.step() : undefined}, actions && {
     actions,
     line: parts.line,
     isPast: () => player.mode !== 'live',

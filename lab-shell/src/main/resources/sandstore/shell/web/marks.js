@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The marks of the picture: the objects that a card names, and the selected file.
+// The marks of the picture: the objects that a card names.
 // CardMarks.java has the same rules for the terminal; CardMarksTest tests both.
-/* exported selectFile, CardMarks */
+/* global isArrow */
+/* exported CardMarks */
 
 /** @typedef {{kind: string, node?: string, index?: number, from?: string, to?: string, path?: string}} CardMark */
 /** @typedef {{first: number, last: number}} RangeRow */
@@ -10,24 +11,24 @@
 
 const ENTRIES_OF_A_FILE = 3;
 
-/** The path whose entries, chunks and messages are marked; empty for none. */
-let selectedFile = '';
-
-/** @param {string} path */
-function selectFile(path) {
-  selectedFile = path;
-}
-
 /** A method that is named after an object returns the class of a marked one, or an empty string. */
 class CardMarks {
   #marks;
   #named;
 
-  /** @param {{marks: CardMark[], named: string[]}} picture of the card; without a card, only the selected file is marked */
+  /** @param {{marks: CardMark[], named: string[]}} picture of the card */
   constructor({marks, named} = {marks: [], named: []}) {
-    this.#marks = selectedFile ? [...marks, {kind: 'file', path: selectedFile}] : marks;
+    this.#marks = marks;
     this.#named = named;
-    this.links = marks.filter(mark => mark.kind === 'message');
+    this.isEmpty = !marks.length;
+  }
+
+  /**
+   * Finds the objects of a selected file in all panes.
+   * @param {string} path empty for none
+   */
+  static ofFile(path) {
+    return new CardMarks({marks: path ? [{kind: 'file', path}] : [], named: ['messages', 'logs']});
   }
 
   /**
@@ -36,15 +37,6 @@ class CardMarks {
    */
   #any(kind, matches) {
     return this.#marks.some(mark => mark.kind === kind && matches(mark)) ? 'marked' : '';
-  }
-
-  /**
-   * The entries or messages of a file are marked if the card names that part, or if the file is selected.
-   * @param {string} part
-   * @param {(path: string) => boolean} matches
-   */
-  #anyFileIn(part, matches) {
-    return this.#any('file', ({path = ''}) => (this.#named.includes(part) || path === selectedFile) && matches(path));
   }
 
   /** @param {string} id */
@@ -58,11 +50,13 @@ class CardMarks {
   }
 
   /**
-   * The way that a chunk has taken.
-   * @param {{file: string}} flow
+   * The rows of the sequence diagram that the card speaks of, by the rules of SequenceMarks.java.
+   * @param {SequenceRow[]} rows oldest first
+   * @param {boolean} [onlyHeld] whether an old message would look like the result of the open task
    */
-  flow({file}) {
-    return this.#anyFileIn('messages', path => path === file);
+  sequenceRows(rows, onlyHeld) {
+    const named = this.#named.includes('messages');
+    return new Set(this.#marks.flatMap(mark => mark.kind === 'message' ? rowsOfLink(rows, mark, onlyHeld) : mark.kind === 'file' && named ? rowsOfFile(rows, mark) : []));
   }
 
   /** @param {{from: string, to: string}} message */
@@ -72,7 +66,7 @@ class CardMarks {
 
   /**
    * If the logs differ at an index, a mark on one node means that node's entry. If the node has none, it means the gap.
-   * The mark of a file means its newest entries.
+   * The mark of a file means its newest entries, if the card names the logs.
    * @param {EntryRow} row
    * @param {EntryRow[]} log from `entryRows`
    * @param {string} node empty for the whole row
@@ -80,7 +74,7 @@ class CardMarks {
   entry(row, log, node = '') {
     const marked = this.#any('entry', mark => mark.node === node && mark.index === row.first);
     if (node) return marked && (node in row.cells || !log.some(other => other.first === row.first && node in other.cells)) ? marked : '';
-    return marked || this.#anyFileIn('logs', path => log.filter(other => other.paths.includes(path)).slice(0, ENTRIES_OF_A_FILE).includes(row));
+    return marked || this.#any('file', ({path = ''}) => this.#named.includes('logs') && log.filter(other => other.paths.includes(path)).slice(0, ENTRIES_OF_A_FILE).includes(row));
   }
 
   /** @param {ChunkRow} row one of `chunkRows` */
@@ -104,6 +98,31 @@ class CardMarks {
   chunkRows(rows) {
     return rows.flatMap(row => splitAtMarks(row, this.#marks.filter(mark => mark.kind === 'chunk' && mark.path === row.file)));
   }
+}
+
+/**
+ * The messages that are held on a link. Without any, its newest message that is no background, or else its heartbeats, or else its newest message.
+ * @param {SequenceRow[]} rows
+ * @param {CardMark} link
+ * @param {boolean} [onlyHeld]
+ */
+function rowsOfLink(rows, {from, to}, onlyHeld) {
+  const passing = rows.filter(row => isArrow(row) && row.hops.some(hop => hop.from === from && hop.to === to));
+  const held = passing.filter(row => row.hops[0].held);
+  if (held.length || onlyHeld) return held;
+  const newestFirst = passing.filter(row => !row.standby).reverse();
+  return [...newestFirst.filter(row => row.weight !== 'background'), ...passing.filter(row => row.standby), ...newestFirst].slice(0, 1);
+}
+
+/**
+ * The ways of a file's chunks since its last write, read or move began. A file without such rows has those of its log entry.
+ * @param {SequenceRow[]} rows
+ * @param {CardMark} file
+ */
+function rowsOfFile(rows, {path}) {
+  const current = rows.filter(row => row.file === path && row.current);
+  const chunks = current.filter(row => !row.entry);
+  return chunks.length ? chunks : current;
 }
 
 /**

@@ -46,9 +46,6 @@ class RecordedRunner {
     // On a phone, the replies would be below the picture, and out of sight.
     if (innerWidth < 960) $('card').after($('output'));
     $('console').hidden = innerWidth < 960;
-    // There, the picture takes the height that the card leaves.
-    const above = new ResizeObserver(() => $('stage').style.setProperty('--above', `${$('stage').offsetTop}px`));
-    for (const part of [$('headline'), $('lesson')]) above.observe(part);
     $('signs').before(Object.assign(document.createElement('strong'), {id: 'recorded', textContent: 'Recorded run'}));
   }
 
@@ -59,6 +56,13 @@ class RecordedRunner {
   /** The recorded card whose picture is shown. */
   get #shown() {
     return this.#move?.result ?? this.#cards[this.#place];
+  }
+
+  /** The time at which the picture of the card before this one ended. */
+  get since() {
+    const before = this.#cards[this.#place - 1];
+    const at = this.#move?.from ?? (before?.moves?.find(move => move.right)?.result ?? before)?.at;
+    return at?.run === this.#run ? at.t : 0;
   }
 
   /** @param {string | null} number of a card, from the address; without one, the reader continues */

@@ -2,6 +2,8 @@
 // The controls of the past: the slider with its marks, the buttons, and the sentence of the shown moment.
 
 const MARKS = {election: SIGNS.LEADER, fault: SIGNS.FAULT, failed: SIGNS.NO, note: SIGNS.NOTE};
+/** In pixels. */
+const MARK_WIDTH = 13;
 const NOTE_MILLIS = 4000;
 
 /** Connects the buttons, and returns what their keys do. */
@@ -33,15 +35,25 @@ function drawTime(source, player) {
   $('walk').disabled = !source.election.length;
   $('live').setAttribute('aria-pressed', mode === 'live');
   render($('play'), mode === 'paused' ? 'Play' : mode === 'live' ? 'Look back' : 'Pause');
-  render($('position'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
+  const digits = mode === 'playing' && player.speed >= 1 ? 1 : 3;
+  render($('position'), mode === 'live' ? seconds(time, 0) : `${(time / 1000).toFixed(digits)} of ${seconds(end, digits)}`);
   render($('says'), captions(source, player).filter(Boolean).join('\n'));
-  render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map((mark, i, all) => {
-    const {glyph, tone} = MARKS[mark.kind];
-    const title = `${seconds(mark.t)}: ${mark.text}`;
-    const left = `${(100 * (mark.t - begin) / Math.max(1, end - begin)).toFixed(1)}%`;
-    const tabindex = i === all.length - 1 ? 0 : -1;
-    return h('button', {class: `${mark.kind} ${tone}`, left, title, tabindex, 'aria-label': title, onclick: () => player.seek(mark.t)}, glyph);
-  }));
+  render($('marks'), drawTimeMarks(source, player));
+}
+
+/** A mark that would cover the one before it joins that one's title. */
+function drawTimeMarks({marks, begin, end}, player) {
+  const shown = [];
+  for (const {kind, t, text} of marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t)) {
+    const [part, title, upper] = [(t - begin) / Math.max(1, end - begin), `${seconds(t)}: ${text}`, kind === 'election' || kind === 'note'];
+    const before = shown.findLast(other => other.upper === upper);
+    if (before && (part - before.part) * $('marks').clientWidth < MARK_WIDTH) before.title += `\n${title}`;
+    else shown.push({kind, t, part, title, upper});
+  }
+  return shown.map(({kind, t, part, title, upper}, i) => h('button', {
+    class: `${upper ? 'upper' : ''} ${MARKS[kind].tone}`, style: {left: `${(100 * part).toFixed(1)}%`},
+    title, tabindex: i === shown.length - 1 ? 0 : -1, 'aria-label': title, onclick: () => player.seek(t),
+  }, MARKS[kind].glyph));
 }
 
 function captions(source, {mode, moment, time, walk, problem}) {

@@ -86,7 +86,7 @@ final class BrowserTest {
     new Actions(browser.driver)
         .dragAndDrop(browser.find("#node1"), browser.find("#node2"))
         .perform();
-    browser.awaitText(".link", "cut");
+    browser.awaitText("#status", "cut");
     assertThat(web.lab.view().rule(NodeId.of(1), NodeId.of(2)))
         .hasValueSatisfying(rule -> assertThat(rule.getCut()).isTrue());
   }
@@ -149,14 +149,14 @@ final class BrowserTest {
     browser.awaitText("#events", MARKUP, "secret");
     assertSameAsTerminal(browser, web);
     assertFitsSmallWindows(browser);
-    Map.of("Logs", "put /", "Messages", "node1dead", "Metrics", "Operations done")
+    Map.of("Logs", "put /", "Links", "all links work", "Metrics", "Operations done")
         .forEach(
             (view, text) -> {
               browser.click(view);
               browser.awaitText("#picture", text);
             });
     browser.click("Messages");
-    browser.awaitText("#picture", "RequestVote");
+    browser.awaitText("#messages", "vote for me?");
     browser.click("Play");
     browser.awaitText("#status", "cut");
     assertThat(
@@ -268,9 +268,10 @@ mkdir /x
         WebLab web = new WebLab(folder)) {
       browser.open(web.acting);
       web.ok("up raft --pace slow; transfer node1; cut node2 -> node3");
-      browser.awaitText(".link", "from node2 to node3: cut");
-      browser.find(".link path");
-      browser.awaitText("#dots .fault", "cut");
+      browser.awaitText("#node2", "cut");
+      browser.click("Links");
+      browser.awaitText("#faults", "node2 → node3: cut");
+      browser.find(".link [marker-end]");
       browser.swipe("#node2", "#node3");
       browser.awaitText("#output", "heal node2 <-> node3", "healed");
       web.ok("invariants");
@@ -279,16 +280,7 @@ mkdir /x
       browser.awaitText("#picture", "Operation timep50 –");
       web.ok("hold AppendEntries; mkdir /a &");
       browser.click("Messages");
-      browser.awaitText("#picture", "to node2: held");
-      assertThat(
-              browser.value(
-"""
-orderCalls({
-  messages: {1: {from: 'a', to: 'b', letter: 'V', received: 2, ended: 5}},
-  labels: {3: ['c', 'for a'], 4: ['b', 'for a']},
-})[0].replies"""))
-          .as("the reply leaves with the vote")
-          .isEqualTo("4");
+      browser.find("#messages .hop.held[data-link='node1>node2']");
       assertThat(browser.errors()).isEmpty();
     }
   }

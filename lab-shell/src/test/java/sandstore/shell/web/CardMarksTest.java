@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import sandstore.RequiredTool;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
@@ -34,9 +29,6 @@ import sandstore.shell.view.storage.LogSection;
 
 /** The terminal and the page mark the same objects: those that {@code marks.txt} lists. */
 final class CardMarksTest {
-  private static final Path FOLDER = Path.of("src/test/resources/sandstore/shell/web");
-  private static final String SCRIPT = "src/main/resources/sandstore/shell/web/marks.js";
-
   private record Case(String line, Card card, String selected, String marked) {
     static Case parse(String line) {
       List<String> cells = Splitter.on('|').trimResults().splitToList(line);
@@ -72,7 +64,7 @@ final class CardMarksTest {
   private final Scene scene = MarkedScene.create();
 
   private static List<Case> cases() throws IOException {
-    return Files.readAllLines(FOLDER.resolve("marks.txt")).stream()
+    return Files.readAllLines(NodeScript.FOLDER.resolve("marks.txt")).stream()
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .map(Case::parse)
         .toList();
@@ -102,11 +94,6 @@ final class CardMarksTest {
 
   @Test
   void thePage() throws IOException, InterruptedException {
-    RequiredTool.check(
-        Splitter.on(File.pathSeparator)
-            .splitToStream(System.getenv().getOrDefault("PATH", ""))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "node"))),
-        "Node.js is not installed");
     PageState state = new PageState(0);
     for (PageSection section : List.of(new LogSection(), new ChunkSection())) {
       for (long order = scene.log().first(); order <= scene.log().last(); order++) {
@@ -115,17 +102,8 @@ final class CardMarksTest {
       section.update(state, scene.now().view(), 0);
     }
     List<Case> cases = cases();
-    Process node =
-        new ProcessBuilder("node", FOLDER.resolve("marks.mjs").toString(), SCRIPT)
-            .redirectErrorStream(true)
-            .start();
-    try (OutputStream input = node.getOutputStream()) {
-      input.write(
-          PageJson.line(
-              Map.of("view", state.whole(), "cases", cases.stream().map(Case::forPage).toList())));
-    }
-    String output = new String(node.getInputStream().readAllBytes(), UTF_8);
-    assertThat(node.waitFor()).as(output).isZero();
-    assertThat(output.lines()).containsExactlyElementsOf(cases.stream().map(Case::marked).toList());
+    var input = Map.of("view", state.whole(), "cases", cases.stream().map(Case::forPage).toList());
+    assertThat(NodeScript.run("marks.mjs", input, "marks.js"))
+        .containsExactlyElementsOf(cases.stream().map(Case::marked).toList());
   }
 }

@@ -89,7 +89,7 @@ final class FramesTest {
     writer.flush();
     assertThat(frames).hasSizeLessThan(2000);
     assertThat(text(PageJson.line(writer.whole())))
-        .contains("\"e\":30000", "\"1000\":[10000.0,", "leftOutAt");
+        .contains("\"e\":30000", "max 10000", "leftOutAt");
   }
 
   @Test

@@ -34,7 +34,7 @@ final class LessonPageTest {
       browser.find(".checklist .open");
       browser.find("#node1").click();
       browser.find(".checklist .ticked");
-      browser.press(Keys.ESCAPE);
+      browser.awaitText("#details", "node1: ");
       press(browser, "Continue");
       press(browser, "Hint");
       browser.awaitText("#output", "stores the text hello");

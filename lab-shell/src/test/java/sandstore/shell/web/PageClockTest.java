@@ -84,7 +84,9 @@ final class PageClockTest {
     browser.awaitText("#status", follower + " leads");
     browser.driver.findElement(
         By.xpath(
-            "//tr[contains(., '" + entry + " put /file1')]//*[contains(@class, 'committed')]"));
+            "//*[@role='option'][contains(., '"
+                + entry
+                + " put /file1')]//*[contains(@class, 'committed')]"));
     browser.awaitInSight("#controls");
   }
 
@@ -131,9 +133,9 @@ final class PageClockTest {
         () -> {
           browser.value("(menu.close(), runner.run('clock run 1/30'))");
           browser.awaitText("#signs", "clock at 1/30");
-          browser.find("#dots [data-message]");
+          browser.find(".hop[data-message]");
           browser.value(
-              "document.querySelector('#dots [data-message]')?.dispatchEvent(new PointerEvent('pointerdown'))");
+              "document.querySelector('.hop[data-message]')?.dispatchEvent(new PointerEvent('pointerdown'))");
           assertThat(browser.value("menu.open && actions.selected()")).contains("drop ");
         });
     browser.awaitText("#signs", "clock stopped");

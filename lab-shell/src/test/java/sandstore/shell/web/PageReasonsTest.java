@@ -36,7 +36,7 @@ final class PageReasonsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
-        .untilAsserted(() -> browser.find("g[aria-label*='" + REASON + "'] text").click());
-    browser.awaitText("#menu", REASON, "Raft 5.4.1");
+        .untilAsserted(() -> browser.find("#messages [title*='" + REASON + "']").click());
+    browser.awaitText("#details", REASON, "Raft 5.4.1");
   }
 }

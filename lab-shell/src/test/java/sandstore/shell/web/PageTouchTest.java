@@ -51,27 +51,28 @@ final class PageTouchTest {
   private static void act(Browser browser, String object, String command, String state) {
     browser.find(object).click();
     browser.click(command);
-    browser.awaitText("#state", state);
+    browser.press(Keys.ESCAPE);
+    browser.awaitText("#headline", state);
   }
 
-  /** node3 is at the bottom of the ring, so the cut runs just above it. */
+  /** The cut runs down between the lifelines of node2 and node3. */
   private static void diverge(Browser browser) {
     WebElement node3 = browser.find("#node3");
     new Actions(browser.driver)
-        .moveToElement(node3, -100, -node3.getRect().getHeight() / 2 - 4)
+        .moveToElement(node3, -node3.getRect().getWidth() / 2, node3.getRect().getHeight() + 4)
         .clickAndHold()
-        .moveByOffset(200, 0)
+        .moveByOffset(0, 100)
         .release()
         .perform();
-    browser.awaitText(".ring", "2 of 3, quorum", "1 of 3, no quorum");
-    act(browser, "#node3", "mkdir /dir1", "in 1 of 3 logs");
+    browser.awaitText("#nodes", "2 of 3, quorum", "1 of 3, no quorum");
+    act(browser, "#node3", "mkdir /dir1", "");
+    browser.awaitText("#story", "in 1 of 3 logs");
     act(browser, "#node2", "elect node2", "node3 is cut off");
     browser.awaitText("#logs", "≠ mkdir /dir1");
     browser.click("Heal all");
     browser.awaitText("#logs", "≠ mkdir /dir1✖t2");
-    browser.find("#logs tr + tr button").sendKeys(Keys.ENTER);
-    browser.awaitText("#menu", "Entr", " of term ");
-    browser.click("Close");
+    browser.find("#logs .scroll").sendKeys(Keys.ARROW_UP);
+    browser.awaitText("#details", "Entr", " of term ");
   }
 
   private static void repair(Browser browser) {
@@ -80,7 +81,6 @@ final class PageTouchTest {
     assertThat(browser.text("#output")).doesNotContain("corrupt");
     browser.click("Yes, corrupt");
     browser.awaitText("#output", "flipped");
-    browser.find(".copy").click();
     browser.click("scrub now node1");
     browser.awaitText("#events", "chunk 0 of /file1 is damaged");
     browser.awaitText("#chunks", "3 copies, repaired");
@@ -93,7 +93,8 @@ final class PageTouchTest {
     browser.find("#next .pick").sendKeys(Keys.ENTER);
     browser.awaitText("#output", "delivered");
     browser.click("Release messages");
-    browser.awaitText("#state", "/file2", "committed → OK");
+    browser.press(Keys.ESCAPE);
+    browser.awaitText("#story", "/file2", "committed → OK");
   }
 
   private static void turnPages(Browser browser, WebLab web) {

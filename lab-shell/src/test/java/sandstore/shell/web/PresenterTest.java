@@ -98,8 +98,8 @@ kill node1
   }
 
   private static void followMarks(Browser browser) {
-    browser.find("rect.marked");
-    assertThat(browser.text("#picture")).doesNotContain("log entry", "chunk");
+    browser.find("#node1.marked");
+    assertThat(browser.text("#logs") + browser.text("#chunks")).isEqualTo("LogsChunks");
     forward(browser, "Continue");
     browser.awaitText("#output", "f14");
     browser.awaitText("#chunks", "/f14");

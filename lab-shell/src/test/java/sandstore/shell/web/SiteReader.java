@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.openqa.selenium.By;
@@ -29,34 +30,15 @@ final class SiteReader {
         ? (draw(), frames(1)) : setTimeout(wait, 5);
       setTimeout(wait);""";
 
-  /** The marks of the card that the window does not show, and any text that does not fit. */
-  private static final String HIDDEN =
-      """
-      const seen = element => {
-        const box = element.getBoundingClientRect();
-        const [x, y] = [box.left + Math.min(box.width / 2, 20), box.top + box.height / 2];
-        let inside = x >= 0 && x <= innerWidth && y >= 0 && y <= innerHeight && box.width + box.height > 0;
-        for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-          const frame = parent.getBoundingClientRect();
-          if (getComputedStyle(parent).overflowY !== 'visible') inside &&= y >= frame.top && y <= frame.bottom;
-        }
-        return inside;
-      };
-      const {card} = source.newest.view.lesson;
-      const shapes = {node: 'rect.marked, th.marked', message: 'g.marked', entry: '.parts .marked, .scroll .marked'};
-      const mayLack = card.kind === 'task' || card.kind === 'verdict';
-      const hidden = card.picture.marks.filter(mark => {
-        const all = [...$('picture').querySelectorAll(shapes[mark.kind] ?? '.marked')];
-        return all.length ? !(mark.kind === 'node' ? all.every(seen) : all.some(seen)) : !mayLack;
-      }).map(mark => 'not visible: ' + JSON.stringify(mark));
-      if (document.documentElement.scrollWidth > innerWidth) hidden.push('the page is too wide');
-      if (![...document.querySelectorAll('#card-back, #card .heading')].every(seen)) hidden.push('the card is cut');
-      return [...hidden, $('problem').textContent, player.problem].filter(Boolean);""";
+  private static final Path CHECK = Path.of("src/test/resources/sandstore/shell/web/card-check.js");
 
   final List<String> problems = new ArrayList<>();
   private final Browser browser;
   private final Set<String> audited = new HashSet<>();
   private String place = "";
+
+  /** The box of the row of nodes on the first card that has one. */
+  private String nodeRow = "";
 
   SiteReader(Browser browser) {
     this.browser = browser;
@@ -96,6 +78,7 @@ final class SiteReader {
 
   /** Reads all cards and tries each wrong move. Each verdict must agree with the given answers. */
   void read(Path page, boolean rightAnswers) {
+    nodeRow = "";
     browser.open(page.toUri() + "#card=1");
     settle();
     while (true) {
@@ -148,14 +131,28 @@ final class SiteReader {
   private String look(Path page) {
     String kind = browser.value("source.newest.view.lesson.card.kind");
     place = page.getFileName() + browser.value("location.hash + ' at ' + innerWidth");
-    for (Object hidden : (List<?>) Objects.requireNonNull(browser.driver.executeScript(HIDDEN))) {
-      problems.add(place + ": " + hidden);
+    Map<?, ?> found =
+        (Map<?, ?>) Objects.requireNonNull(run(CHECK, "return checkCard(lesson.card, player)"));
+    ((List<?>) found.get("problems")).forEach(problem -> problems.add(place + ": " + problem));
+    String row = String.valueOf(found.get("nodeRow"));
+    if (nodeRow.isEmpty()) {
+      nodeRow = row;
+    } else if (!row.isEmpty() && !row.equals(nodeRow)) {
+      problems.add(place + ": the row of nodes has moved from " + nodeRow + " to " + row);
     }
     audit(
         browser.value(
-                "[innerWidth, Boolean($('moves')), $('picture').querySelectorAll('table').length]")
+                "[innerWidth, Boolean($('moves')), $('picture').querySelectorAll('.scroll').length]")
             + kind);
     return kind;
+  }
+
+  private Object run(Path script, String then) {
+    try {
+      return browser.driver.executeScript(Files.readString(script) + "\n" + then);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Runs axe-core once for each kind of page. */
@@ -165,11 +162,7 @@ final class SiteReader {
     if (!audited.add(kind)) {
       return;
     }
-    try {
-      browser.driver.executeScript(Files.readString(AXE));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    var unused = run(AXE, "");
     Object found =
         browser.driver.executeAsyncScript(
             """

@@ -85,9 +85,9 @@ final class SiteTest {
     browser.open(site.resolve("lesson-first-hour.html").toUri() + "#card=1");
     reader.settle();
     browser.find("#node2").click();
-    browser.awaitText("#menu", "node2: ", "Its log ends at entry");
-    browser.press(Keys.ESCAPE);
+    browser.awaitText("#details", "node2: ", "Its log ends at entry");
     reader.advance();
+    assertThat(reader.count(".selected")).as("a selection ends with its card").isZero();
     browser.find("#move").sendKeys("rm /hello", Keys.ENTER);
     browser.awaitText("#ballots", "Nothing ran");
     browser.find("#move").clear();
@@ -131,7 +131,7 @@ final class SiteTest {
   /** The security policy of the page turns each request into an error, which the reader notes. */
   private static void read(SiteReader reader, Browser browser, Path page) throws IOException {
     assertThat(Files.size(page)).isLessThan(2 * MEGABYTE);
-    browser.resize(1366, 768);
+    browser.resize(1280, 720);
     reader.read(page, true);
     browser.resize(390, 844);
     reader.read(page, false);

@@ -35,7 +35,13 @@ public final class StorySection implements PageSection {
             "operation",
             scene.operation().toString(),
             "stage",
-            scene.stage()));
+            scene.stage(),
+            "tone",
+            scene.ink().label(),
+            "ended",
+            scene.endedNanos() == Long.MAX_VALUE
+                ? Long.MAX_VALUE
+                : state.millis(scene.endedNanos())));
     state.replace(
         "health",
         Map.of(

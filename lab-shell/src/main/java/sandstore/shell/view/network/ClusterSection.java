@@ -107,10 +107,22 @@ public final class ClusterSection implements PageSection {
     fields.put("majority", view.majority());
     fields.put("faults", FaultSummary.of(view));
     Map<String, List<String>> labels = new TreeMap<>();
-    view.nodes().forEach((id, node) -> labels.put(id.name(), NodeLabels.of(view, node).words()));
+    List<String> faulty = new ArrayList<>();
+    for (NodeView node : view.nodes().values()) {
+      NodeLabels own = NodeLabels.of(view, node);
+      labels.put(node.id().name(), own.words());
+      if (own.faulty()) {
+        faulty.add(node.id().name());
+      }
+    }
+    fields.put("faulty", faulty);
     fields.put("nodeLabels", labels);
     fields.put("holds", !view.heldMessages().rules().isEmpty());
     fields.put("sides", PartitionSides.of(view).stream().map(side -> side(view, side)).toList());
+    fields.put("order", names(PartitionSides.order(view)));
+    Map<String, String> places = new TreeMap<>();
+    PartitionSides.places(view).forEach((node, place) -> places.put(node.name(), place));
+    fields.put("places", places);
     fields.put("unsafe", SafetySetting.words(view));
     fields.put("invariants", InvariantSummary.of(view).text());
     fields.put("links", view.faults().stream().map(ClusterSection::link).toList());

@@ -6,10 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
@@ -18,7 +14,12 @@ import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 import sandstore.wire.NodeId;
 
-/** The latest calls of the web page, and the labels of its space-time diagram. */
+/**
+ * The latest calls, for the dots that move on the links of the web page. Each item of {@code
+ * messages} and {@code heartbeats} has {@code from}, {@code to}, its {@code fate}, the time {@code
+ * t} at which it left, and its injected {@code delay}. An ended message says how long it {@code
+ * took}.
+ */
 public final class MessageSection implements PageSection {
   private static final int KEPT = 48;
 
@@ -76,10 +77,6 @@ public final class MessageSection implements PageSection {
           return known.call();
         });
     changed.forEach(one -> write(state, one));
-    DiagramEvents.Label label = DiagramEvents.label(event.event());
-    if (listed && label != null) {
-      state.append("labels", event.order(), List.of(label.node(), label.words()), KEPT);
-    }
   }
 
   private Map<Key, Listed> calls(String kind) {
@@ -93,7 +90,8 @@ public final class MessageSection implements PageSection {
             ? link + heartbeatCounts.merge(link, 1L, Long::sum) % HEARTBEATS_OF_A_LINK
             : Long.toString(first.order());
     Map<Key, Listed> calls = calls(call.kind);
-    Listed old = calls.remove(calls.containsKey(key) ? key : replaced(calls, call).orElse(key));
+    boolean full = calls.size() >= KEPT && !calls.containsKey(key);
+    Listed old = calls.remove(full ? calls.keySet().iterator().next() : key);
     if (old != null) {
       state.set("messages", old.item(), null);
     }
@@ -102,38 +100,11 @@ public final class MessageSection implements PageSection {
     return listed;
   }
 
-  /**
-   * The call that makes room for a new one. Nodes repeat a report until a leader accepts it, and
-   * those repeats must not push the election out of the list. A held message stays.
-   */
-  private static Optional<Key> replaced(Map<Key, Listed> calls, RpcCall next) {
-    Predicate<RpcCall> failedReport =
-        call ->
-            call.kind.equals("Report")
-                && call.from.equals(next.from)
-                && call.fate == RpcCall.Fate.FAILED;
-    Optional<Key> repeated =
-        next.kind.equals("Report") ? oldest(calls, failedReport) : Optional.empty();
-    if (repeated.isPresent() || calls.size() < KEPT) {
-      return repeated;
-    }
-    return oldest(calls, call -> !waits(call.requestWait) && !waits(call.replyWait))
-        .or(() -> calls.keySet().stream().findFirst());
-  }
-
-  private static Optional<Key> oldest(Map<Key, Listed> calls, Predicate<RpcCall> wanted) {
-    return calls.entrySet().stream()
-        .filter(entry -> wanted.test(entry.getValue().call()))
-        .map(Map.Entry::getKey)
-        .findFirst();
-  }
-
   private static void write(PageState state, Listed one) {
     RpcCall call = one.call();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("from", call.from);
     fields.put("to", call.to);
-    fields.put("letter", String.valueOf(call.letter()));
     fields.put("delay", call.delayMillis);
     fields.put("t", state.millis(one.first().receivedNanos()));
     fields.put(
@@ -143,20 +114,7 @@ public final class MessageSection implements PageSection {
       state.set("heartbeats", one.item(), fields);
       return;
     }
-    fields.put("kind", call.kind);
-    fields.put("text", call.question());
-    if (!call.reason.isEmpty()) {
-      fields.put("reason", call.reason);
-    }
-    Stream.of(call.requestWait, call.replyWait)
-        .filter(Objects::nonNull)
-        .filter(MessageSection::waits)
-        .forEach(wait -> fields.put("held", wait.id));
-    if (call.received != null) {
-      fields.put("received", call.received.order());
-    }
     if (call.ended != null) {
-      fields.put("ended", call.ended.order());
       fields.put("took", (call.ended.receivedNanos() - one.first().receivedNanos()) / 1_000_000);
     }
     state.set("messages", one.item(), fields);
