@@ -143,7 +143,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
     long count = latencies.values().stream().mapToLong(LatencyHistogram::count).sum();
     long bytes = latencies.values().stream().mapToLong(LatencyHistogram::bytes).sum();
     String rates = String.format(Locale.ROOT, "%.1f ops/s", count / seconds);
-    if (bytes > 0) {
+    if (bytes / seconds >= 0.05 * (1 << 20)) { // less would be printed as 0.0
       rates += String.format(Locale.ROOT, ", %.1f MiB/s", bytes / seconds / (1 << 20));
     }
     for (var entry : latencies.entrySet()) {
