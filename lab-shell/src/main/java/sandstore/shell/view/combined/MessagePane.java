@@ -26,6 +26,9 @@ import sandstore.shell.view.sequence.SequenceRow.Weight;
  * links, the past, the messages that wait, and the timers of a stopped or slow clock.
  */
 final class MessagePane {
+  /** More rows than any terminal has. */
+  private static final int NEWEST = 150;
+
   private final PictureContent content;
   private final Sequence sequence;
   private final Lifelines lifelines;
@@ -44,13 +47,22 @@ final class MessagePane {
     rows =
         Stream.of(
                 links.stream(),
-                sequence.past().stream(),
+                reachable(sequence.past()),
                 sequence.heartbeats().stream().filter(marks::has),
                 sequence.held().stream())
             .flatMap(part -> part)
             .filter(row -> ArrowLine.canDraw(row, columns))
             .toList();
     window = new MessageWindow(rows, timers.rows(), timers.isNext(), marks, content.selection());
+  }
+
+  /** Each frame chooses its rows again. Only a mark or a selection can bring an old one back. */
+  private Stream<SequenceRow> reachable(List<SequenceRow> past) {
+    int old =
+        content.selection() instanceof Selection.OfMessage ? 0 : Math.max(0, past.size() - NEWEST);
+    return Stream.concat(
+        past.subList(0, marks.isEmpty() ? 0 : old).stream().filter(marks::has),
+        past.subList(old, past.size()).stream());
   }
 
   /** The fewest rows that show each mark of the card. */
