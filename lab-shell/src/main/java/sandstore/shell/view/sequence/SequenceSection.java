@@ -3,10 +3,12 @@ package sandstore.shell.view.sequence;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.shell.view.PageSection;
@@ -39,6 +41,37 @@ public final class SequenceSection implements PageSection {
   /** Under load, the rows change faster than they can be read. */
   private static final long LOADED_PAUSE_NANOS = 250_000_000;
 
+  /** All that the fields of a row depend on. */
+  private record RowState(
+      SequenceRow row, LineStates lines, boolean old, boolean current, boolean walled) {
+    static RowState of(Sequence sequence, SequenceRow row) {
+      return new RowState(
+          row,
+          sequence.lines(),
+          sequence.isOld(row),
+          !row.subject().file().isEmpty() && sequence.isCurrent(row),
+          sequence.cutAt() != Hop.UNKNOWN && row.at() > sequence.cutAt());
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(row.at()); // the generated method reads all hops and all states
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof RowState that
+          && row.equals(that.row)
+          && lines.equals(that.lines)
+          && old == that.old
+          && current == that.current
+          && walled == that.walled;
+    }
+  }
+
+  /** An event changes one or two rows, so the others keep their fields. */
+  private Map<RowState, Map<String, Object>> written = Map.of();
+
   private final SequenceLog log = new SequenceLog(CAPACITY, false);
   private long shownChanges;
   private List<?> shownHeld = List.of();
@@ -65,6 +98,7 @@ public final class SequenceSection implements PageSection {
     Sequence sequence = log.sequence(view, nanos);
     Map<String, Object> items = new LinkedHashMap<>();
     Multiset<String> keys = HashMultiset.create();
+    Map<RowState, Map<String, Object>> kept = new HashMap<>();
     List<SequenceRow> past = sequence.past();
     for (SequenceRow row : past.subList(Math.max(0, past.size() - KEPT_ROWS), past.size())) {
       // One event can draw several rows.
@@ -72,13 +106,19 @@ public final class SequenceSection implements PageSection {
           row.kind() == SequenceRow.Kind.FOLD
               ? "f" + state.millis(row.at())
               : "e" + ((Selection.OfMessage) row.id()).order();
-      items.put(
-          key + "." + keys.add(key, 1), fields(state, sequence, row, millis(state, row.at())));
+      RowState now = RowState.of(sequence, row);
+      Map<String, Object> fields = written.get(now);
+      if (fields == null) {
+        fields = fields(state, now, millis(state, row.at()));
+      }
+      kept.put(now, fields);
+      items.put(key + "." + keys.add(key, 1), fields);
     }
+    written = kept;
     for (SequenceRow row : sequence.held()) {
       items.put(
           ((Selection.OfHeld) row.id()).id(),
-          fields(state, sequence, row, HELD_FROM + keys.add("held", 1)));
+          fields(state, RowState.of(sequence, row), HELD_FROM + keys.add("held", 1)));
     }
     sequence.heartbeats().forEach(row -> items.put(heartbeatKey(row), heartbeat(row)));
     state.replace("sequence", items);
@@ -100,8 +140,8 @@ public final class SequenceSection implements PageSection {
         "hops", List.of(ends(row.first())));
   }
 
-  private static Map<String, Object> fields(
-      PageState state, Sequence sequence, SequenceRow row, double place) {
+  private static Map<String, Object> fields(PageState state, RowState shown, double place) {
+    SequenceRow row = shown.row();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("n", place);
     fields.put("kind", word(row.kind()));
@@ -111,12 +151,12 @@ public final class SequenceSection implements PageSection {
     fields.put("file", row.subject().file());
     fields.put("entry", row.subject().entry());
     fields.put("repeats", row.repeats() > 1 ? row.repeats() : 0L);
-    fields.put("old", sequence.isOld(row));
-    fields.put("current", !row.subject().file().isEmpty() && sequence.isCurrent(row));
-    fields.put("walled", sequence.cutAt() != Hop.UNKNOWN && row.at() > sequence.cutAt());
+    fields.put("old", shown.old());
+    fields.put("current", shown.current());
+    fields.put("walled", shown.walled());
     Map<String, String> lines = new LinkedHashMap<>();
-    for (String node : sequence.lines().changes().keySet()) {
-      LineStates.State line = sequence.lines().at(node, row.at());
+    for (String node : shown.lines().changes().keySet()) {
+      LineStates.State line = shown.lines().at(node, row.at());
       if (line != LineStates.State.RUNS) {
         lines.put(node, word(line));
       }
