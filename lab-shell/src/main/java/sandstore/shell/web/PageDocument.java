@@ -61,7 +61,8 @@ public final class PageDocument {
   /** The first page of the site. */
   static byte[] map(String data) {
     String script = script("map");
-    return html("site-map.html", policy(script, SITE_STYLE), script, SITE_STYLE, data);
+    String style = STYLE + resource("site-map.css");
+    return html("site-map.html", policy(script, style), script, style, data);
   }
 
   /** The script of the worker that reads one stream for all tabs. */

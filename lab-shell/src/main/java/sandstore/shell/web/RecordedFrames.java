@@ -25,7 +25,8 @@ final class RecordedFrames implements AutoCloseable {
    * @param cluster empty while none is up
    * @param writer knows the last frame
    */
-  record Run(Optional<Cluster> cluster, FrameWriter writer, FrameHistory history) {}
+  record Run(
+      Optional<Cluster> cluster, FrameWriter writer, FrameHistory history, FailoverFilm film) {}
 
   /**
    * A frame of a run.
@@ -61,7 +62,9 @@ final class RecordedFrames implements AutoCloseable {
     if (runs.isEmpty() || !runs.get(runs.size() - 1).cluster().equals(up)) {
       var history = new FrameHistory(Long.MAX_VALUE);
       long origin = up.map(cluster -> cluster.events().originNanos()).orElse(System.nanoTime());
-      runs.add(new Run(up, new FrameWriter(origin, history, frame -> {}), history));
+      var film = new FailoverFilm();
+      runs.add(
+          new Run(up, new FrameWriter(origin, history, frame -> {}).with(film), history, film));
     }
     Run run = runs.get(runs.size() - 1);
     up.ifPresent(cluster -> read(cluster, run.writer()));
@@ -97,6 +100,14 @@ final class RecordedFrames implements AutoCloseable {
   /** What a replay has of a run; see {@link ReplayFile#data}. */
   synchronized String data(int run) {
     return ReplayFile.data(runs.get(run).writer(), runs.get(run).history());
+  }
+
+  /** The first failover of any run; see {@link FailoverFilm#scenes}. */
+  synchronized Optional<List<?>> failover() {
+    return runs.stream()
+        .<List<?>>map(run -> run.film().scenes())
+        .filter(scenes -> !scenes.isEmpty())
+        .findFirst();
   }
 
   @Override

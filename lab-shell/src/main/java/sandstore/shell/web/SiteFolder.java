@@ -5,7 +5,6 @@ import com.google.auto.service.AutoService;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.PathRedactor;
-import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.command.LessonSite;
 import sandstore.lessons.engine.trial.LearnerScreen;
 import sandstore.lessons.engine.trial.LessonTrial;
@@ -42,8 +40,6 @@ public final class SiteFolder implements LessonSite {
   private static final int USUAL_NODES = 3;
   private static final long END_SECONDS = 60;
 
-  private final Set<String> written = new HashSet<>();
-
   @Override
   public void write(
       LabSettings like,
@@ -53,6 +49,7 @@ public final class SiteFolder implements LessonSite {
       Consumer<LessonTrial.Result> each)
       throws IOException, InterruptedException {
     LessonTrial trial = new LessonTrial(like, USUAL_NODES * atOnce);
+    SiteIndex index = new SiteIndex(lessons);
     // About half of the clusters only wait.
     ExecutorService players = Executors.newFixedThreadPool(2 * atOnce);
     try {
@@ -63,11 +60,7 @@ public final class SiteFolder implements LessonSite {
               Optional<SiteLesson.Recording> recording =
                   record(trial, lesson, folder.paths(), each);
               if (recording.isPresent()) {
-                add(
-                    lesson,
-                    SiteLesson.data(lesson, recording.get(), folder.paths()),
-                    lessons,
-                    folder);
+                add(lesson, recording.get(), index, folder);
               }
               return null;
             });
@@ -142,38 +135,13 @@ public final class SiteFolder implements LessonSite {
     }
   }
 
-  private synchronized void add(Lesson lesson, String data, List<Lesson> all, OutputFolder folder)
+  private synchronized void add(
+      Lesson lesson, SiteLesson.Recording recording, SiteIndex index, OutputFolder folder)
       throws IOException {
-    folder
-        .file(fileOf(lesson), PageDocument.PAGE)
-        .write(out -> out.write(PageDocument.lesson(data)));
-    written.add(lesson.id());
-    List<Object> sections = new ArrayList<>();
-    for (CoursePath path : CoursePath.of(all)) {
-      var items =
-          path.lessons().stream()
-              .filter(one -> written.contains(one.id()))
-              .map(SiteFolder::item)
-              .toList();
-      if (!items.isEmpty()) {
-        sections.add(
-            Map.of("title", path.title().isEmpty() ? "Lessons" : path.title(), "items", items));
-      }
-    }
-    byte[] map = PageDocument.map(PageJson.packed(sections));
+    byte[] page = PageDocument.lesson(SiteLesson.data(lesson, recording, folder.paths()));
+    folder.file(SiteIndex.fileOf(lesson), PageDocument.PAGE).write(out -> out.write(page));
+    index.add(lesson, recording.solutions().frames.failover());
+    byte[] map = PageDocument.map(PageJson.packed(index.data(), folder.paths()));
     folder.file("index.html", PageDocument.PAGE).write(out -> out.write(map));
-  }
-
-  private static Map<String, Object> item(Lesson lesson) {
-    return Map.of(
-        "id", lesson.id(),
-        "title", lesson.title(),
-        "file", fileOf(lesson),
-        "minutes", lesson.minutes(),
-        "concepts", lesson.concepts());
-  }
-
-  private static String fileOf(Lesson lesson) {
-    return "lesson-" + lesson.id() + ".html";
   }
 }

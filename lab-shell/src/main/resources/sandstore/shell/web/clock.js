@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cluster's clock: its sign, its controls, and the list of what can happen next.
-/* global SIGNS, $, h, render, capital, keyHint */
+/* global clusterTime, SIGNS, $, h, render, capital, keyHint */
 /* exported drawClockSign, drawClock, drawNextSteps, pickedMessage */
 
 /**
@@ -21,15 +21,6 @@ const ICONS = {stop: 'M2 1h3v10H2zM7 1h3v10H7z', run: 'M2 1l9 5-9 5z', next: 'M1
 
 /** @param {keyof typeof ICONS} name */
 const icon = name => h('svg', {class: 'icon', viewBox: '0 0 12 12', 'aria-hidden': 'true'}, h('path', {class: 'solid', d: ICONS[name]}));
-
-/**
- * The time of the cluster's clock at a time of the page, both in milliseconds.
- * @param {ClockState} clock
- * @param {number} time
- */
-function clusterTime({since}, time) {
-  return since ? Math.min(since.limit ?? Infinity, since.cluster + Math.max(0, time - since.t) * since.rate) : time;
-}
 
 /**
  * For the top line and the prompt. A clock at normal speed has no sign, unless it has a breakpoint.

@@ -18,7 +18,7 @@ const shortNames = text => text.replace(/\bnode(?=\d)/g, 'n');
 /** A place is the number of a lifeline: 0 for the client, and from 1 for the nodes. Neighbours are `width` pixels apart. */
 class Columns {
   /** @param {any} view */
-  constructor(view) {
+  constructor(view, shares = LABEL_SHARES) {
     const {fontSize, fontFamily} = getComputedStyle($('picture'));
     const all = $('picture').clientWidth - GUTTER;
     /** @type {any[]} */
@@ -26,7 +26,7 @@ class Columns {
     this.nodes = nodes.sort((a, b) => view.cluster.order.indexOf(a.id) - view.cluster.order.indexOf(b.id));
     const lanes = nodes.length + 0.5;
     this.font = `${fontSize} ${fontFamily}`;
-    this.label = Math.round(Math.max(LABEL_SHARES[0] * all, Math.min(LABEL_SHARES[1] * all, all - lanes * WIDE_COLUMN * parseFloat(fontSize))));
+    this.label = Math.round(Math.max(shares[0] * all, Math.min(shares[1] * all, all - lanes * WIDE_COLUMN * parseFloat(fontSize))));
     this.width = (all - this.label) / lanes;
     const sideOf = (/** @type {{id: string}} */ {id}) => view.cluster.sides.findIndex((/** @type {any} */ side) => side.processes.includes(id));
     /** The places of the walls of a partition, each between two lifelines. */

@@ -1,31 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The selected object, and the pane that describes it.
-/* global SIGNS, h, signEntry, showMenu, count, bytes, drawPane, CardMarks, describeMessage, describeEntry, describeChunk */
-/* exported selection, select, isSelected, selectionMarks, drawDetails */
+// The pane that describes the selected object.
+/* global SIGNS, h, signEntry, showMenu, count, bytes, drawPane, selection, select, describeMessage, describeEntry, describeChunk */
+/* exported drawDetails */
 
-/**
- * An object of the picture. The selection holds only its name, so the details follow the shown moment.
- * @typedef {object} Subject
- * @property {'node' | 'message' | 'entry' | 'chunk'} kind
- * @property {string} key
- * @property {string} [node] whose copy of the chunk is meant
- * @property {string} [file] to which it belongs
- */
 /** @typedef {{text: string, object?: string}} Description `object` names it for `Actions` */
-
-/** @type {Subject | undefined} */
-let selection;
-
-/** @param {Subject | undefined} subject */
-function select(subject) {
-  selection = subject;
-}
-
-/** @param {Subject} subject */
-const isSelected = ({kind, key}) => selection?.kind === kind && selection.key === key;
-
-/** Finds the entries, chunks and messages of the selected object's file. */
-const selectionMarks = () => CardMarks.ofFile(selection?.file ?? '');
 
 /** @param {PictureView} view */
 function drawDetails(view) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Computes where the messages are that wait, or that travel in slow motion.
-/* global clusterTime */
-/* exported flights, partAt */
+/* exported clusterTime, flights, partAt */
 
 /**
  * WaitingSection.java describes the fields.
@@ -24,6 +23,15 @@
 const FIRST_PART = 0.18;
 const ARRIVAL_MILLIS = 350;
 const LOSS_MILLIS = 1200;
+
+/**
+ * The time of the cluster's clock at a time of the page, both in milliseconds.
+ * @param {ClockState} clock
+ * @param {number} time
+ */
+function clusterTime({since}, time) {
+  return since ? Math.min(since.limit ?? Infinity, since.cluster + Math.max(0, time - since.t) * since.rate) : time;
+}
 
 /**
  * @param {{clock: ClockState, waiting?: Record<string, WaitingMessage>, released?: Record<string, ReleasedMessage>}} view

@@ -1,28 +1,87 @@
 // SPDX-License-Identifier: Apache-2.0
-// The first page of the site: all lessons, with the reader's progress.
-/* global $, h, render, applyTheme, unpack, progressOf */
+// The first page of the site: where to begin, and the course as paths with the reader's progress.
+/* global SIGNS, $, h, render, count, applyTheme, unpack, progressOf, SiteFilm */
 
-/** @typedef {{id: string, title: string, file: string, minutes: number, concepts: string[]}} SiteItem */
+/** @typedef {{id: string, title: string, file: string, minutes: number, concepts: string[], prerequisites: string[]}} SiteItem */
+/** @typedef {{title: string, items: SiteItem[]}} SitePath */
 
 /** @param {SiteItem} item */
-function drawSiteItem({id, title, file, minutes, concepts}) {
-  const {card, done} = progressOf(id);
-  return h('li', {}, h('a', {href: file}, title),
-    h('span', {class: done ? 'good' : card ? 'warn' : 'dim'}, done ? '✔ done' : card ? `at card ${card + 1}` : `${minutes} min`),
-    h('small', {class: 'dim'}, concepts.join(', ')));
+const isDone = ({id}) => progressOf(id).done;
+/** @param {SiteItem} item */
+const isBegun = item => !isDone(item) && progressOf(item.id).card > 0;
+
+/**
+ * The lessons of this site that come before one, and that the reader has not done.
+ * @type {(item: SiteItem, all: SiteItem[]) => SiteItem[]}
+ */
+const missingBefore = ({prerequisites}, all) => all.filter(other => prerequisites.includes(other.id) && !isDone(other));
+
+/**
+ * @param {SiteItem | undefined} next
+ * @param {SiteItem[]} all
+ */
+function drawBegin(next, all) {
+  if (!next) return h('p', {class: 'good'}, `${SIGNS.YES.glyph} You have done all lessons.`);
+  const {id, title, file, minutes} = next;
+  const done = all.filter(isDone).length;
+  return [
+    h('a', {id: 'start', href: file, 'aria-describedby': 'first'}, done || isBegun(next) ? 'Continue' : 'Start'),
+    h('p', {id: 'first'}, h('b', {}, title),
+      h('small', {class: 'dim'}, isBegun(next) ? `at card ${progressOf(id).card + 1}` : `${minutes} min`, ' · ',
+        done ? `${done} of ${all.length} done` : 'nothing to install')),
+  ];
 }
 
-async function drawSiteMap() {
+/**
+ * @param {SitePath} path
+ * @param {SiteItem | undefined} next
+ * @param {SiteItem[]} all
+ */
+function drawPath({title, items}, next, all) {
+  const done = items.filter(isDone).length;
+  const minutes = items.reduce((sum, item) => sum + item.minutes, 0);
+  return h('section', {style: {'--stations': items.length}},
+    h('h2', {}, title, ' ', h('small', {class: 'dim'}, done ? `${done} of ${items.length} done` : count(items.length, 'lesson'), ` · ${minutes} min`)),
+    // The line of the path already shows that its earlier lessons come first.
+    h('ol', {}, items.map((item, i) => drawStation(item, i + 1, item === next, missingBefore(item, all).filter(other => !items.slice(0, i).includes(other))))));
+}
+
+/**
+ * @param {SiteItem} item
+ * @param {number} number in its path
+ * @param {boolean} isNext
+ * @param {SiteItem[]} missing
+ */
+function drawStation(item, number, isNext, missing) {
+  const {id, title, file, minutes, concepts} = item;
+  const [state, sign, words] = isDone(item) ? ['done', SIGNS.YES, 'done']
+    : isBegun(item) ? ['begun', SIGNS.OPEN, `at card ${progressOf(id).card + 1}`] : ['', undefined, `${isNext ? 'next · ' : ''}${minutes} min`];
+  const about = [`Concepts: ${concepts.join(', ')}`, ...missing.map(other => `After: ${other.title}`)].join('\n');
+  return h('li', {class: state},
+    h('a', {href: file, title: about, 'aria-current': isNext && 'step'},
+      h('i', {'aria-hidden': 'true'}, (isNext ? SIGNS.NEXT : sign)?.glyph ?? number),
+      h('span', {}, title), ' ',
+      h('small', {class: isNext ? 'accent' : sign?.tone ?? 'dim'}, words), ' ',
+      !state && missing.length > 0 && h('small', {class: 'dim after'}, `after “${missing[missing.length - 1].title}”`)));
+}
+
+/** @param {SitePath[]} paths */
+function drawSiteMap(paths) {
+  const all = paths.flatMap(path => path.items);
+  const open = all.filter(item => !isDone(item));
+  const next = open.find(isBegun) ?? open.find(item => !missingBefore(item, all).length) ?? open[0];
   applyTheme();
-  /** @type {{title: string, items: SiteItem[]}[][]} */
-  const [sections] = await unpack($('recording').textContent);
-  const open = sections.flatMap(section => section.items).filter(item => !progressOf(item.id).done);
-  const begun = open.find(item => progressOf(item.id).card > 0);
-  const next = begun ?? open[0];
-  render($('lessons'),
-    h('p', {}, next ? h('a', {id: 'start', href: next.file}, `${begun ? 'Continue' : 'Start'}: ${next.title}`) : 'You have done all lessons.'),
-    sections.map(({title, items}) => h('section', {}, h('h2', {}, title), h('ol', {}, items.map(drawSiteItem)))));
+  render($('begin'), drawBegin(next, all));
+  render($('lessons'), paths.map(path => drawPath(path, next, all)));
 }
 
-// This event also comes when the reader goes back to the page.
-addEventListener('pageshow', () => drawSiteMap().catch(() => render($('lessons'), 'This page is damaged, or this browser is older than 2023.')));
+async function openSiteMap() {
+  applyTheme();
+  const [{paths, film}] = await unpack($('recording').textContent);
+  drawSiteMap(paths);
+  // This event comes when the reader goes back to the page.
+  addEventListener('pageshow', () => drawSiteMap(paths));
+  if (film.length) new SiteFilm(film).start();
+}
+
+openSiteMap().catch(() => render($('begin'), 'This page is damaged, or this browser is older than 2023.'));

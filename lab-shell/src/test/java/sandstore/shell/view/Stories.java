@@ -51,6 +51,11 @@ public final class Stories {
     return scene.after(50);
   }
 
+  /** The same election, until its candidate has won. */
+  public static Scene failover() {
+    return election().votes("node4", "node3", 2).wins("node3", 2);
+  }
+
   /** Two sides, two leaders of different terms, and an entry that will be lost. */
   public static Scene partition() {
     Scene scene = Scene.five().after(300);

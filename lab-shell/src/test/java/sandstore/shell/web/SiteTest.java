@@ -59,13 +59,23 @@ final class SiteTest {
             .replaceFirst("(?m)^## .*", "$0\n`" + MARKUP + "`\n"));
     Path site = write("first-hour '" + own + "'");
     try (Browser browser = Browser.withReducedMotion()) {
+      watchTheFirstPage(browser, site);
       reachTheFirstVerdict(browser, site);
       assertThat(problems(browser, site)).isEmpty();
       browser.open(site.resolve("lesson-mine.html").toUri() + "#card=1");
       browser.awaitText("#card-body", MARKUP);
       browser.open(site.resolve("index.html").toUri().toString());
-      browser.awaitText("#lessons", "✔ done");
+      browser.awaitText("#lessons", "2 of 2 done");
+      browser.awaitText("#begin", "You have done all lessons");
     }
+  }
+
+  private static void watchTheFirstPage(Browser browser, Path site) {
+    browser.open(site.resolve("index.html").toUri().toString());
+    browser.awaitText("#begin", "Start", "First steps");
+    browser.awaitText("#film", "killed", "candidate", "leads", "is dead", "Play");
+    browser.find("#motion").sendKeys(Keys.ENTER);
+    browser.awaitText("#film", "all 3 nodes run", "Pause");
   }
 
   private static void reachTheFirstVerdict(Browser browser, Path site) throws IOException {
@@ -82,6 +92,8 @@ final class SiteTest {
     }
     assertThat(clicks).isLessThanOrEqualTo(8);
 
+    browser.open(site.resolve("index.html").toUri().toString());
+    browser.awaitText("#begin", "Continue", "at card");
     browser.open(site.resolve("lesson-first-hour.html").toUri() + "#card=1");
     reader.settle();
     browser.find("#node2").click();

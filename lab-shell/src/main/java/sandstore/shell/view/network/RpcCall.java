@@ -106,8 +106,6 @@ public final class RpcCall {
     return switch (letter()) {
       case 'H' -> Ink.DIM;
       case 'P', 'V', 'T' -> Ink.WARN;
-      case 'A' -> Ink.ACCENT;
-      case 'C', 'S' -> Ink.GOOD;
       default -> Ink.PLAIN;
     };
   }
