@@ -69,7 +69,7 @@ public final class CardDraft {
   /** The picture during a task: a mark that has had no value appears as soon as it gets one. */
   public CardPicture pictureDuringTask(Function<String, Optional<String>> value) {
     span.marks().stream()
-        .flatMap(mark -> mark.expressions().stream())
+        .flatMap(mark -> mark.inputs().stream())
         .filter(expression -> !markValues.containsKey(expression))
         .forEach(
             expression ->
