@@ -22,14 +22,12 @@ final class CardDraftTest {
     int task = Iterables.indexOf(screen.parts(), ScreenPart.Task.class::isInstance);
     CardDraft draft = new CardDraft(screen, screen.cardOf(task), screen.parts()::get);
     draft.reach(task, expression -> Optional.empty());
-    assertThat(draft.cards().get(0).picture().marks())
-        .map(CardMark::words)
-        .containsExactly("node node4");
+    assertThat(draft.cards().get(0).picture().marks()).isEmpty();
 
     for (String value : List.of("3", "4")) { // the first value stays
       assertThat(draft.pictureDuringTask(expression -> Optional.of(value)).marks())
           .map(CardMark::words)
-          .containsExactly("node node4", "chunk /cheap/big 3");
+          .containsExactly("chunk /cheap/big 3");
     }
   }
 }
