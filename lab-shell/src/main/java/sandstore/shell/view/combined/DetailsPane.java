@@ -53,6 +53,8 @@ public final class DetailsPane {
       body.text(1, 1, "› " + options.interaction().command(), Ink.STRONG);
     } else if (lists) {
       RecentEvents.draw(body, moment);
+    } else if (details == null && news.isEmpty()) {
+      body.text(1, 0, "Click an object to select it.", Ink.DIM);
     } else if (details == null) {
       Details.drawLines(body, news, Ink.ACCENT);
     } else {

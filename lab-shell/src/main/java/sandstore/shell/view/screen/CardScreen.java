@@ -123,7 +123,7 @@ public final class CardScreen {
       screen.rows(size.rows() - below, line.height()).copy(line);
     } else {
       int rows =
-          Math.max(options.selection() == null ? 0 : MAX_DETAILS, details.rows(beside.width()));
+          Math.max(options.selection() == null ? 2 : MAX_DETAILS, details.rows(beside.width()));
       details.draw(beside.rows(0, rows));
       replies.draw(beside.rows(rows, beside.height()));
     }

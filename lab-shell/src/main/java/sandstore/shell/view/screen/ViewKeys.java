@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.screen;
 
+import sandstore.shell.view.Selection;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ record ViewKeys(Moment moment, ViewOptions options) {
   /**
    * Returns the keys.
    *
-   * @param ofCard the keys of the card below the picture; they follow the actions on the selection
+   * @param ofCard the keys of the card below the picture; the first of them precedes all others
    */
   List<KeyButton> buttons(List<KeyButton> ofCard) {
     if (options.mode() == Mode.CONFIRMING) {
@@ -41,10 +43,11 @@ record ViewKeys(Moment moment, ViewOptions options) {
     }
     OfferedActions offered = new OfferedActions(moment, options);
     boolean first = options.view().equals(ViewCatalog.FIRST);
-    List<KeyButton> all = new ArrayList<>(List.of(KeyLine.HELP));
+    List<KeyButton> all = new ArrayList<>(ofCard.subList(0, Math.min(1, ofCard.size())));
     if (first) {
       offered.onSelection().forEach(action -> all.add(KeyButton.of(action)));
     }
+    all.add(KeyLine.HELP);
     if (first && options.selection() != null) {
       all.add(new KeyButton("Esc", "deselect", KeyPress.of(KeyPress.Key.ESCAPE)));
     }
@@ -67,7 +70,11 @@ record ViewKeys(Moment moment, ViewOptions options) {
     actions.stream()
         .filter(action -> Character.isLowerCase(action.key()) || action.key() == 'R')
         .forEach(action -> all.add(KeyButton.of(action)));
-    all.addAll(first ? List.of(KeyButton.of('n', "node")) : ofCloseUp());
+    if (!first) {
+      all.addAll(ofCloseUp());
+    } else if (!(options.selection() instanceof Selection.OfNode)) {
+      all.add(KeyButton.of('n', "node"));
+    }
     if (!all.contains(KeyLine.VIEWS)) {
       all.add(new KeyButton("Tab", "views", KeyPress.of(KeyPress.Key.TAB)));
     }
