@@ -29,7 +29,8 @@ record ClientBox(PictureContent content) {
         scene.progress() >= 0
             ? "█".repeat(done) + "░".repeat(Math.max(0, room - done))
             : earlier ? "earlier: " + brief(scene.stage()) : scene.stage();
-    String text = " " + Canvas.fit(outcome, room) + " ";
+    String text =
+        Glyphs.width(outcome) > room ? Canvas.fit(outcome, room + 2) : " " + outcome + " ";
     box.text(
         box.height() > 3 || Glyphs.width(text) > room ? 1 : 2,
         2,

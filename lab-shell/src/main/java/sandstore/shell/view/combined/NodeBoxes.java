@@ -139,7 +139,8 @@ record NodeBoxes(PictureContent content, NodeColumns columns, HeartbeatAges ages
   }
 
   private static String chunks(NodeView node, int room) {
-    return firstThatFits(room, English.count(node.chunks(), "chunk"), Long.toString(node.chunks()));
+    return firstThatFits(
+        room, English.count(node.chunks(), "chunk"), node.chunks() + " " + Sign.COPY.glyph());
   }
 
   private void drawRemark(Canvas box, NodeView node) {

@@ -22,7 +22,7 @@ import sandstore.shell.view.draw.Canvas;
 final class RowSections {
   private static final List<Part> PANES = List.of(Part.MESSAGES, Part.LOGS, Part.CHUNKS);
 
-  /** A pane that the card does not name is shown only with so many rows. */
+  /** The rows of a heading and a short list. One less is enough for a pane that takes free rows. */
   private static final int USEFUL = 4;
 
   /** From this height on, the messages have a pane beside any other. */
@@ -107,7 +107,7 @@ final class RowSections {
       boolean allowed =
           picture.shows(part)
               || (part == Part.MESSAGES && (parts.isEmpty() || !content.card().asks()));
-      if (allowed && !parts.contains(part) && rows - reserved(parts, rows) >= USEFUL) {
+      if (allowed && !parts.contains(part) && rows - reserved(parts, rows) >= USEFUL - 1) {
         parts.add(part);
       }
     }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.screen;
 
-import sandstore.shell.view.Selection;
-
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -12,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
+import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
