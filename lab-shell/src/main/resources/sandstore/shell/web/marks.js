@@ -56,7 +56,8 @@ class CardMarks {
    */
   sequenceRows(rows, onlyHeld) {
     const named = this.#named.includes('messages');
-    return new Set(this.#marks.flatMap(mark => mark.kind === 'message' ? rowsOfLink(rows, mark, onlyHeld) : mark.kind === 'file' && named ? rowsOfFile(rows, mark) : []));
+    return new Set(this.#marks.flatMap(mark => mark.kind === 'message' ? [...rowsOfLink(rows, mark, onlyHeld), ...faultsOfLink(rows, mark)]
+      : mark.kind === 'file' && named ? rowsOfFile(rows, mark) : []));
   }
 
   /** @param {{from: string, to: string}} message */
@@ -113,6 +114,9 @@ function rowsOfLink(rows, {from, to}, onlyHeld) {
   const newestFirst = passing.filter(row => !row.standby).reverse();
   return [...newestFirst.filter(row => row.weight !== 'background'), ...passing.filter(row => row.standby), ...newestFirst].slice(0, 1);
 }
+
+/** @type {(rows: SequenceRow[], link: CardMark) => SequenceRow[]} in either direction */
+const faultsOfLink = (rows, {from, to}) => rows.filter(row => row.kind === 'link' && row.hops.some(hop => [from, to].every(end => end === hop.from || end === hop.to)));
 
 /**
  * The ways of a file's chunks since its last write, read or move began. A file without such rows has those of its log entry.

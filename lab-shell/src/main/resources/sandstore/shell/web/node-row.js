@@ -69,7 +69,7 @@ function drawNodes({columns, cluster, aboutChunks, marks, actions}) {
     const faulty = cluster.faulty?.includes(node.id);
     const title = [node.id, node.state, `term ${node.term}`, node.facts, voteOf(node, cluster.election)[0], ...labels].filter(Boolean).join(', ');
     const selected = isSelected({kind: 'node', key: node.id}) ? 'selected' : '';
-    return h('div', {id: node.id, class: `box node ${nodeTone(node)} ${marked} ${selected}`, title, 'aria-label': title, ...nodeButton(node.id, actions)},
+    return h('div', {id: node.id, class: `box node ${nodeTone(node)} ${marked} ${selected}`, title, ...nodeButton(node.id, actions)},
       h('b', {}, names[i]), ' ', h('span', {}, roles[i]), ' ', h('span', {}, facts[i]), ' ',
       labels.length ? h('span', {class: faulty ? 'bad' : 'warn'}, columns.fit(room, faultWords(labels, faulty && room < SMALLEST_WORD))) : h('span', {}, thirds[i]),
       node.timeout > 0 && !aboutChunks && h('i', {class: 'timer', 'data-timer': node.id}, h('i', {})),

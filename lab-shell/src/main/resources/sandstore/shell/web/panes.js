@@ -5,6 +5,13 @@
 
 /** Scrolling is not exact to a pixel. */
 const SCROLL_SLACK = 3;
+const LISTS = '.pane .scroll, #next ol';
+
+/** The lists that the reader may have scrolled. A browser also moves a list by itself, when its size changes. */
+const touchedLists = new WeakSet();
+for (const type of ['wheel', 'pointerdown', 'keydown']) {
+  addEventListener(type, ({target}) => touchedLists.add((target instanceof Element && target.closest(LISTS)) || document), {passive: true, capture: true});
+}
 
 /**
  * @param {string} title
@@ -60,7 +67,7 @@ function drawRow(subject, {classes, marked, title, style}, label, ...cells) {
  * @param {boolean} [afresh] whether the reader's scrolling is forgotten, as on a new card
  */
 function placeLists(afresh) {
-  for (const list of /** @type {NodeListOf<HTMLElement & {placedAt?: number, endAt?: number, heightWas?: number}>} */ (document.querySelectorAll('.pane .scroll, #next ol'))) {
+  for (const list of /** @type {NodeListOf<HTMLElement & {placedAt?: number, endAt?: number, heightWas?: number}>} */ (document.querySelectorAll(LISTS))) {
     const end = list.scrollHeight - list.clientHeight;
     const isAt = (/** @type {number | undefined} */ place) => place === undefined || Math.abs(list.scrollTop - Math.min(place, end)) < SCROLL_SLACK;
     const follows = list.matches('.follows');
@@ -68,7 +75,8 @@ function placeLists(afresh) {
     const selected = list.querySelector('.selected');
     if (selected && list.clientHeight !== list.heightWas) selected.scrollIntoView({block: 'nearest'});
     Object.assign(list, {endAt: end, heightWas: list.clientHeight});
-    if (!afresh && (selected || !(isAt(list.placedAt) || backAtEnd))) continue;
+    if (afresh) touchedLists.delete(list);
+    else if (selected || (touchedLists.has(list) && !isAt(list.placedAt) && !backAtEnd)) continue;
     const rows = [...list.children].filter(row => row.matches('.marked, :has(.marked)')).map(row => row.getBoundingClientRect());
     const origin = list.getBoundingClientRect().top - list.scrollTop;
     const first = rows.length ? rows[0].top - origin : end;

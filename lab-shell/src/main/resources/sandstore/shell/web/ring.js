@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The close-up of the links: the nodes in a ring, and a dot for each message on its way. No word stands on a line.
-/* global SIGNS, $, h, render, caption, showDetails, flights, isStill, calm, drawPane, drawDetails, nodeTone, nodeButton, Columns */
+/* global SIGNS, $, h, render, caption, showDetails, flights, isStill, calm, faultyLinks, drawPane, drawDetails, nodeTone, nodeButton, Columns */
 /* exported drawRing, moveDots */
 
 /** @typedef {{x: number, y: number}} RingPoint in percent of the ring's width and height */
@@ -57,19 +57,6 @@ function drawRing(state) {
     drawDetails(view),
     actions && caption('Click a link. Drag from node to node to cut or heal their link, or across the ring to cut a partition.'),
   ];
-}
-
-/**
- * The same fault in both directions is one link.
- * @param {{from: string, to: string, fault: string, blocks: boolean}[]} links
- */
-function faultyLinks(links) {
-  return links
-    .map(link => ({
-      ...link, tone: link.blocks ? 'bad' : 'warn',
-      both: links.some(other => other.from === link.to && other.to === link.from && other.fault === link.fault),
-    }))
-    .filter(({from, to, both}) => !both || from < to);
 }
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The sequence diagram: a lifeline below each box, and one level row for each message. Time runs down.
-/* global SIGNS, h, seconds, count, clusterTime, partAt, relationsOf, isSelected, drawPane, drawList, drawRow */
+/* global SIGNS, h, seconds, count, clusterTime, partAt, relationsOf, linkRows, isSelected, drawPane, drawList, drawRow */
 /* exported drawSequence, describeMessage, moveArrows */
 
 /**
@@ -9,7 +9,7 @@
  * @typedef {object} SequenceRow
  * @property {string} id its key in the section
  * @property {number} n
- * @property {'request' | 'reply' | 'data' | 'note' | 'choice' | 'cluster' | 'fold'} kind
+ * @property {'request' | 'reply' | 'data' | 'note' | 'choice' | 'cluster' | 'fold' | 'link'} kind
  * @property {'main' | 'minor' | 'background'} weight
  * @property {string} [label]
  * @property {string} [sentence]
@@ -27,10 +27,22 @@
 /** The padding of a word beside an arrow's head, in pixels. */
 const WORD_PADDING = 18;
 
+/**
+ * The past, and then the present: the faults of links, and the messages that wait.
+ * @param {PictureView} view
+ */
+function sequenceRows(view) {
+  const rows = Object.entries(view.sequence ?? {}).map(([id, row]) => ({...row, id})).sort((a, b) => a.n - b.n);
+  return [...rows.filter(isPast), ...linkRows(view), ...rows.filter(row => !isPast(row))];
+}
+
+/** @param {SequenceRow} row */
+const isPast = ({n, standby, hops}) => n < Infinity && !standby && !hops[0].held;
+
 /** @param {PictureView} view */
 function drawSequence(view) {
   const {columns, marks, related, clock} = view;
-  const all = Object.entries(view.sequence ?? {}).map(([id, row]) => ({...row, id})).sort((a, b) => a.n - b.n);
+  const all = sequenceRows(view);
   const [marked, ofFile] = [marks.sequenceRows(all, view.onlyHeld), related.sequenceRows(all)];
   const rows = all.filter(row => !row.standby || marked.has(row));
   const selected = rows.find(row => isSelected({kind: 'message', key: row.id}));
@@ -55,7 +67,7 @@ function drawSequence(view) {
  */
 function drawSequenceRow(row, classes, marked, relations, view) {
   const {columns} = view;
-  const {kind, label = '', repeats, sentence = '', hops: [{tone, held}]} = row;
+  const {kind, label = '', repeats, sentence = '', hops: [{tone}]} = row;
   const across = kind === 'cluster' || kind === 'fold';
   // A long label may use the room at the left of the row's first arrow or note.
   const first = across ? columns.nodes.length : Math.min(...row.hops.flatMap(({from, to}) => [from, to].map(id => (columns.placeOf(id) ?? 0) - (from === to ? 1 : 0))));
@@ -65,9 +77,9 @@ function drawSequenceRow(row, classes, marked, relations, view) {
   const {drawn, said} = across ? {drawn: h('i', {class: `across ${tone}`})} : drawHops(row.hops.map(hop => isApart(hop) ? {...hop, tone: 'dim apart'} : hop), view);
   const isSaid = !repeats && !marked && said?.includes(label);
   return drawRow({kind: 'message', key: row.id, file: row.file}, {classes: [kind, ...classes], marked, title: sentence, style: {'--free': `${free}px`}},
-    !isSaid && h('span', {class: !marked && (across ? tone : kind === 'reply' && 'dim')},
+    !isSaid && h('span', {class: !marked && (across || kind === 'link' ? tone : kind === 'reply' && 'dim')},
       columns.fit(columns.label + free - WORD_PADDING, [repeats ? `${label} ×${repeats}` : label], marked)),
-    h('span', {class: 'lanes'}, drawLifelines(held || row.standby ? undefined : row, columns), drawn));
+    h('span', {class: 'lanes'}, drawLifelines(isPast(row) ? row : undefined, columns), drawn));
 }
 
 /**
@@ -171,10 +183,12 @@ function shortened(word, room, columns) {
  * @param {Subject} subject
  * @returns {Description | undefined}
  */
-function describeMessage({sequence = {}}, {key}) {
-  const row = sequence[key];
-  const held = row?.hops[0].held;
-  return row && {text: `${held || row.standby ? '' : `At ${seconds(row.n, 3)}: `}${row.sentence ?? row.label}`, object: held && `held=${held}`};
+function describeMessage(view, {key}) {
+  const row = sequenceRows(view).find(one => one.id === key);
+  if (!row) return undefined;
+  const [{from, to, held}] = row.hops;
+  const object = held ? `held=${held}` : row.kind === 'link' && row.hops.length === 1 ? `link=${from},${to}` : undefined;
+  return {text: `${isPast(row) ? `At ${seconds(row.n, 3)}: ` : ''}${row.sentence ?? row.label}`, object};
 }
 
 /**

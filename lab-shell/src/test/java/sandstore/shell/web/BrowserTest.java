@@ -78,6 +78,7 @@ final class BrowserTest {
     browser.awaitText("#status", "node1 leads");
     browser.find("#node1").click();
     browser.click("kill node1");
+    browser.press(Keys.ESCAPE);
     browser.awaitText("#node1", "dead");
     web.ok("elect node2");
     browser.awaitText("#status", "node2 leads");

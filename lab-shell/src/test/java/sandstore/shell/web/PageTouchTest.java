@@ -70,7 +70,7 @@ final class PageTouchTest {
     act(browser, "#node2", "elect node2", "node3 is cut off");
     browser.awaitText("#logs", "≠ mkdir /dir1");
     browser.click("Heal all");
-    browser.awaitText("#logs", "≠ mkdir /dir1✖t2");
+    browser.awaitText("#logs", "≠ mkdir /dir1╳t2");
     browser.find("#logs .scroll").sendKeys(Keys.ARROW_UP);
     browser.awaitText("#details", "Entr", " of term ");
   }
