@@ -82,7 +82,7 @@ final class TouchTest {
       hand.act("H hold", "clock stop → ");
       hand.act("f write a file", "put --text hello /file2");
       screen.sees("… waiting");
-      hand.select("■┄", "m", "u duplicate");
+      hand.select("─‖", "m", "u duplicate");
       hand.deselect();
       hand.act("H release", "clock run");
       screen.sees("✔ OK");
@@ -173,7 +173,7 @@ final class TouchTest {
       screen.types("watch\r");
       screen.sees("N next");
       Hand hand = new Hand(screen, true);
-      hand.select("‖ reply", "m", "node3 votes for node2: it has given no other vote in term 2");
+      hand.select("vote: yes", "m", "node3 votes for node2: it has given no other vote in term 2");
       hand.deselect();
       hand.act("N next", "step → node2 wins term 2");
       screen.types("q");
