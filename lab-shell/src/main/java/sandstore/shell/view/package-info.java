@@ -12,13 +12,15 @@
  * <p>Each package uses only those above it:
  *
  * <ul>
- *   <li>{@code draw}: cells and colours
+ *   <li>{@code draw}: cells, signs and colours
+ *   <li>{@code chart}: the painters of charts
  *   <li>this package
  *   <li>{@code events}, {@code storage}, {@code network}: the views. A new one goes into the
  *       package of its subject, with {@code @AutoService(View.class)}; {@code ViewCatalog} finds
  *       it.
+ *   <li>{@code sequence}: the rows of the sequence diagram
  *   <li>{@code action}: what keys and clicks can do, here and on the web page
- *   <li>{@code combined}: the first view, which uses the rows of the other views
+ *   <li>{@code combined}: the first view and the view {@code messages}, which use those rows
  *   <li>{@code screen}: bars, help, and a lesson around a view
  *   <li>{@code course}: the course map
  *   <li>{@code terminal}: the loop on a real terminal

@@ -84,10 +84,8 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
    * @param ending it stays whole if the text is cut
    */
   void label(String text, String ending) {
-    int end =
-        row.kind() == Kind.CHOICE || row.kind() == Kind.LINK || columns().nodes.isEmpty()
-            ? columns().label - 1
-            : columns().middle(columns().nodes.get(0)) - 3;
+    int first = columns().nodes.isEmpty() ? line.width() : columns().middle(columns().nodes.get(0));
+    int end = row.kind() == Kind.CHOICE ? firstWord() - 1 : first - 3;
     int room = end - LABELS;
     if (!(text + ending).isEmpty()) {
       String start = Canvas.fit(text, Math.max(room / 3, room - Glyphs.width(ending)));
@@ -96,8 +94,20 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
   }
 
   private void centre(Hop hop) {
-    String text = Canvas.fit(hop.word(), columns().width - 1);
-    line.text(x(hop.to()) - (Glyphs.width(text) - 1) / 2, 0, text, look.hops().apply(hop));
+    line.fitted(centred(hop), 0, hop.word(), columns().width - 1, look.hops().apply(hop));
+  }
+
+  /** The column from which a word stands in the middle of its node's column. */
+  private int centred(Hop hop) {
+    return x(hop.to()) - (Math.min(Glyphs.width(hop.word()), columns().width - 1) - 1) / 2;
+  }
+
+  /** The column of the first word of a choice, or else of the first lifeline. */
+  private int firstWord() {
+    return hops().stream()
+        .filter(hop -> x(hop.to()) != NodeColumns.CLIENT)
+        .mapToInt(this::centred)
+        .reduce(columns().label + columns().width / 2, Math::min);
   }
 
   /** The sign of a note is on its line. If the notes of a row do not fit, only the signs stay. */

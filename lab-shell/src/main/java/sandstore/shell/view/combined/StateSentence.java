@@ -146,6 +146,9 @@ public final class StateSentence {
             .map(HeldMessagesView.Held::from)
             .distinct()
             .count();
+    if (votes - waiting >= view.majority()) {
+      return asking + "; a majority has voted for it"; // but not all votes have arrived
+    }
     return asking + ", and has %s of the %s needed".formatted(votes - waiting, view.majority());
   }
 

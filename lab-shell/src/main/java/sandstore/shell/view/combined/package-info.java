@@ -8,9 +8,8 @@
  * clean slanted lines.
  *
  * <p>{@code PictureContent} is what one moment has to show. {@code SelectionKeys} moves the
- * selection. {@code OfferedActions} finds the actions on it. While the clock is stopped or slow,
- * {@code NextRows} replaces the recent messages. Nothing here runs a command: the terminal does
- * that.
+ * selection. {@code OfferedActions} finds the actions on it. {@code MessagePane} draws the sequence
+ * diagram. Nothing here runs a command: the terminal does that.
  *
  * <p>Beside a card, {@code RowSections} shows the panes that the card asks for, {@code PaneHeights}
  * divides the rows, and {@code CardMarks} marks its objects. While the card asks a question, the

@@ -2,8 +2,7 @@
  * The views of nodes and of the messages between them.
  *
  * <p>{@code Overview} shows one moment: the nodes on a ring ({@code NetworkDiagram}), a table
- * ({@code NodeTable}), and the votes of the latest election ({@code VoteTally}). {@code
- * MessagesView} shows the last minute as a space-time diagram ({@code Diagram}). Both draw {@code
+ * ({@code NodeTable}), and the votes of the latest election ({@code VoteTally}). It draws {@code
  * RpcCall}s, which join the events of the caller and of the callee.
  *
  * <p>Nothing is simulated. A finished call is visible for 300 ms. A delayed message moves as its

@@ -21,11 +21,14 @@ import sandstore.wire.NodeId;
 /** One call, as a row for its request and a row for its reply. Not thread-safe. */
 final class DrawnCall {
   /** These calls prepare the messages that a card is usually about. */
-  private static final Set<String> PREPARATIONS = Set.of("PlanUpload", "Manifest", "Fetch", "Drop");
+  private static final Set<String> PREPARATIONS = Set.of("PlanUpload", "Manifest", "ReadIndex", "Fetch", "Drop");
 
   /** With these errors, no answer of the receiver was observed. */
   private static final Set<String> SILENCE =
       Set.of("DEADLINE_EXCEEDED", "UNAVAILABLE", "CANCELLED");
+
+  /** An error does not say whether the request had an effect, so it is no refusal. */
+  private static final String ERROR = "error";
 
   final RpcCall call;
 
@@ -143,7 +146,7 @@ final class DrawnCall {
       boolean silent = SILENCE.contains(failure());
       hop =
           call.received != null || !silent
-              ? hop.saying(silent ? "no reply" : "refused", Ink.BAD)
+              ? hop.saying(silent ? "no reply" : ERROR, Ink.BAD)
               : hop.saying("failed", Ink.BAD).ending(Fate.LOST);
     } else if (call.received == null && call.fate == RpcCall.Fate.DROPPED) {
       hop = hop.saying("", Ink.BAD).ending(Fate.LOST);
@@ -151,7 +154,7 @@ final class DrawnCall {
       hop = hop.saying("", Ink.WARN).ending(Fate.OPEN);
     }
     return SequenceRow.of(Kind.REQUEST, label(), place(), hop)
-        .with(weight(hop.word().equals("refused") ? Weight.MINOR : Weight.MAIN))
+        .with(weight(hop.word().equals(ERROR) ? Weight.MINOR : Weight.MAIN))
         .about(file, entry());
   }
 

@@ -130,7 +130,7 @@ final class LineNotes {
   /** Commands look a path up before their real operation. */
   private static @Nullable LineNote outcome(
       String client, Sign sign, String kind, String path, String word) {
-    return kind.equals("stat") && sign == Sign.YES
+    return kind.matches("stat|manifest") && sign == Sign.YES
         ? null
         : note(client, sign, (EventSentence.command(kind) + " " + path).strip() + ": " + word);
   }

@@ -78,7 +78,7 @@ final class RowFolding {
     return switch (row.kind()) {
       case REQUEST ->
           row.first().from().equals(hop.from())
-              // A request that follows a refusal is a retry, and no part of a broadcast.
+              // A request that follows an error is a retry, and no part of a broadcast.
               && (hop.fate() != Fate.ARRIVED || row.first().ink() != Ink.BAD)
               && row.hops().stream().noneMatch(other -> other.to().equals(hop.to()));
       case REPLY ->
