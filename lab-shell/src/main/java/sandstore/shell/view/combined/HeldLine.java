@@ -51,7 +51,8 @@ record HeldLine(PictureContent content, ArrowLine arrow, Held held) {
     RpcDetail detail = held.message().getDetail();
     String text;
     if (content.options().has(ViewOptions.Flag.IN_MEMORY)) {
-      text = " t" + detail.getTerm() + " ";
+      String term = " t" + detail.getTerm();
+      text = arrow.row().label().endsWith(term) ? "" : term + " ";
     } else if (!held.message().getForClock() || content.view().clock().showsBookkeeping()) {
       text = " id " + held.id() + (detail.getTerm() == 0 ? "" : ", term " + detail.getTerm()) + " ";
     } else {

@@ -43,13 +43,14 @@ class SteppedSourceTest {
     return String.join("\n", screen(session));
   }
 
-  /** Clicks each text, at its first place below the two status lines. */
+  /** Clicks each text, at its first place below the two status lines; a message where it waits. */
   private static void click(ViewSession session, String... texts) {
     for (String text : texts) {
       List<String> lines = screen(session);
       int y =
           IntStream.range(2, lines.size())
               .filter(row -> lines.get(row).contains(text))
+              .filter(row -> !text.endsWith("?") || lines.get(row).contains("‖"))
               .findFirst()
               .orElseThrow(() -> new AssertionError(text + " in\n" + String.join("\n", lines)));
       for (TerminalInput.Gesture gesture :
@@ -154,6 +155,6 @@ class SteppedSourceTest {
   @Test
   void aRequestThatArrivedIsNotDrawnAsLost() {
     assertThat(press(open(new PuzzleBoard(MissingRule.NO_SAVED_VOTE)), "ntmdx"))
-        .contains("reply lost ▶");
+        .contains("vote for me? t1 ▶", "╳╌ reply lost");
   }
 }
