@@ -116,6 +116,21 @@ final class SequenceDiagramTest {
   }
 
   @Test
+  void aCommitThatIsReportedLateStandsAboveTheClientsReply() {
+    Scene scene = three().reports("client", "operation_invoked { id: 1 kind: 'put' path: '/a' }");
+    scene.sent(1, "client", "node1", "CommitFile", 0).after(1);
+    scene.received(1, "client", "node1", "CommitFile").after(5);
+    scene.answered(1, "client", "node1", "CommitFile", true).after(1);
+    scene.reports("client", "operation_ok { id: 1 kind: 'put' path: '/a' index: 5 }");
+    assertThat(trace(scene.after(9).committed("node1", 5)))
+        .containsExactly(
+            "commit the file client>node1 ARRIVED",
+            "✔ commit 5 @node1",
+            "commit the file node1>client ARRIVED",
+            "✔ put /a: OK @client");
+  }
+
+  @Test
   void roundsThatRepeatAreCounted() {
     Scene scene = three();
     for (int id = 1; id <= 5; id++) {

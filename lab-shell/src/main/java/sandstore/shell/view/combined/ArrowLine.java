@@ -94,12 +94,19 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
   }
 
   private void centre(Hop hop) {
-    line.fitted(centred(hop), 0, hop.word(), columns().width - 1, look.hops().apply(hop));
+    line.text(centred(hop), 0, inColumn(hop), look.hops().apply(hop));
+  }
+
+  /** Of a rank, a narrow column keeps the number. */
+  private String inColumn(Hop hop) {
+    int room = columns().width - 1;
+    String word = hop.word();
+    return Canvas.fit(Glyphs.width(word) > room ? word.replace("rank ", "") : word, room);
   }
 
   /** The column from which a word stands in the middle of its node's column. */
   private int centred(Hop hop) {
-    return x(hop.to()) - (Math.min(Glyphs.width(hop.word()), columns().width - 1) - 1) / 2;
+    return x(hop.to()) - (Glyphs.width(inColumn(hop)) - 1) / 2;
   }
 
   /** The column of the first word of a choice, or else of the first lifeline. */

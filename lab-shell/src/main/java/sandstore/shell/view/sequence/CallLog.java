@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventSentence;
@@ -17,6 +18,7 @@ import sandstore.lab.step.Bookkeeping;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
 import sandstore.proto.OperationInvoked;
+import sandstore.proto.OperationOk;
 import sandstore.proto.RpcDetail;
 import sandstore.shell.view.network.MessageWords;
 import sandstore.shell.view.network.RpcCall;
@@ -168,7 +170,7 @@ final class CallLog {
             .limit(2)
             .toList();
     if (open.size() == 1) {
-      drawn.operation = EventSentence.command(open.get(0).getKind()) + " " + open.get(0).getPath();
+      drawn.operation = name(open.get(0).getKind(), open.get(0).getPath());
     }
     return drawn;
   }
@@ -204,6 +206,22 @@ final class CallLog {
         .filter(one -> one.call.from.equals(from) && one.call.to.equals(to))
         .filter(wanted)
         .findFirst();
+  }
+
+  /** The reply that has ended a write, if the call is known to belong to that operation. */
+  Optional<LabEvent> lastWrite(String client, OperationOk write) {
+    String operation = name(write.getKind(), write.getPath());
+    return Lists.reverse(recent).stream()
+        .filter(one -> one.call.from.equals(client) && one.operation.equals(operation))
+        .filter(one -> one.call.kind.matches("Propose|CommitFile"))
+        .limit(1)
+        .flatMap(one -> Stream.ofNullable(one.call.ended))
+        .filter(ended -> ended.event().hasRpcAnswered())
+        .findFirst();
+  }
+
+  private static String name(String kind, String path) {
+    return EventSentence.command(kind) + " " + path;
   }
 
   /** The call that an event is about, if it is known. */

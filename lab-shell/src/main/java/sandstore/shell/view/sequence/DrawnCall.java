@@ -21,7 +21,8 @@ import sandstore.wire.NodeId;
 /** One call, as a row for its request and a row for its reply. Not thread-safe. */
 final class DrawnCall {
   /** These calls prepare the messages that a card is usually about. */
-  private static final Set<String> PREPARATIONS = Set.of("PlanUpload", "Manifest", "ReadIndex", "Fetch", "Drop");
+  private static final Set<String> PREPARATIONS =
+      Set.of("PlanUpload", "Manifest", "ReadIndex", "Fetch", "Drop");
 
   /** With these errors, no answer of the receiver was observed. */
   private static final Set<String> SILENCE =

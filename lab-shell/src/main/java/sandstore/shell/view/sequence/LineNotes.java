@@ -85,7 +85,6 @@ final class LineNotes {
               node,
               Sign.LOST,
               range(e.getEntriesTruncated().getFirst(), e.getEntriesTruncated().getLast()));
-      case COMMIT_ADVANCED -> note(node, Sign.YES, "commit " + e.getCommitAdvanced().getTo());
       case SNAPSHOT_INSTALLED -> plain(node, "snapshot " + e.getSnapshotInstalled().getIndex());
       case REPLICA_CORRUPT -> note(node, Sign.DAMAGED, "damaged copy");
       case CHUNK_TRASHED ->

@@ -29,9 +29,9 @@ final class SequenceLog {
   private final ChunkWrites writes;
   private final ChunkReads reads;
   private final NetworkNotes network;
+  private final CommitNotes commits;
   private final Bookkeeping bookkeeping = new Bookkeeping();
   private final Map<String, FileUse> files = new LinkedHashMap<>();
-  private final Map<String, Long> commits = new HashMap<>();
   private LineStates lines = LineStates.NONE;
   private @Nullable Sequence last;
   private long lastChanges;
@@ -48,6 +48,7 @@ final class SequenceLog {
     writes = new ChunkWrites(store, calls);
     reads = new ChunkReads(store, calls);
     network = new NetworkNotes(store);
+    commits = new CommitNotes(store, calls);
   }
 
   void add(LabEvent at) {
@@ -58,18 +59,10 @@ final class SequenceLog {
     network.add(at);
     lines = lines.after(at);
     use(at);
-    Event event = at.event();
-    if (event.hasCommitAdvanced() ? commitsAWrite(at) : LineNotes.includes(event)) {
+    commits.add(at, lines);
+    if (LineNotes.includes(at.event())) {
       store.put(List.of(at.order()), () -> LineNotes.of(at).stream().toList());
     }
-  }
-
-  /** The leader decides on a commit. The logs show when the others learn of it. */
-  private boolean commitsAWrite(LabEvent at) {
-    long to = at.event().getCommitAdvanced().getTo();
-    Long before = commits.put(at.event().getNode(), to);
-    return lines.at(at.event().getNode(), Hop.time(at)) == LineStates.State.LEADS
-        && !calls.isBookkeeping(before == null ? to - 1 : before, to);
   }
 
   private void use(LabEvent at) {
