@@ -4,7 +4,6 @@ package sandstore.shell.view.combined;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.card.CardPicture;
@@ -13,7 +12,7 @@ import sandstore.shell.view.sequence.SequenceRow;
 
 /** The marks of a card on the rows of the sequence diagram, and on the rows of faulty links. */
 final class MarkedMessages {
-  private final Map<SequenceRow, List<CardMark>> marks = new IdentityHashMap<>();
+  private final IdentityHashMap<SequenceRow, List<CardMark>> marks = new IdentityHashMap<>();
 
   MarkedMessages(PictureContent content, List<SequenceRow> links) {
     for (CardMark.OfMessage mark : content.marks().ofKind(CardMark.OfMessage.class).toList()) {

@@ -31,8 +31,11 @@ record MessageWindow(
     boolean timerIsNext,
     MarkedMessages marks,
     @Nullable Selection selection) {
-  /** A lower pane leaves out the rows of the background. */
+  /** A lower pane leaves out the rows for quiet times. */
   private static final int ROOMY = 10;
+
+  /** A lower pane leaves out the other rows of the background. */
+  private static final int TALL = 20;
 
   /** So many rows of the past matter more than timers. */
   private static final int LATEST = 2;
@@ -64,7 +67,10 @@ record MessageWindow(
   /** All positions, the most needed one first. */
   private Stream<Integer> wanted(int room, int selected) {
     Predicate<SequenceRow> fills =
-        row -> isPast(row) && (room >= ROOMY || row.weight() != Weight.BACKGROUND);
+        row ->
+            isPast(row)
+                && (row.weight() != Weight.BACKGROUND
+                    || room >= (row.kind() == Kind.FOLD ? ROOMY : TALL));
     return Stream.of(
             Stream.of(selected).filter(i -> i >= 0),
             oneForEachMark(),

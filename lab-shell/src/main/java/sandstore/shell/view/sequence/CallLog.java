@@ -16,6 +16,7 @@ import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.step.Bookkeeping;
 import sandstore.proto.EntriesAppended;
+import sandstore.proto.EntrySummary;
 import sandstore.proto.Event;
 import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
@@ -106,10 +107,8 @@ final class CallLog {
       if (drawn.entry() >= entries.getFirst()
           && drawn.entry() < entries.getFirst() + entries.getSummariesCount()
           && drawn.asked().getTerm() >= newestTerm(entries)) {
-        drawn.file =
-            Iterables.getLast(
-                entries.getSummaries((int) (drawn.entry() - entries.getFirst())).getPathsList(),
-                "");
+        EntrySummary entry = entries.getSummaries((int) (drawn.entry() - entries.getFirst()));
+        drawn.file = entry.getPathsCount() == 0 ? "" : entry.getPaths(entry.getPathsCount() - 1);
         judge(drawn);
       }
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.sequence;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +49,7 @@ final class NetworkNotes {
     } else if (event.getFaultSet().hasRule() || event.getFaultCleared().hasRule()) {
       if (command.isEmpty()
           || !effect(command.get(0)).equals(effect(at))
-          || Hop.time(at) - Hop.time(Iterables.getLast(command)) > SAME_COMMAND_NANOS) {
+          || Hop.time(at) - Hop.time(command.get(command.size() - 1)) > SAME_COMMAND_NANOS) {
         command = new ArrayList<>();
       }
       List<LabEvent> rules = command;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.sequence;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,8 +42,9 @@ final class RowFolding {
         .forEachOrdered(row -> join(joined, row));
     List<SequenceRow> counted = new ArrayList<>(joined.size());
     for (SequenceRow row : joined) {
-      if (!counted.isEmpty() && row.at() - Iterables.getLast(counted).at() >= QUIET_NANOS) {
-        counted.add(quiet(Iterables.getLast(counted).at(), row.at()));
+      long before = counted.isEmpty() ? row.at() : counted.get(counted.size() - 1).at();
+      if (row.at() - before >= QUIET_NANOS) {
+        counted.add(quiet(before, row.at()));
       }
       counted.add(row);
       countRound(counted);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.sequence;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public record Sequence(
 
   /** Whether a row is so old that it fades. */
   public boolean isOld(SequenceRow row) {
-    return !past.isEmpty() && row.at() < Iterables.getLast(past).at() - FADES_NANOS;
+    return !past.isEmpty() && row.at() < past.get(past.size() - 1).at() - FADES_NANOS;
   }
 
   /** Whether a row belongs to the last write, read or move of its file, or came after that. */

@@ -37,8 +37,9 @@ final class ChartAxisTest {
   @Test
   void theTicksCoverAnyValues() {
     Random random = new Random(1);
+    List<ChartUnit> units = List.of(ChartUnit.values());
     for (int run = 0; run < 1000; run++) {
-      ChartUnit unit = ChartUnit.values()[run % ChartUnit.values().length];
+      ChartUnit unit = units.get(run % units.size());
       double[] values = random.doubles(2, -3, 7).map(power -> Math.pow(10, power)).toArray();
       ChartAxis axis = ChartAxis.covering(DoubleStream.of(values), unit);
       for (double value : values) {
