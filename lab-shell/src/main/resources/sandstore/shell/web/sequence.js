@@ -67,7 +67,10 @@ function drawSequence(view) {
  */
 function drawSequenceRow(row, classes, marked, relations, view) {
   const {columns} = view;
-  const {kind, label = '', repeats, sentence = '', hops: [{tone}]} = row;
+  const {kind, repeats, sentence = '', hops: [{tone}]} = row;
+  // The label of a reply is that of its request, which would read like a second request.
+  const answers = kind === 'reply' ? [...new Set(row.hops.flatMap(({word}) => word ?? []))].join(', ') : '';
+  const label = answers || (row.label ?? '');
   const across = kind === 'cluster' || kind === 'fold';
   // A long label may use the room at the left of the row's first arrow or note.
   const first = across ? columns.nodes.length : Math.min(...row.hops.flatMap(({from, to}) => [from, to].map(id => (columns.placeOf(id) ?? 0) - (from === to ? 1 : 0))));
