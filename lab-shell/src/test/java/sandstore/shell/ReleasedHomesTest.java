@@ -234,7 +234,7 @@ class ReleasedHomesTest {
   void aBegunLessonResumesAtItsTask() throws Exception {
     unpack("83c5c4fb/lesson");
     assertThat(outputOf(lines("83c5c4fb/resume.lab")))
-        .contains("3/6", "has learned of the new term");
+        .contains("── Terms", "Bring it back", "has learned of the new term");
   }
 
   @Test

@@ -53,7 +53,7 @@ final class LessonPageTest {
       browser.awaitText("#course .done", "First steps");
       browser.find("#more-sections").click();
       press(browser, "Find the damage");
-      browser.awaitText("#card", "known now: 0", "a file was read");
+      browser.awaitText("#card", "known now: 0", "rule kept: read no file");
       type(browser, "scrub now");
       finish(browser, web);
 
