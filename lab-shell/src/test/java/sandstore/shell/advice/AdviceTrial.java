@@ -61,7 +61,8 @@ final class AdviceTrial {
           "\\d+ of \\d+ (chunk|cop)|repair (waits|queued)|drain(ing|ed)|(is|are) (under-rep|lost|un)|not yet in|"
               + "\\b(dead|wiped|paused|quarantined|cut off|half added|disk full|be unreadable)\\b|(corrupt|-replicated) [1-9]| [x!~]  ");
 
-  private static final String PAST_AND_LEGEND = "(?s:( Events ─|Recent events).*)|╰─.*|.* → .*";
+  private static final String PAST_AND_LEGEND =
+      "(?s: Messages [─━].*?(?= Logs [─━])|( Events ─|Recent events).*)|╰─.*|.* → .*";
 
   private static final Set<KindCase> DISCARDING =
       Set.of(KindCase.ENTRIES_TRUNCATED, KindCase.NODE_WIPED, KindCase.RECOVERY_FORCED);

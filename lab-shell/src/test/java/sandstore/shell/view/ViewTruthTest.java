@@ -64,6 +64,7 @@ final class ViewTruthTest {
     try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
       lab.runOrThrow(
           "up raft --nodes 4; sample 600KiB data; mkdir /d; put data /d/coded --code 2+1; put data /keep; put --text a /a; put --text b /b");
+      await().until(() -> !appended(Moment.live(lab)).isEmpty());
       String follower = "node" + (2 + random.nextInt(3));
       List<String> steps =
           new ArrayList<>(
@@ -236,11 +237,14 @@ final class ViewTruthTest {
                 .map(found -> found.group(1) + "/" + found.group(2)))
         .isNotEmpty()
         .isSubsetOf(entries);
-    assertThat(
-            shown(moment, "messages", "AppendEntries t\\d+ (\\d+)")
-                .map(found -> Long.parseLong(found.group(1))))
-        .isNotEmpty()
-        .allMatch(index -> index <= log.getLastIndex());
+    assertThat(appended(moment)).allMatch(index -> index <= log.getLastIndex());
+  }
+
+  /** The users' entries that the view of messages shows; there are none after a restart. */
+  private static List<Long> appended(Moment moment) {
+    return shown(moment, "messages", "append entry (\\d+)")
+        .map(found -> Long.parseLong(found.group(1)))
+        .toList();
   }
 
   /** The frame is tall enough for all events since the last entry. */
