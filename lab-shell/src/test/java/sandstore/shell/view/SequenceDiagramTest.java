@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import sandstore.proto.HeldFate;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.CardScreen;
@@ -128,6 +129,15 @@ final class SequenceDiagramTest {
             "✔ commit 5 @node1",
             "commit the file node1>client ARRIVED",
             "✔ put /a: OK @client");
+  }
+
+  @Test
+  void aReplyThatEndsShortOfTheClientKeepsItsWords() {
+    Scene scene = three().holds("CommitFile").held(7, 1, "client", "node1", true);
+    ViewOptions options = ViewOptions.of("all", Theme.DARK);
+    assertThat(screen(scene, options)).contains("‖ CommitFile reply");
+    scene.released(7, 1, "client", "node1", true, HeldFate.DROPPED);
+    assertThat(screen(scene, options)).contains("╳ result");
   }
 
   @Test

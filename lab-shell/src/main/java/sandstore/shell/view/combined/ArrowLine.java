@@ -86,10 +86,16 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
   void label(String text, String ending) {
     int first = columns().nodes.isEmpty() ? line.width() : columns().middle(columns().nodes.get(0));
     int end = row.kind() == Kind.CHOICE ? firstWord() - 1 : first - 3;
-    int room = end - LABELS;
+    // A reply that has not reached the client ends where the labels begin.
+    Hop hop = row.first();
+    int x =
+        row.isArrow() && x(hop.to()) == NodeColumns.CLIENT
+            ? Math.max(LABELS, end(hop) + 2)
+            : LABELS;
+    int room = end - x;
     if (!(text + ending).isEmpty()) {
       String start = Canvas.fit(text, Math.max(room / 3, room - Glyphs.width(ending)));
-      words(LABELS - 1, start + ending, room, look.label());
+      words(x - 1, start + ending, room, look.label());
     }
   }
 

@@ -33,10 +33,10 @@ record HeldLine(PictureContent content, ArrowLine arrow, Held held) {
       head = toward > 0 ? '▶' : '◀';
     }
     arrow.stroke(hop, end, arrow.row().kind() == SequenceRow.Kind.REPLY ? '╌' : '─');
-    arrow.label(arrow.row().label(), "");
-    name(line, Math.min(from, to), Math.max(from, to));
     arrow.start(hop, List.of(hop));
     line.put(end, 0, head, ink);
+    arrow.label(arrow.row().label(), ""); // a head that travels passes below it
+    name(line, Math.min(from, to), Math.max(from, to));
   }
 
   private NodeColumns columns() {
