@@ -45,7 +45,7 @@ function drawChunks(view, ...more) {
   };
   const marked = [...new Set(rows.filter(row => marks.chunk(row)).map(row => row.summary))];
   const note = !rows.length ? 'nothing is stored yet' : marked.length === 1 && !asks ? `${SIGNS.MARK.glyph} ${marked[0]}` : !view.isCard && chunkTotals(view.cluster);
-  return drawPane('Chunks', note, drawList('Chunks', false, rows.map(drawChunkRow)), more);
+  return drawPane('Chunks', note, drawList('Chunks', false, drawBetweenMarks(rows, row => marks.chunk(row), drawChunkRow, view)), more);
 }
 
 function chunkTotals({files, chunks, underReplicated}) {

@@ -9,15 +9,16 @@ function drawLogs(view) {
   const {marks, related, columns} = view;
   const rows = entryRows(view);
   const brief = !view.clock.bookkeeping && (view.isCard || view.clock.state !== 'running');
+  const isMarked = row => ['', ...columns.nodes.map(({id}) => id)].some(id => marks.entry(row, rows, id));
   const drawLogRow = row => {
     const label = `${row.diverges ? `${SIGNS.DIFFERS.glyph} ` : ''}${brief ? row.brief : row.label} ${row.effect}`.trim();
     const cells = columns.nodes.map(({id}) => marks.entry(row, rows, id));
     const classes = [row.diverges ? 'warn' : !row.user && 'bookkeeping dim', related.entry(row, rows) && 'related'];
-    return drawRow({kind: 'entry', key: entryKey(row), file: row.file}, {classes, marked: marks.entry(row, rows) || cells.some(Boolean), title: label},
+    return drawRow({kind: 'entry', key: entryKey(row), file: row.file}, {classes, marked: isMarked(row), title: label},
       [h('span', {class: 'index'}, row.range), ' ', h('span', {}, label)],
       columns.nodes.map(({id}, i) => h('span', {class: `cell ${cells[i]}`}, drawEntry(row.term, row.cells[id], columns))));
   };
-  return drawPane('Logs', rows.length ? 'filled: committed' : 'no entry yet', drawList('Logs', true, [...rows].reverse().map(drawLogRow)));
+  return drawPane('Logs', rows.length ? 'filled: committed' : 'no entry yet', drawList('Logs', true, drawBetweenMarks([...rows].reverse(), isMarked, drawLogRow, view)));
 }
 
 /**

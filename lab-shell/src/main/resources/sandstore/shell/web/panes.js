@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The panes below the nodes: their headings, their rows, and where their lists scroll to.
-/* global SIGNS, h, select, isSelected */
-/* exported drawPane, drawList, drawRow, placeLists */
+/* global SIGNS, h, count, select, isSelected */
+/* exported drawPane, drawList, drawRow, drawBetweenMarks, placeLists */
 
 /** Scrolling is not exact to a pixel. */
 const SCROLL_SLACK = 3;
+/** A longer run of rows between two marked ones is folded. */
+const ROWS_BETWEEN_MARKS = 4;
 const LISTS = '.pane .scroll, #next ol';
 
 /** The lists that the reader may have scrolled. A browser also moves a list by itself, when its size changes. */
@@ -30,6 +32,26 @@ function drawPane(title, note, ...content) {
  */
 function drawList(title, follows, ...rows) {
   return h('div', {class: follows ? 'scroll follows' : 'scroll', tabindex: 0, role: 'listbox', 'aria-label': title, onkeydown: moveSelection}, rows);
+}
+
+/**
+ * Draws the rows of a table, and folds those between two marks that are far apart, so that its pane can show both.
+ * @template Row
+ * @param {Row[]} rows
+ * @param {(row: Row) => unknown} isMarked
+ * @param {(row: Row) => Child} draw
+ * @param {PictureView} view a close-up keeps all rows
+ */
+function drawBetweenMarks(rows, isMarked, draw, {isCloseUp}) {
+  const drawn = rows.map(draw);
+  const marked = rows.flatMap((row, i) => !isCloseUp && isMarked(row) ? [i] : []);
+  for (let i = marked.length - 1; i > 0; i--) {
+    const between = marked[i] - marked[i - 1] - 1;
+    if (between <= ROWS_BETWEEN_MARKS) continue;
+    const label = h('span', {class: 'label'}, h('b', {}), `${SIGNS.FOLDED.glyph} ${count(between - 1, 'row')}`);
+    drawn.splice(marked[i - 1] + 1, between - 1, h('div', {class: 'columns dim', 'aria-hidden': 'true'}, label));
+  }
+  return drawn;
 }
 
 /** @param {KeyboardEvent} event */

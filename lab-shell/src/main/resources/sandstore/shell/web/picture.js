@@ -25,6 +25,7 @@
  * @property {string} [picked] the waiting message that the user points at, or else the one that the next step delivers
  * @property {boolean} [onlyHeld] see `CardMarks`
  * @property {boolean} [isCard]
+ * @property {boolean} [isCloseUp] whether one pane has the whole picture
  * @property {boolean} [asks] whether the picture must not answer an open question
  * @property {boolean} [aboutChunks] whether the boxes show the disks instead of the logs
  */
@@ -43,14 +44,14 @@ const TRACKS = {
  * @param {(view: PictureView) => Child} [closeUp] draws the only pane
  */
 function drawPicture(state, closeUp) {
-  const view = {...state, columns: new Columns(state), related: selectionMarks()};
+  const view = {...state, columns: new Columns(state), related: selectionMarks(), isCloseUp: Boolean(closeUp)};
   const needs = (/** @type {string} */ part) => view.parts.includes(part);
   const closed = (/** @type {string} */ title) => drawPane(title, view.asks ? 'closed during the question' : '');
   const showsMessages = needs('messages') || !view.asks;
   const charts = view.isCard && !closeUp ? drawLoadCharts(view, view.marks.isEmpty).filter(Boolean) : [];
   const facts = [...charts, ...view.asks ? [] : view.cluster.siteLinks?.map((/** @type {string} */ line) => h('p', {}, line)) ?? []];
   const tracks = closeUp ? [TRACKS.rest]
-    : [charts.length ? TRACKS.rest : needs('messages') ? TRACKS.diagram : TRACKS.extra, ...['logs', 'chunks'].map(part => needs(part) ? TRACKS.table : TRACKS.closed)];
+    : [charts.length || !showsMessages ? TRACKS.rest : needs('messages') ? TRACKS.diagram : TRACKS.extra, ...['logs', 'chunks'].map(part => needs(part) ? TRACKS.table : TRACKS.closed)];
   return h('div', {id: 'panes', style: {...view.columns.style, '--tracks': tracks.join(' ')}},
     drawNodeRow(view),
     closeUp ? closeUp(view) : [
