@@ -204,13 +204,13 @@ final class SequenceDiagramTest {
   @Test
   void theArrowKeysScrollBackToTheFirstRow() {
     Scene scene = election();
-    for (int i = 0; i < 40; i++) {
+    for (int i = 0; i < 200; i++) {
       scene.after(10).reports("client", "operation_ok { kind: 'put' path: '/f%s' }".formatted(i));
     }
     for (String view : List.of("all", "messages")) {
       ViewOptions options = ViewOptions.of(view, Theme.DARK);
-      assertThat(screen(scene, options)).contains("/f39").doesNotContain("✖ killed");
-      for (int i = 0; i < 60 && !screen(scene, options).contains("✖ killed"); i++) {
+      assertThat(screen(scene, options)).contains("/f199").doesNotContain("✖ killed");
+      for (int i = 0; i < 220 && !screen(scene, options).contains("✖ killed"); i++) {
         options = KeyActions.press(options, KeyPress.of(KeyPress.Key.UP), scene.now());
       }
       assertThat(screen(scene, options)).contains("✖ killed");

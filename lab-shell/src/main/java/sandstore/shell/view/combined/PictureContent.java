@@ -11,6 +11,7 @@ import sandstore.lab.event.EventMemory;
 import sandstore.lab.view.ClusterView;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
+import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.sequence.Causality;
@@ -33,7 +34,12 @@ record PictureContent(
       new EventMemory<>(ClientStory::new, ClientStory::add);
 
   static PictureContent at(Moment moment, ViewOptions options) {
-    Sequence sequence = Sequence.at(moment, options.has(ViewOptions.Flag.ROUTINE));
+    boolean routine = options.has(ViewOptions.Flag.ROUTINE);
+    boolean follows =
+        options.card().isEmpty()
+            && options.selection() == null
+            && options.view().equals(ViewCatalog.FIRST);
+    Sequence sequence = follows ? Sequence.endAt(moment, routine) : Sequence.at(moment, routine);
     CardMarks marks =
         new CardMarks(options.card(), selectedFile(moment, sequence, options.selection()));
     List<EntryRow> entries =

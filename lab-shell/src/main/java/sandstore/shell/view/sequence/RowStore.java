@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.sequence;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,9 +67,15 @@ final class RowStore {
     return changes;
   }
 
-  List<SequenceRow> rows() {
-    List<SequenceRow> all = new ArrayList<>(2 * slots.size());
-    for (Slot slot : slots.values()) {
+  /** The number of calls and notes. */
+  int size() {
+    return slots.size();
+  }
+
+  /** The rows of so many of the newest calls and notes. */
+  List<SequenceRow> rows(int newest) {
+    List<SequenceRow> all = new ArrayList<>();
+    for (Slot slot : Iterables.skip(slots.values(), Math.max(0, slots.size() - newest))) {
       if (slot.rows == null) {
         slot.rows = slot.maker.get();
       }

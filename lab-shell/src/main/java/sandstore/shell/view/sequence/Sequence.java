@@ -39,8 +39,17 @@ public record Sequence(
 
   /** The diagram of a moment, with or without heartbeats and other routine messages. */
   public static Sequence at(Moment moment, boolean withRoutine) {
+    return read(moment, withRoutine, true);
+  }
+
+  /** The same with only the newest rows of the past, for a pane that follows them. */
+  public static Sequence endAt(Moment moment, boolean withRoutine) {
+    return read(moment, withRoutine, false);
+  }
+
+  private static Sequence read(Moment moment, boolean withRoutine, boolean whole) {
     return (withRoutine ? WITH_ROUTINE : USUAL)
-        .read(moment, log -> log.sequence(moment.view(), moment.nowNanos()));
+        .read(moment, log -> log.sequence(moment.view(), moment.nowNanos(), whole));
   }
 
   /** What can happen next, in the order in which the key N takes the steps. */

@@ -17,6 +17,11 @@ import sandstore.proto.Event;
 final class SequenceLog {
   private static final int KEPT_FILES = 400;
 
+  /** The end of the past has so many calls and notes, unless they fold into too few rows. */
+  private static final int END_CALLS = 150;
+
+  private static final int END_ROWS = 40;
+
   /**
    * The last thing that was done with a file.
    *
@@ -35,6 +40,7 @@ final class SequenceLog {
   private LineStates lines = LineStates.NONE;
   private @Nullable Sequence last;
   private long lastChanges;
+  private boolean lastIsWhole;
 
   /**
    * Begins with no rows.
@@ -92,19 +98,22 @@ final class SequenceLog {
     return bookkeeping.inOrder(NextSteps.of(view, nowNanos), view);
   }
 
-  /** The diagram now. The rows of the past are computed only after they have changed. */
-  Sequence sequence(ClusterView view, long nowNanos) {
-    if (last == null || lastChanges != store.changes()) {
+  /**
+   * The diagram now. The rows of the past are computed only after they have changed.
+   *
+   * @param whole otherwise the end of the past is enough, which is much less work under load
+   */
+  Sequence sequence(ClusterView view, long nowNanos, boolean whole) {
+    if (last == null || lastChanges != store.changes() || (whole && !lastIsWhole)) {
+      lastIsWhole = whole || store.size() <= END_CALLS;
+      List<SequenceRow> past = RowFolding.fold(store.rows(lastIsWhole ? store.size() : END_CALLS));
+      if (!lastIsWhole && past.size() < END_ROWS) {
+        lastIsWhole = true;
+        past = RowFolding.fold(store.rows(store.size()));
+      }
       Map<String, Long> since = new HashMap<>();
       files.forEach((file, use) -> since.put(file, use.since()));
-      last =
-          new Sequence(
-              RowFolding.fold(store.rows()),
-              List.of(),
-              calls.heartbeats(),
-              lines,
-              since,
-              network.cutAt());
+      last = new Sequence(past, List.of(), calls.heartbeats(), lines, since, network.cutAt());
       lastChanges = store.changes();
     }
     return new Sequence(

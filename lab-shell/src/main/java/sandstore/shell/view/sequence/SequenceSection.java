@@ -95,7 +95,7 @@ public final class SequenceSection implements PageSection {
     shownHeld = held;
     shownNanos = nanos;
     loaded = false;
-    Sequence sequence = log.sequence(view, nanos);
+    Sequence sequence = log.sequence(view, nanos, true);
     Map<String, Object> items = new LinkedHashMap<>();
     Multiset<String> keys = HashMultiset.create();
     Map<RowState, Map<String, Object>> kept = new HashMap<>();
