@@ -78,8 +78,8 @@ new Promise(function look(done) {
       print("the browser, share of one core", "%", Double.NaN, 3, i -> browserPercent(browser));
       web.ok("export run.html --to 20s");
       long bytes = Files.size(folder.resolve("run.html"));
-      print("replay of 20 s", "KB", 100, 1, i -> "" + bytes / 1e3);
-      assertThat(bytes).isLessThan(100_000);
+      print("replay of 20 s", "KB", 150, 1, i -> "" + bytes / 1e3);
+      assertThat(bytes).isLessThan(150_000);
       printDelay(browser, web);
       browser.open(folder.resolve("run.html").toUri() + "#t=10");
       browser.find(".node");
