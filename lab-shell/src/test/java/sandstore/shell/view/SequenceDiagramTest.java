@@ -141,6 +141,13 @@ final class SequenceDiagramTest {
   }
 
   @Test
+  void noTimePassesBetweenTheStepsOfAStoppedClock() {
+    Scene scene = three().clock(0).after(1).campaigns("node2", 2).after(60_000).wins("node2", 2);
+    assertThat(trace(scene)).containsExactly("◇ candidate t2 @node2", "★ leads t2 @node2");
+    assertThat(rows(scene)).noneMatch(Sequence.at(scene.now(), false)::isOld);
+  }
+
+  @Test
   void roundsThatRepeatAreCounted() {
     Scene scene = three();
     for (int id = 1; id <= 5; id++) {

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.card.CardMark;
+import sandstore.lab.view.ClusterView;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.sequence.Causality;
@@ -137,7 +138,8 @@ final class SequenceRulesTest {
             rowsWith(words -> words.contains("standby")),
             new LineStates(Map.of()),
             Map.of("/a", 1L, "/b", 1L),
-            UNKNOWN);
+            UNKNOWN,
+            ClusterView.EMPTY.clock());
     assertThat(
             cases.stream()
                 .map(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import sandstore.lab.view.ClockView;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.draw.Sign;
@@ -19,7 +20,7 @@ import sandstore.wire.NodeId;
  * <ul>
  *   <li>A hop joins an earlier row only if no row between them comes before it on its two lines.
  *   <li>Rows that repeat, such as the pre-votes of a node that is cut off, are counted.
- *   <li>A time without rows gets one row.
+ *   <li>A time without rows gets one row. It is the cluster's time, so steps stay together.
  * </ul>
  */
 final class RowFolding {
@@ -35,7 +36,7 @@ final class RowFolding {
   private RowFolding() {}
 
   /** Rows of one hop each, in any order, become the rows of the diagram. */
-  static List<SequenceRow> fold(List<SequenceRow> single) {
+  static List<SequenceRow> fold(List<SequenceRow> single, ClockView clock) {
     List<SequenceRow> joined = new ArrayList<>(single.size());
     single.stream()
         .sorted(Comparator.comparingLong(SequenceRow::at))
@@ -43,8 +44,9 @@ final class RowFolding {
     List<SequenceRow> counted = new ArrayList<>(joined.size());
     for (SequenceRow row : joined) {
       long before = counted.isEmpty() ? row.at() : counted.get(counted.size() - 1).at();
-      if (row.at() - before >= QUIET_NANOS) {
-        counted.add(quiet(before, row.at()));
+      long gap = clock.elapsedNanos(before, row.at());
+      if (gap >= QUIET_NANOS) {
+        counted.add(quiet(gap, row.at()));
       }
       counted.add(row);
       countRound(counted);
@@ -146,8 +148,8 @@ final class RowFolding {
         && one.fate() == other.fate();
   }
 
-  private static SequenceRow quiet(long from, long to) {
-    long seconds = Math.round((to - from) / 1e9);
+  private static SequenceRow quiet(long nanos, long to) {
+    long seconds = Math.round(nanos / 1e9);
     String time = seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
     String lab = NodeId.LAB.name();
     Hop none =

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventMemory;
 import sandstore.lab.step.NextSteps;
+import sandstore.lab.view.ClockView;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
 
@@ -26,10 +27,11 @@ public record Sequence(
     List<SequenceRow> heartbeats,
     LineStates lines,
     Map<String, Long> fileUses,
-    long cutAt) {
+    long cutAt,
+    ClockView clock) {
   private static final int CAPACITY = 1_000;
 
-  /** A row fades when the newest one is so much younger. */
+  /** A row fades when the newest one is so much younger, on the cluster's clock. */
   private static final long FADES_NANOS = 5_000_000_000L;
 
   private static final EventMemory<SequenceLog> USUAL =
@@ -73,7 +75,13 @@ public record Sequence(
 
   /** Whether a row is so old that it fades. */
   public boolean isOld(SequenceRow row) {
-    return !past.isEmpty() && row.at() < past.get(past.size() - 1).at() - FADES_NANOS;
+    return !past.isEmpty()
+        && row.at() < newest()
+        && clock.elapsedNanos(row.at(), newest()) > FADES_NANOS;
+  }
+
+  private long newest() {
+    return past.get(past.size() - 1).at();
   }
 
   /** Whether a row belongs to the last write, read or move of its file, or came after that. */

@@ -106,14 +106,17 @@ final class SequenceLog {
   Sequence sequence(ClusterView view, long nowNanos, boolean whole) {
     if (last == null || lastChanges != store.changes() || (whole && !lastIsWhole)) {
       lastIsWhole = whole || store.size() <= END_CALLS;
-      List<SequenceRow> past = RowFolding.fold(store.rows(lastIsWhole ? store.size() : END_CALLS));
+      List<SequenceRow> past =
+          RowFolding.fold(store.rows(lastIsWhole ? store.size() : END_CALLS), view.clock());
       if (!lastIsWhole && past.size() < END_ROWS) {
         lastIsWhole = true;
-        past = RowFolding.fold(store.rows(store.size()));
+        past = RowFolding.fold(store.rows(store.size()), view.clock());
       }
       Map<String, Long> since = new HashMap<>();
       files.forEach((file, use) -> since.put(file, use.since()));
-      last = new Sequence(past, List.of(), calls.heartbeats(), lines, since, network.cutAt());
+      last =
+          new Sequence(
+              past, List.of(), calls.heartbeats(), lines, since, network.cutAt(), view.clock());
       lastChanges = store.changes();
     }
     return new Sequence(
@@ -122,6 +125,7 @@ final class SequenceLog {
         last.heartbeats(),
         lines,
         last.fileUses(),
-        last.cutAt());
+        last.cutAt(),
+        view.clock());
   }
 }

@@ -3,10 +3,6 @@ package sandstore.shell.view;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import sandstore.shell.view.draw.Palette;
-import sandstore.shell.view.draw.Theme;
-import sandstore.shell.view.draw.Ink;
-import sandstore.shell.view.draw.Sign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +25,10 @@ import sandstore.lab.reply.Reply;
 import sandstore.lessons.catalog.CoursePath;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Palette;
+import sandstore.shell.view.draw.Sign;
+import sandstore.shell.view.draw.Theme;
 import sandstore.shell.view.screen.ViewHelp;
 
 /**
@@ -101,7 +101,8 @@ class ManualTest {
 
   @Test
   void thePageOfTheDesignHasEachSignAndColour() throws IOException {
-    StringBuilder page = new StringBuilder("\n| sign | ASCII | colour | meaning |\n|---|---|---|---|\n");
+    StringBuilder page =
+        new StringBuilder("\n| sign | ASCII | colour | meaning |\n|---|---|---|---|\n");
     for (Sign sign : Sign.values()) {
       page.append(
           "| `%s` | `%s` | %s | %s |\n"
