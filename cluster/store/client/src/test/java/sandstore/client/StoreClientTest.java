@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,17 @@ class StoreClientTest {
   private final ScriptedNodes nodes = new ScriptedNodes();
   private final RecordingListener history = new RecordingListener();
   private final StoreClient store = new StoreClient("test", nodes.channels(), nodes::ids, history);
+
+  /** The first call of a busy JVM can outlast one attempt, and would then go to another node. */
+  @BeforeAll
+  static void loadTheClassesOfACall() throws Exception {
+    try (ScriptedNodes first = new ScriptedNodes();
+        StoreClient client =
+            new StoreClient("test", first.channels(), first::ids, new RecordingListener())) {
+      List.of(1, 2, 3).forEach(node -> first.script(node, "ok"));
+      client.makeFolder("/a", false, PATIENT);
+    }
+  }
 
   @AfterEach
   void close() {

@@ -77,7 +77,8 @@ class RaftJournalTest {
             "TERM_ADVANCED", "ELECTION_STARTED", "VOTE_CAST", "LEADER_ELECTED", "COMMIT_ADVANCED");
     assertThat(leader.events(Event.KindCase.ELECTION_STARTED).get(0).getElectionStarted())
         .matches(e -> e.getForced() && e.getTerm() == 1);
-    Group.Member follower = group.member(1);
+    // One vote is enough. The other follower may hear of the leader before it is asked.
+    Group.Member follower = group.member(kinds(group.member(1)).contains("VOTE_CAST") ? 1 : 3);
     assertThat(kinds(follower))
         .contains("TERM_ADVANCED", "VOTE_CAST", "LEADER_ELECTED", "ENTRIES_APPENDED", "APPLIED");
     assertThat(follower.state().getRole()).isEqualTo(Role.FOLLOWER);
