@@ -51,6 +51,11 @@ public record HealthHeadlines(List<Problem> problems) {
     return LOST_WRITES.read(moment, writes -> writes.headline(moment.nowNanos()));
   }
 
+  /** {@link LostWrites#includes} at a moment. */
+  public static boolean isLostAt(Moment moment, long order) {
+    return LOST_WRITES.read(moment, writes -> writes.includes(order));
+  }
+
   /** Whether the problem loses data, or makes reads or writes fail. */
   public static boolean isHarmful(Problem problem) {
     return problem.severity().compareTo(ProblemKind.Severity.UNAVAILABLE) <= 0;

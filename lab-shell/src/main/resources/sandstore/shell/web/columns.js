@@ -15,7 +15,7 @@ const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('c
 /** @param {string} text */
 const shortNames = text => text.replace(/\bnode(?=\d)/g, 'n');
 
-/** A place is the number of a lifeline: 0 for the client, and from 1 for the nodes. Neighbours are `width` pixels apart. */
+/** A place is the number of a lifeline: 0 for the client, then the S3 server if it is in use, and then the nodes. Neighbours are `width` pixels apart. */
 class Columns {
   /** @param {any} view */
   constructor(view, shares = LABEL_SHARES) {
@@ -24,26 +24,30 @@ class Columns {
     /** @type {any[]} */
     const nodes = nodesOf(view);
     this.nodes = nodes.sort((a, b) => view.cluster.order.indexOf(a.id) - view.cluster.order.indexOf(b.id));
-    const lanes = nodes.length + 0.5;
+    /** The processes that have a lifeline, by their places. */
+    this.lifelines = [{id: 'client'}, ...view.story?.s3 ? [{id: 's3'}] : [], ...nodes];
+    this.last = this.lifelines.length - 1;
+    this.firstNode = this.lifelines.length - nodes.length;
+    const lanes = this.last + 0.5;
     this.font = `${fontSize} ${fontFamily}`;
     this.label = Math.round(Math.max(shares[0] * all, Math.min(shares[1] * all, all - lanes * WIDE_COLUMN * parseFloat(fontSize))));
     this.width = (all - this.label) / lanes;
     const sideOf = (/** @type {{id: string}} */ {id}) => view.cluster.sides.findIndex((/** @type {any} */ side) => side.processes.includes(id));
     /** The places of the walls of a partition, each between two lifelines. */
-    this.walls = nodes.flatMap((node, i) => i > 0 && sideOf(node) !== sideOf(nodes[i - 1]) ? [i + 0.5] : []);
+    this.walls = nodes.flatMap((node, i) => i > 0 && sideOf(node) !== sideOf(nodes[i - 1]) ? [this.firstNode + i - 0.5] : []);
   }
 
   /** The variables that the style sheet needs. */
   get style() {
-    return {'--label': `${this.label}px`, '--nodes': this.nodes.length};
+    return {'--label': `${this.label}px`, '--lanes': this.last, '--first-node': this.firstNode + 2};
   }
 
   /**
-   * All clients share one lifeline. A node that has left the cluster has none.
+   * A node that has left the cluster has no lifeline.
    * @param {string} id
    */
   placeOf(id) {
-    const place = this.nodes.findIndex(node => node.id === id) + 1;
+    const place = Math.max(0, this.lifelines.findIndex(line => line.id === id));
     return place === 0 && /^node\d/.test(id) ? undefined : place;
   }
 
@@ -53,7 +57,7 @@ class Columns {
    * @param {number} to
    */
   span(from, to = from) {
-    const percent = (/** @type {number} */ place) => `${(100 * place / (this.nodes.length + 0.5)).toFixed(3)}%`;
+    const percent = (/** @type {number} */ place) => `${(100 * place / (this.last + 0.5)).toFixed(3)}%`;
     return {left: percent(Math.min(from, to)), width: percent(Math.abs(to - from))};
   }
 

@@ -15,7 +15,7 @@ function drawNodeRow(view) {
   const {columns} = view;
   return h('div', {id: 'nodes', role: 'group', 'aria-label': 'Nodes'},
     h('div', {class: 'columns groups'}, h('span', {class: 'label'}), drawGroups(view)),
-    h('div', {class: 'columns boxes'}, drawClient(view), drawNodes(view)),
+    h('div', {class: 'columns boxes'}, drawClient(view), view.story.s3 && h('div', {id: 's3', class: 'box', title: 'the S3 server'}, h('b', {}, 's3'), h('span', {}, columns.fit(0.92 * columns.width - BOX_EDGES, ['S3 server', '']))), drawNodes(view)),
     h('div', {class: 'columns walls'}, h('span', {class: 'lanes'}, columns.walls.map(place => h('i', {class: 'wall', style: columns.span(place)})))));
 }
 

@@ -19,6 +19,7 @@
  * @property {boolean} [old]
  * @property {boolean} [current]
  * @property {boolean} [walled]
+ * @property {boolean} [sampled]
  * @property {boolean} [standby]
  * @property {Hop[]} hops
  * @property {Record<string, string>} [lines]
@@ -26,6 +27,8 @@
 
 /** The padding of a word beside an arrow's head, in pixels. */
 const WORD_PADDING = 18;
+/** The heading speaks of so many rows. */
+const NEWEST_ROWS = 20;
 
 /**
  * The past, and then the present: the faults of links, and the messages that wait.
@@ -53,7 +56,8 @@ function drawSequence(view) {
   const total = (/** @type {string} */ relation) => count(rows.filter(row => relationOf(row) === relation).length, relation);
   // In slow motion, the travelling messages have their rows ready, so the past stands still.
   const spare = clock.state === 'slow' ? Math.max(0, columns.nodes.length - 1 - rows.filter(row => row.hops[0].held).length) : 0;
-  return drawPane('Messages', relations ? `${total('cause')} above, ${total('effect')} below` : 'time runs down',
+  return drawPane('Messages', relations ? `${total('cause')} above, ${total('effect')} below`
+    : rows.filter(isPast).slice(-NEWEST_ROWS).some(row => row.sampled) ? 'a sample: too many messages to report' : 'time runs down',
     drawList('Messages', true, rows.map(row => drawSequenceRow(row, classesOf(row), marked.has(row), relations, view)),
       h('div', {class: 'columns now', 'aria-hidden': 'true', style: {'--spare': spare}}, h('span', {class: 'lanes'}, drawLifelines(undefined, columns)))));
 }
@@ -73,11 +77,11 @@ function drawSequenceRow(row, classes, marked, relations, view) {
   const label = answers || (row.label ?? '');
   const across = kind === 'cluster' || kind === 'fold';
   // A long label may use the room at the left of the row's first arrow or note.
-  const first = across ? columns.nodes.length : Math.min(...row.hops.flatMap(({from, to}) => [from, to].map(id => (columns.placeOf(id) ?? 0) - (from === to ? 1 : 0))));
+  const first = across ? columns.last : Math.min(...row.hops.flatMap(({from, to}) => [from, to].map(id => (columns.placeOf(id) ?? 0) - (from === to ? 1 : 0))));
   const free = Math.round(Math.max(0, first) * columns.width);
   // One arrow of a row can be a cause, and another not.
   const isApart = (/** @type {Hop} */ hop) => relations && !relations.has(hop) && row.hops.some(other => relations.has(other));
-  const {drawn, said} = across ? {drawn: h('i', {class: `across ${tone}`})} : drawHops(row.hops.map(hop => isApart(hop) ? {...hop, tone: 'dim apart'} : hop), view);
+  const {drawn, said} = across ? {drawn: h('i', {class: `across ${tone}`})} : drawHops(row.hops.map(hop => isApart(hop) ? {...hop, tone: 'dim apart'} : hop), row.walled ? columns.walls : [], view);
   const isSaid = !repeats && !marked && said?.includes(label);
   return drawRow({kind: 'message', key: row.id, file: row.file}, {classes: [kind, ...classes], marked, title: sentence, style: {'--free': `${free}px`}},
     !isSaid && h('span', {class: !marked && (across || kind === 'link' ? tone : kind === 'reply' && 'dim')},
@@ -93,7 +97,7 @@ function drawLifelines(row, columns) {
   /** @type {Record<string, string>} */
   const present = {[SIGNS.LEADER.glyph]: 'leads', [SIGNS.CANDIDATE.glyph]: 'campaigns', [SIGNS.WAITS.glyph]: 'paused', [SIGNS.UNKNOWN.glyph]: 'paused', [SIGNS.DEAD.glyph]: 'gone'};
   return [
-    [{}, ...columns.nodes].map(({id, sign}, place) => h('i', {class: `life ${(row ? row.lines?.[id] : present[sign]) ?? ''}`, style: columns.span(place)})),
+    columns.lifelines.map(({id, sign}, place) => h('i', {class: `life ${(row ? row.lines?.[id] : present[sign]) ?? ''}`, style: columns.span(place)})),
     (!row || row.walled) && columns.walls.map(place => h('i', {class: 'wall', style: columns.span(place)})),
   ];
 }
@@ -101,10 +105,11 @@ function drawLifelines(row, columns) {
 /**
  * Each gap between two lifelines has at most one word, so no word covers another.
  * @param {Hop[]} all
+ * @param {number[]} walls a lost message between two nodes ends at the first one on its way
  * @param {PictureView} view
  * @returns {{drawn: Child, said?: Child[]}} with the texts of the notes, which the row's label need not repeat
  */
-function drawHops(all, view) {
+function drawHops(all, walls, view) {
   const {columns} = view;
   const hops = all.flatMap(hop => {
     const [from, to] = [columns.placeOf(hop.from), columns.placeOf(hop.to)];
@@ -117,7 +122,8 @@ function drawHops(all, view) {
   const words = new Map();
   const lines = arrows.map(({hop, from, to}) => {
     const half = Math.sign(to - from) / 2;
-    const gap = fansIn ? from + half : to - half;
+    const stops = hop.fate === 'lost' && Math.min(from, to) >= columns.firstNode ? walls.filter(wall => (wall - from) * (wall - to) < 0) : [];
+    const gap = stops.at(half > 0 ? 0 : -1) ?? (fansIn ? from + half : to - half);
     const travels = view.clock.state === 'slow' && Boolean(view.waiting?.[hop.held ?? '']?.due);
     if (!travels && (hop.fate !== 'arrived' || (hop.word && !words.has(gap)))) words.set(gap, drawWord(hop, gap, (half > 0) !== fansIn, hops.length === 1, view));
     return h('i', {
@@ -143,7 +149,7 @@ function drawWord({word = '', tone, fate, held}, gap, atRight, alone, {columns, 
   const style = columns.span(gap - 0.5, gap + 0.5);
   if (fate === 'arrived') {
     const roomy = columns.fit(columns.width - WORD_PADDING, [word, '']);
-    const [width, end] = [(columns.measure(word) + WORD_PADDING) / columns.width, columns.nodes.length + 0.5];
+    const [width, end] = [(columns.measure(word) + WORD_PADDING) / columns.width, columns.last + 0.5];
     const left = Math.min(gap - 0.5, end - width);
     if (!roomy && alone && left >= gap - 1) return h('span', {class: `word ${tone}`, style: columns.span(Math.max(0, left), end)}, h('span', {}, word));
     return h('span', {class: `word ${tone} ${!roomy ? 'tight' : atRight ? 'rightward' : ''}`, style}, roomy || shortened(word, columns.width - 2, columns));
@@ -162,7 +168,7 @@ function drawWord({word = '', tone, fate, held}, gap, atRight, alone, {columns, 
  */
 function drawRemark({word = '', tone}, place, taken, columns) {
   const reach = Math.min(...taken.filter(other => other !== place).map(other => Math.min(Math.abs(other - place) / 2, Math.abs(other - place) - 0.5)));
-  const [left, right] = [Math.max(0, place - Math.min(1, reach)), Math.min(columns.nodes.length + 0.5, place + reach)];
+  const [left, right] = [Math.max(0, place - Math.min(1, reach)), Math.min(columns.last + 0.5, place + reach)];
   const text = shortened(word, (right - left) * columns.width - 4, columns);
   const half = Math.min(right - left, (columns.measure(text) + 3) / columns.width) / 2;
   const middle = Math.max(left + half, Math.min(right - half, place));

@@ -3,6 +3,7 @@ package sandstore.shell.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,27 @@ final class SequenceDiagramTest {
             "NONE", "CAUSE", "CAUSE", "SELECTED", "EFFECT", "EFFECT", "EFFECT", "NONE");
     String screen = screen(scene, ViewOptions.of("messages", Theme.DARK).select(rows.get(3).id()));
     assertThat(screen).containsPattern("↑│ .*◷ timeout").containsPattern("↓│ .*★ leads t2");
+  }
+
+  @Test
+  void theS3ServerHasItsOwnLifeline() {
+    Scene scene = three().sent(1, "s3", "node1", "CommitFile", 0);
+    scene.after(1).received(1, "s3", "node1", "CommitFile");
+    List<String> lines = screen(scene, ViewSettings.options("all", "")).lines().toList();
+    String boxes = Iterables.find(lines, line -> line.contains(" s3 "));
+    assertThat(Iterables.find(lines, line -> line.contains("▶")).indexOf('├'))
+        .isBetween(boxes.indexOf("s3"), boxes.indexOf("s3") + 1);
+  }
+
+  @Test
+  void theHeadingSaysThatCallsWereSampled() {
+    Scene scene = election().after(1);
+    String sampled = "rpc_sent { id: 9 to: 'node3' kind: '%s' like_it: 40 }";
+    ViewOptions options = ViewSettings.options("all", "");
+    assertThat(screen(scene.reports("node2", sampled.formatted("Heartbeat")), options))
+        .doesNotContain("a sample");
+    assertThat(screen(scene.reports("node2", sampled.formatted("AppendEntries")), options))
+        .contains("a sample");
   }
 
   @Test

@@ -139,6 +139,7 @@ final class SequenceRulesTest {
             new LineStates(Map.of()),
             Map.of("/a", 1L, "/b", 1L),
             UNKNOWN,
+            Long.MIN_VALUE,
             ClusterView.EMPTY.clock());
     assertThat(
             cases.stream()

@@ -84,8 +84,7 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
    * @param ending it stays whole if the text is cut
    */
   void label(String text, String ending) {
-    int first = columns().nodes.isEmpty() ? line.width() : columns().middle(columns().nodes.get(0));
-    int end = row.kind() == Kind.CHOICE ? firstWord() - 1 : first - 3;
+    int end = row.kind() == Kind.CHOICE ? firstWord() - 1 : columns().first() - 3;
     // A reply that has not reached the client ends where the labels begin.
     Hop hop = row.first();
     int x =
@@ -218,7 +217,7 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
     int other = atHead ? x(hop.from()) : x(hop.to());
     int near = atHead ? Math.abs(end(hop) - own) + 1 : 1;
     int far = columns().width - (atHead ? 0 : 1);
-    if (other == NodeColumns.CLIENT && own == columns().middle(columns().nodes.get(0))) {
+    if (other == NodeColumns.CLIENT && own == columns().first()) {
       far = own - LABELS - Glyphs.width(row.label() + repeats()) - 1; // the label stands there
     }
     far = Math.max(near, far);
@@ -249,7 +248,7 @@ record ArrowLine(Canvas line, Lifelines lifelines, SequenceRow row, RowLook look
   private List<Integer> wallsOnTheWay(Hop hop) {
     int from = x(hop.from());
     int to = x(hop.to());
-    return withClient(hop)
+    return !new NodeId(hop.from()).isNode() || !new NodeId(hop.to()).isNode()
         ? List.of()
         : lifelines.walls(row.at()).stream()
             .filter(wall -> wall > Math.min(from, to) && wall < Math.max(from, to))

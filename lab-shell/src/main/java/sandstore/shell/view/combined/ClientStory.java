@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.OperationName;
-import sandstore.lab.health.LostWrites;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
@@ -59,7 +59,8 @@ final class ClientStory {
   /** After this time, an outcome is no news. */
   private static final long NEWS_NANOS = 5_000_000_000L;
 
-  final LostWrites lostWrites = new LostWrites();
+  /** Whether the S3 server has reported anything. It is a second client of the nodes. */
+  boolean hasS3;
 
   /** The newest S3 write, until the lab's client begins or ends an operation. */
   private @Nullable Event request;
@@ -85,7 +86,7 @@ final class ClientStory {
 
   void add(LabEvent at) {
     Event event = at.event();
-    lostWrites.add(at);
+    hasS3 |= event.getNode().equals(NodeId.S3.name());
     if (RequestStory.isWrite(event)) {
       request = event;
       endOrder = at.order();
@@ -122,9 +123,8 @@ final class ClientStory {
               .setPath(event.getOperationFailed().getPath())
               .build());
     }
-    // Commands make these two calls for their own output.
     if (event.hasOperationInvoked()
-        && !event.getOperationInvoked().getKind().matches("stat|manifest")) {
+        && !ClientWrites.isLookup(event.getOperationInvoked().getKind())) {
       begin(event.getOperationInvoked());
     } else if (event.hasChunkSent() && event.getChunkSent().getPath().equals(operation.getPath())) {
       lastChunk = event.getChunkSent();
@@ -166,9 +166,10 @@ final class ClientStory {
     return ClientWrites.isWrite(operation.getKind());
   }
 
-  Scene scene(ClusterView view, long nowNanos) {
+  /** The predicate says whether a write is lost, by the order of its acknowledgement. */
+  Scene scene(ClusterView view, long nowNanos, LongPredicate isLost) {
     Scene scene = request == null ? newest(view) : RequestStory.scene(request);
-    if (lostWrites.includes(endOrder)) {
+    if (isLost.test(endOrder)) {
       return new Scene(
           scene.operation,
           Sign.NO.before("lost after OK"),

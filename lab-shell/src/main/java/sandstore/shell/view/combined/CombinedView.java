@@ -126,7 +126,7 @@ public final class CombinedView implements View {
         StateSentence.shortened(sentence, canvas.width() - 1),
         canvas.width() - 1,
         health.hasHarm() && !options.card().asks() ? Ink.BAD : Ink.STRONG);
-    NodeColumns columns = new NodeColumns(moment.view(), canvas.width());
+    NodeColumns columns = new NodeColumns(moment, canvas.width());
     NodeRow nodes = new NodeRow(content, columns);
     nodes.draw(picture);
     int top = nodes.usedRows();
@@ -146,7 +146,7 @@ public final class CombinedView implements View {
   /** The rows that the picture asks for at this width, beside the card of the options. */
   public static PictureRows rows(Moment moment, ViewOptions options, int width) {
     PictureContent content = PictureContent.at(moment, options);
-    NodeColumns columns = new NodeColumns(moment.view(), width);
+    NodeColumns columns = new NodeColumns(moment, width);
     RowSections sections = new RowSections(content, columns);
     int fixed = 1 + new NodeRow(content, columns).usedRows();
     return new PictureRows(fixed + sections.neededRows(), fixed + sections.wantedRows());

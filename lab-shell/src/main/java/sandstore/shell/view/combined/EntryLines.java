@@ -50,7 +50,7 @@ record EntryLines(PictureContent content, NodeColumns columns) {
                 Stream.concat(
                     rivals, all.stream().filter(row -> content.marks().isRelated(row, all))),
                 VisibleEntries.byPriority(all, Math.max(0, rows), content.selection()))
-            .mapToInt(all::indexOf));
+            .mapToInt(all::lastIndexOf));
   }
 
   /**

@@ -58,7 +58,7 @@ record HeldLine(PictureContent content, ArrowLine arrow, Held held) {
     } else {
       return;
     }
-    int first = columns().middle(columns().nodes.get(0));
+    int first = columns().first();
     int start = Math.max(left, first);
     if (right - start - 6 >= text.length()) {
       line.text((start + right - text.length() + 1) / 2, 0, text, Ink.DIM);

@@ -15,7 +15,7 @@ record Lifelines(Sequence sequence, NodeColumns columns) {
   void draw(Canvas line, long time, boolean faded) {
     line.row(0, ' ', Ink.DIM); // not plain, so that the walls of other panes leave it free
     line.put(NodeColumns.CLIENT, 0, '│', Ink.FRAME);
-    for (NodeId node : columns.nodes) {
+    for (NodeId node : columns.processes) {
       int x = columns.middle(node);
       switch (sequence.lines().at(node.name(), time)) {
         case RUNS -> line.put(x, 0, '│', Ink.FRAME);

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.combined;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -36,6 +38,9 @@ final class MessagePane {
   private final MarkedMessages marks;
   private final List<SequenceRow> rows;
   private final MessageWindow window;
+
+  /** By the height of the pane. The heading and the rows both need it. */
+  private final Map<Integer, List<Integer>> chosenRows = new HashMap<>();
 
   MessagePane(PictureContent content, NodeColumns columns) {
     this.content = content;
@@ -84,7 +89,10 @@ final class MessagePane {
   /** The words for the heading above so many rows. */
   String note(int room) {
     List<SequenceRow> shown =
-        window.choose(room).stream().filter(i -> i < rows.size()).map(rows::get).toList();
+        chosenRows.computeIfAbsent(room, window::choose).stream()
+            .filter(i -> i < rows.size())
+            .map(rows::get)
+            .toList();
     if (content.selection() instanceof Selection.OfMessage) {
       return Sign.CAUSE.before("causes") + "  " + Sign.EFFECT.before("effects");
     }
@@ -101,6 +109,9 @@ final class MessagePane {
     long seen = shown.stream().filter(row -> marks.has(row) && row.isArrow()).count();
     if (seen < marked) {
       return "%s of %s marked arrows".formatted(seen, marked);
+    }
+    if (shown.stream().anyMatch(row -> MessageWindow.isPast(row) && sequence.isSampled(row))) {
+      return "a sample: too many messages to report";
     }
     if (!content.client().steps().isEmpty() && content.showsClientOutcome()) {
       return content.client().steps();
@@ -138,7 +149,7 @@ final class MessagePane {
 
   /** Draws the pane, and reports the place of each row of the past. */
   void draw(Canvas canvas, ObjIntConsumer<SequenceRow> drawn) {
-    List<Integer> chosen = window.choose(canvas.height());
+    List<Integer> chosen = chosenRows.computeIfAbsent(canvas.height(), window::choose);
     Optional<Causality> causality = content.causality();
     long timerRows = chosen.stream().filter(i -> i >= rows.size()).count();
     // The timers of a slow clock keep their places while messages come and go.

@@ -68,7 +68,7 @@ public final class MessagesView implements View {
     PictureContent content = PictureContent.at(moment, options);
     Canvas inside =
         canvas.panel("Messages" + (options.has(Flag.ROUTINE) ? "" : ", without heartbeats"));
-    NodeColumns columns = new NodeColumns(moment.view(), inside.width() - TIME_COLUMNS);
+    NodeColumns columns = new NodeColumns(moment, inside.width() - TIME_COLUMNS);
     DetailsPane details = new DetailsPane(content, inside.width());
     int below =
         content.sequence().find(options.selection()).isEmpty()
@@ -90,6 +90,9 @@ public final class MessagesView implements View {
 
   private static void heads(Canvas line, Moment moment, NodeColumns columns) {
     line.text(NodeColumns.CLIENT - 2, 0, NodeId.CLIENT.name(), Ink.STRONG);
+    if (columns.processes.contains(NodeId.S3)) {
+      line.text(columns.middle(NodeId.S3), 0, NodeId.S3.name(), Ink.STRONG);
+    }
     for (NodeId node : columns.nodes) {
       NodeSymbol symbol = NodeSymbol.of(moment.view().node(node).orElseThrow());
       String name = symbol.glyph + " " + node;

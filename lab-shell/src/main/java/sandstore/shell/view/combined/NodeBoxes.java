@@ -77,6 +77,16 @@ record NodeBoxes(PictureContent content, NodeColumns columns, HeartbeatAges ages
     drawRemark(box, node);
   }
 
+  /** Draws the S3 server, which stores nothing itself. */
+  void drawS3(Canvas row) {
+    Canvas box = row.part(columns.left(NodeId.S3), 0, columns.width - 1, row.height());
+    if (box.width() >= FRAMED) {
+      box.frame(Canvas.Line.SOFT, Ink.FRAME);
+      centred(box, 1, firstThatFits(box.width() - 2, "S3 server", "server", ""), Ink.DIM);
+    }
+    centred(box, 0, padded(NodeId.S3.name(), box.width() - 2), Ink.STRONG);
+  }
+
   private boolean isWide() {
     return columns.width - 1 >= WIDE;
   }

@@ -5,7 +5,8 @@ import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import sandstore.lab.view.ClusterView;
+import java.util.stream.Stream;
+import sandstore.shell.view.Moment;
 import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.action.LabActions;
 import sandstore.shell.view.draw.Canvas;
@@ -15,7 +16,8 @@ import sandstore.wire.NodeId;
 
 /**
  * Gives each node a column. The nodes of one side of a partition, and of one site, are neighbours.
- * The names of the rows and the client are at the left.
+ * The names of the rows and the client are at the left. Once the S3 server is in use, it has the
+ * first column.
  */
 public final class NodeColumns {
   /** The column of the client's lifeline. The signs of a row stand to the left of it. */
@@ -28,15 +30,22 @@ public final class NodeColumns {
   final List<NodeId> nodes;
   final List<List<NodeId>> sides;
 
+  /** All that have a column. */
+  final List<NodeId> processes;
+
   /** The cells of the names, and of one column. The first cell of a column is a gap. */
   final int label;
 
   final int width;
 
-  public NodeColumns(ClusterView view, int screenWidth) {
-    sides = PartitionSides.of(view);
-    nodes = PartitionSides.order(view);
-    int count = Math.max(1, nodes.size());
+  public NodeColumns(Moment moment, int screenWidth) {
+    sides = PartitionSides.of(moment.view());
+    nodes = PartitionSides.order(moment.view());
+    processes =
+        PictureContent.hasS3(moment)
+            ? Stream.concat(Stream.of(NodeId.S3), nodes.stream()).toList()
+            : nodes;
+    int count = Math.max(1, processes.size());
     width =
         Ints.constrainToRange(
             (screenWidth - Math.max(MIN_LABEL, screenWidth / 4)) / count, 2, MAX_COLUMN);
@@ -44,17 +53,22 @@ public final class NodeColumns {
   }
 
   int left(NodeId node) {
-    return label + nodes.indexOf(node) * width + 1;
+    return label + processes.indexOf(node) * width + 1;
   }
 
-  /** Whether the node has a column. All clients share one. */
+  /** A node that has left the cluster has no lifeline. */
   boolean has(NodeId end) {
     return !end.isNode() || nodes.contains(end);
   }
 
   /** The column of the lifeline. */
   int middle(NodeId node) {
-    return nodes.contains(node) ? left(node) + (width - 2) / 2 : CLIENT;
+    return processes.contains(node) ? left(node) + (width - 2) / 2 : CLIENT;
+  }
+
+  /** The column of the first lifeline after the client's. */
+  int first() {
+    return label + 1 + (width - 2) / 2;
   }
 
   /** The command that cuts the network at this column of the screen. */
@@ -74,9 +88,10 @@ public final class NodeColumns {
   /** The columns between the sides of a partition. */
   List<Integer> walls() {
     List<Integer> walls = new ArrayList<>();
-    int x = label;
+    int start = label + (processes.size() - nodes.size()) * width;
+    int x = start;
     for (List<NodeId> side : sides) {
-      if (x > label) {
+      if (x > start) {
         walls.add(x);
       }
       x += side.size() * width;

@@ -53,6 +53,9 @@ record NodeRow(PictureContent content, NodeColumns columns) {
     }
     NodeBoxes nodes = new NodeBoxes(content, columns, HeartbeatAges.in(content.moment()));
     content.view().nodes().values().forEach(node -> nodes.draw(boxes, node));
+    if (columns.processes.contains(NodeId.S3)) {
+      nodes.drawS3(boxes);
+    }
     if (hasPlaces() || (isTall() && columns.sides.size() > 1)) {
       groups(canvas.rows(isTall() ? 0 : COMPACT_ROWS, 1));
     }

@@ -9,6 +9,7 @@ import sandstore.lab.card.Card;
 import sandstore.lab.card.CardMark;
 import sandstore.lab.event.EventMemory;
 import sandstore.lab.view.ClusterView;
+import sandstore.shell.view.HealthHeadlines;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.ViewCatalog;
@@ -55,8 +56,18 @@ record PictureContent(
         sequence,
         entries,
         marks.separate(ChunkRows.at(moment)),
-        CLIENT.read(moment, story -> story.scene(moment.view(), moment.nowNanos())),
+        CLIENT.read(
+            moment,
+            story ->
+                story.scene(
+                    moment.view(),
+                    moment.nowNanos(),
+                    order -> HealthHeadlines.isLostAt(moment, order))),
         marks);
+  }
+
+  static boolean hasS3(Moment moment) {
+    return CLIENT.read(moment, story -> story.hasS3);
   }
 
   private static String selectedFile(

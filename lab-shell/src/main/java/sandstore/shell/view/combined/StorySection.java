@@ -3,6 +3,7 @@ package sandstore.shell.view.combined;
 
 import java.util.Map;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.health.LostWrites;
 import sandstore.lab.health.Problems;
 import sandstore.lab.health.QuorumState;
 import sandstore.lab.view.ClusterView;
@@ -13,16 +14,18 @@ import sandstore.shell.view.PageState;
 /** The sentence on the state, the alerts and the story of the client, for the web page. */
 public final class StorySection implements PageSection {
   private final ClientStory client = new ClientStory();
+  private final LostWrites lostWrites = new LostWrites();
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
     client.add(event);
+    lostWrites.add(event);
   }
 
   @Override
   public void update(PageState state, ClusterView view, long nanos) {
-    var health = new HealthHeadlines(Problems.of(view, client.lostWrites.headline(nanos)));
-    ClientStory.Scene scene = client.scene(view, nanos);
+    var health = new HealthHeadlines(Problems.of(view, lostWrites.headline(nanos)));
+    ClientStory.Scene scene = client.scene(view, nanos, lostWrites::includes);
     state.replace(
         "story",
         Map.of(
@@ -38,6 +41,8 @@ public final class StorySection implements PageSection {
             scene.stage(),
             "tone",
             scene.ink().label(),
+            "s3",
+            client.hasS3,
             "ended",
             scene.endedNanos() == Long.MAX_VALUE
                 ? Long.MAX_VALUE

@@ -2,6 +2,7 @@
 package sandstore.shell.view.events;
 
 import com.google.common.collect.Lists;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +30,15 @@ public final class EventGrouping {
   /** The newest groups of the events that match, newest first. */
   public static List<EventGroup> newest(
       Moment moment, int limit, int reach, Predicate<LabEvent> wanted) {
+    return newest(
+        Lists.reverse(moment.newest(Math.max(limit, 20) * EVENTS_PER_GROUP, reach, wanted)), limit);
+  }
+
+  /** The same for events in the order of their arrival. */
+  static List<EventGroup> newest(Collection<LabEvent> events, int limit) {
     EventGrouping grouping = new EventGrouping();
     List<EventGroup> groups =
-        Lists.reverse(moment.newest(Math.max(limit, 20) * EVENTS_PER_GROUP, reach, wanted)).stream()
+        events.stream()
             .sorted(Comparator.comparingLong(EventList::nanos))
             .map(grouping::add)
             .distinct()

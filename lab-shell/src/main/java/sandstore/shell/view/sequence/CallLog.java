@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventSentence;
@@ -39,6 +38,8 @@ final class CallLog {
   /** Beside the lookups and reports of {@link Bookkeeping}. */
   private static final Set<String> CHECKS = Set.of("StatChunks", "ListChunks", "Vouch");
 
+  private static final Set<String> WRITES = Set.of("Propose", "CommitFile");
+
   private record LinkEnds(String from, String to) {}
 
   private record OperationKey(String client, long id) {}
@@ -53,7 +54,9 @@ final class CallLog {
   private final List<DrawnCall> recent = new ArrayList<>();
   private final Map<LinkEnds, DrawnCall> heartbeats = new LinkedHashMap<>();
   private final Map<OperationKey, OperationInvoked> operations = new LinkedHashMap<>();
+  private final Map<OperationKey, DrawnCall> lastWrites = new LinkedHashMap<>();
   private final BookkeepingEntries bookkeeping = new BookkeepingEntries();
+  private long sampledAt = Long.MIN_VALUE;
 
   CallLog(RowStore store, boolean withRoutine) {
     this.store = store;
@@ -62,6 +65,10 @@ final class CallLog {
 
   void add(LabEvent at) {
     Event event = at.event();
+    if (event.getRpcSent().getLikeIt() > 0
+        && (withRoutine || !isRoutine(event.getRpcSent().getKind()))) {
+      sampledAt = Math.max(sampledAt, Hop.time(at));
+    }
     switch (event.getKindCase()) {
       // A restarted node numbers its calls from the beginning.
       case NODE_SPAWNED ->
@@ -162,14 +169,17 @@ final class CallLog {
     if (recent.size() > RECENT) {
       recent.remove(0);
     }
-    List<OperationInvoked> open =
+    List<Map.Entry<OperationKey, OperationInvoked>> open =
         operations.entrySet().stream()
             .filter(one -> one.getKey().client().equals(key.from()))
-            .map(Map.Entry::getValue)
             .limit(2)
             .toList();
     if (open.size() == 1) {
-      drawn.operation = name(open.get(0).getKind(), open.get(0).getPath());
+      OperationInvoked operation = open.get(0).getValue();
+      drawn.operation = EventSentence.command(operation.getKind()) + " " + operation.getPath();
+      if (WRITES.contains(key.kind())) {
+        RowStore.remember(lastWrites, open.get(0).getKey(), drawn, RECENT);
+      }
     }
     return drawn;
   }
@@ -179,16 +189,17 @@ final class CallLog {
     store.update(drawn);
   }
 
+  private static boolean isRoutine(String kind) {
+    return RpcCall.isHeartbeat(kind) || Bookkeeping.isLookup(kind) || CHECKS.contains(kind);
+  }
+
   private boolean isRoutine(DrawnCall drawn) {
     RpcCall call = drawn.call;
     RpcDetail asked = drawn.asked();
     if (drawn.wasHeldByRule()) {
       return false;
     }
-    if (RpcCall.isHeartbeat(call.kind)
-        || Bookkeeping.isLookup(call.kind)
-        || CHECKS.contains(call.kind)
-        || call.answered.getOpensSession()) {
+    if (isRoutine(call.kind) || call.answered.getOpensSession()) {
       return true;
     }
     // A refusal begins the repair of a log, whatever the entries are.
@@ -209,18 +220,14 @@ final class CallLog {
 
   /** The reply that has ended a write, if the call is known to belong to that operation. */
   Optional<LabEvent> lastWrite(String client, OperationOk write) {
-    String operation = name(write.getKind(), write.getPath());
-    return Lists.reverse(recent).stream()
-        .filter(one -> one.call.from.equals(client) && one.operation.equals(operation))
-        .filter(one -> one.call.kind.matches("Propose|CommitFile"))
-        .limit(1)
-        .flatMap(one -> Stream.ofNullable(one.call.ended))
-        .filter(ended -> ended.event().hasRpcAnswered())
-        .findFirst();
+    return Optional.ofNullable(lastWrites.get(new OperationKey(client, write.getId())))
+        .map(one -> one.call.ended)
+        .filter(ended -> ended.event().hasRpcAnswered());
   }
 
-  private static String name(String kind, String path) {
-    return EventSentence.command(kind) + " " + path;
+  /** When a process last left calls unreported that would have rows. */
+  long sampledAt() {
+    return sampledAt;
   }
 
   /** The call that an event is about, if it is known. */

@@ -16,7 +16,6 @@ import sandstore.shell.view.network.RpcCall;
 import sandstore.shell.view.sequence.Hop.Fate;
 import sandstore.shell.view.sequence.SequenceRow.Kind;
 import sandstore.shell.view.sequence.SequenceRow.Weight;
-import sandstore.wire.NodeId;
 
 /** One call, as a row for its request and a row for its reply. Not thread-safe. */
 final class DrawnCall {
@@ -193,10 +192,7 @@ final class DrawnCall {
   }
 
   private String label() {
-    String words = MessageWords.request(call.kind, asked(), operation);
-    return new NodeId(call.from).isNode() || call.from.equals(NodeId.CLIENT.name())
-        ? words
-        : call.from + ": " + words;
+    return MessageWords.request(call.kind, asked(), operation);
   }
 
   /** The election of the first term belongs to the start of the cluster. */

@@ -4,6 +4,7 @@ package sandstore.shell.view.sequence;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.ClientWrites;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
@@ -22,9 +23,11 @@ import sandstore.wire.chunk.TrashReason;
 final class LineNotes {
   private LineNotes() {}
 
-  /** Whether {@link #of} may have a row for the event. It is much cheaper than that. */
+  /** Whether {@link #of} may have a row for the event. It words no frequent event. */
   static boolean includes(Event event) {
-    return words(event) != null;
+    return event.hasOperationOk()
+        ? !ClientWrites.isLookup(event.getOperationOk().getKind())
+        : event.hasRequestServed() || words(event) != null;
   }
 
   /** The row of an event; empty if it has none. */
@@ -126,10 +129,9 @@ final class LineNotes {
     };
   }
 
-  /** Commands look a path up before their real operation. */
   private static @Nullable LineNote outcome(
       String client, Sign sign, String kind, String path, String word) {
-    return kind.matches("stat|manifest") && sign == Sign.YES
+    return ClientWrites.isLookup(kind) && sign == Sign.YES
         ? null
         : note(client, sign, (EventSentence.command(kind) + " " + path).strip() + ": " + word);
   }

@@ -20,6 +20,7 @@ import sandstore.shell.view.Selection;
  * @param heartbeats the last one of each link, for a card that speaks of them
  * @param fileUses when the last write, read or move of each file began
  * @param cutAt when the newest cut of a link was made
+ * @param sampledAt when a process last left calls unreported, because of their number
  */
 public record Sequence(
     List<SequenceRow> past,
@@ -28,6 +29,7 @@ public record Sequence(
     LineStates lines,
     Map<String, Long> fileUses,
     long cutAt,
+    long sampledAt,
     ClockView clock) {
   private static final int CAPACITY = 1_000;
 
@@ -78,6 +80,11 @@ public record Sequence(
     return !past.isEmpty()
         && row.at() < newest()
         && clock.elapsedNanos(row.at(), newest()) > FADES_NANOS;
+  }
+
+  /** Whether arrows are missing from this row on. */
+  public boolean isSampled(SequenceRow row) {
+    return row.at() <= sampledAt;
   }
 
   private long newest() {

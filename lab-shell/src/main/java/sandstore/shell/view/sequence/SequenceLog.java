@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.step.Bookkeeping;
@@ -16,11 +17,10 @@ import sandstore.proto.Event;
 /** Turns the events of a cluster into a {@link Sequence}. Not thread-safe. */
 final class SequenceLog {
   private static final int KEPT_FILES = 400;
+  private static final Pattern USES = Pattern.compile("put|append|get.*");
 
-  /** The end of the past has so many calls and notes, unless they fold into too few rows. */
-  private static final int END_CALLS = 150;
-
-  private static final int END_ROWS = 40;
+  /** The end of the past has at least so many rows. */
+  private static final int END_ROWS = 48;
 
   /**
    * The last thing that was done with a file.
@@ -74,7 +74,7 @@ final class SequenceLog {
   private void use(LabEvent at) {
     Event event = at.event();
     if (event.hasOperationInvoked()
-        && event.getOperationInvoked().getKind().matches("put|append|get.*")) {
+        && USES.matcher(event.getOperationInvoked().getKind()).matches()) {
       RowStore.remember(
           files,
           event.getOperationInvoked().getPath(),
@@ -105,18 +105,25 @@ final class SequenceLog {
    */
   Sequence sequence(ClusterView view, long nowNanos, boolean whole) {
     if (last == null || lastChanges != store.changes() || (whole && !lastIsWhole)) {
-      lastIsWhole = whole || store.size() <= END_CALLS;
-      List<SequenceRow> past =
-          RowFolding.fold(store.rows(lastIsWhole ? store.size() : END_CALLS), view.clock());
-      if (!lastIsWhole && past.size() < END_ROWS) {
-        lastIsWhole = true;
-        past = RowFolding.fold(store.rows(store.size()), view.clock());
+      int newest = whole ? store.size() : END_ROWS + END_ROWS / 4;
+      List<SequenceRow> past = RowFolding.fold(store.rows(newest), view.clock());
+      while (past.size() < END_ROWS && newest < store.size()) {
+        newest *= 2;
+        past = RowFolding.fold(store.rows(newest), view.clock());
       }
+      lastIsWhole = newest >= store.size();
       Map<String, Long> since = new HashMap<>();
       files.forEach((file, use) -> since.put(file, use.since()));
       last =
           new Sequence(
-              past, List.of(), calls.heartbeats(), lines, since, network.cutAt(), view.clock());
+              past,
+              List.of(),
+              calls.heartbeats(),
+              lines,
+              since,
+              network.cutAt(),
+              calls.sampledAt(),
+              view.clock());
       lastChanges = store.changes();
     }
     return new Sequence(
@@ -126,6 +133,7 @@ final class SequenceLog {
         lines,
         last.fileUses(),
         last.cutAt(),
+        calls.sampledAt(),
         view.clock());
   }
 }

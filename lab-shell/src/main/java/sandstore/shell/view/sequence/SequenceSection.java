@@ -26,6 +26,7 @@ import sandstore.shell.view.Selection;
  *       SequenceRow.Weight} in lower case
  *   <li>{@code label}, {@code sentence}, {@code file}, {@code entry}, {@code repeats}
  *   <li>{@code old}, {@code current}: see {@link Sequence#isOld} and {@link Sequence#isCurrent}
+ *   <li>{@code sampled}: see {@link Sequence#isSampled}
  *   <li>{@code walled}: the walls of the present partition stand in this row
  *   <li>{@code standby}: a heartbeat, which is only drawn, below the past, if a card marks it
  *   <li>{@code lines}: the {@link LineStates.State} of each node that does not simply run
@@ -43,14 +44,20 @@ public final class SequenceSection implements PageSection {
 
   /** All that the fields of a row depend on. */
   private record RowState(
-      SequenceRow row, LineStates lines, boolean old, boolean current, boolean walled) {
+      SequenceRow row,
+      LineStates lines,
+      boolean old,
+      boolean current,
+      boolean walled,
+      boolean sampled) {
     static RowState of(Sequence sequence, SequenceRow row) {
       return new RowState(
           row,
           sequence.lines(),
           sequence.isOld(row),
           !row.subject().file().isEmpty() && sequence.isCurrent(row),
-          sequence.cutAt() != Hop.UNKNOWN && row.at() > sequence.cutAt());
+          sequence.cutAt() != Hop.UNKNOWN && row.at() > sequence.cutAt(),
+          sequence.isSampled(row));
     }
 
     @Override
@@ -65,7 +72,8 @@ public final class SequenceSection implements PageSection {
           && lines.equals(that.lines)
           && old == that.old
           && current == that.current
-          && walled == that.walled;
+          && walled == that.walled
+          && sampled == that.sampled;
     }
   }
 
@@ -154,6 +162,7 @@ public final class SequenceSection implements PageSection {
     fields.put("old", shown.old());
     fields.put("current", shown.current());
     fields.put("walled", shown.walled());
+    fields.put("sampled", shown.sampled());
     Map<String, String> lines = new LinkedHashMap<>();
     for (String node : shown.lines().changes().keySet()) {
       LineStates.State line = shown.lines().at(node, row.at());

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.view.ClusterView;
+import sandstore.shell.view.Moment;
 import sandstore.shell.view.Selection;
 import sandstore.shell.view.combined.NodeColumns;
 import sandstore.shell.view.draw.Canvas;
@@ -27,8 +27,8 @@ record MouseDrag(Canvas frame, TerminalInput.Mouse from, TerminalInput.Mouse to)
   /**
    * The partition that the drag cuts: over several nodes, or through the row of nodes like a knife.
    */
-  Optional<String> partition(ClusterView view) {
-    NodeColumns columns = new NodeColumns(view, frame.width());
+  Optional<String> partition(Moment moment) {
+    NodeColumns columns = new NodeColumns(moment, frame.width());
     if (frame.targetAt(from.x(), from.y()) instanceof Selection.OfNode one
         && frame.targetAt(to.x(), to.y()) instanceof Selection.OfNode other) {
       return columns.cutAround(one.node(), other.node());

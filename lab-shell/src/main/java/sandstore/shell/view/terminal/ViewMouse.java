@@ -57,7 +57,7 @@ final class ViewMouse {
     ViewOptions options = state.options();
     boolean possible =
         options.showsPresent() && options.view().equals(ViewCatalog.FIRST) && !options.help();
-    return drag != null && possible ? drag.partition(moment.view()) : Optional.empty();
+    return drag != null && possible ? drag.partition(moment) : Optional.empty();
   }
 
   /** Draws the way of a drag that cuts a partition. */

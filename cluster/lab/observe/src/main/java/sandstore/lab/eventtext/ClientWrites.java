@@ -18,6 +18,11 @@ public final class ClientWrites {
     return !READS.contains(kind);
   }
 
+  /** Whether commands make an operation of this kind only for their own output. */
+  public static boolean isLookup(String kind) {
+    return kind.equals("stat") || kind.equals("manifest");
+  }
+
   /** The log index of the write that the event acknowledges; 0 for other events. */
   public static long acknowledgedIndex(Event event) {
     RequestServed request = event.getRequestServed();

@@ -50,6 +50,7 @@ public final class LostWrites {
 
   private final NavigableMap<Long, IndexHistory> indexes = new TreeMap<>();
   private final Map<String, Long> commitIndexes = new HashMap<>();
+  private final Map<String, Long> firstIncarnations = new HashMap<>();
 
   /** The names of the writes of the latest loss, by the order of their acknowledgements. */
   private final NavigableMap<Long, String> lost = new TreeMap<>();
@@ -93,6 +94,7 @@ public final class LostWrites {
   /** Takes the next event of the stream. */
   public void add(LabEvent at) {
     Event event = at.event();
+    firstIncarnations.putIfAbsent(event.getNode(), event.getIncarnation());
     switch (event.getKindCase()) {
       case CLOCK_CHANGED -> clock = clock.after(event.getClockChanged());
       case ENTRIES_APPENDED -> append(at);
@@ -128,28 +130,37 @@ public final class LostWrites {
     EntriesAppended added = at.event().getEntriesAppended();
     // A single node has no terms. If it uses an index again after a restart, it has lost the old
     // entry.
-    drop(
-        node,
-        added.getFirst(),
-        at,
-        entry -> entry.holders.getOrDefault(node, incarnation) < incarnation);
-    for (long index = Math.max(added.getFirst(), added.getLast() - MAX_INDEXES);
-        index <= added.getLast();
-        index++) {
+    if (firstIncarnations.getOrDefault(node, incarnation) < incarnation) {
+      drop(
+          node,
+          added.getFirst(),
+          at,
+          entry -> entry.holders.getOrDefault(node, incarnation) < incarnation);
+    }
+    long first = Math.max(added.getFirst(), added.getLast() - MAX_INDEXES);
+    long index = first;
+    // Most indexes are known from the leader, so they need no search.
+    for (var known : indexes.tailMap(first, true).entrySet()) {
+      if (known.getKey() != index || index > added.getLast()) {
+        break;
+      }
+      hold(known.getValue(), LogTerms.termAt(added.getTermsList(), index++), at.event());
+    }
+    for (; index <= added.getLast(); index++) {
       hold(history(index), LogTerms.termAt(added.getTermsList(), index), at.event());
     }
   }
 
   private static void hold(IndexHistory history, long term, Event report) {
-    HeldEntry entry =
-        history.entries.stream()
-            .filter(one -> one.term == term && !one.holders.isEmpty())
-            .findFirst()
-            .orElseGet(() -> new HeldEntry(term));
-    if (entry.holders.isEmpty()) {
-      history.entries.add(entry);
+    for (HeldEntry entry : history.entries) { // a loop, because each node reports each entry
+      if (entry.term == term && !entry.holders.isEmpty()) {
+        entry.holders.putIfAbsent(report.getNode(), report.getIncarnation());
+        return;
+      }
     }
-    entry.holders.putIfAbsent(report.getNode(), report.getIncarnation());
+    HeldEntry entry = new HeldEntry(term);
+    entry.holders.put(report.getNode(), report.getIncarnation());
+    history.entries.add(entry);
   }
 
   private void commit(LabEvent at) {
