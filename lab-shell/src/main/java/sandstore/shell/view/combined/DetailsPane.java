@@ -43,6 +43,11 @@ public final class DetailsPane {
             : news.size() + (details == null ? 0 : details.rows(width)));
   }
 
+  /** Whether it says what has just happened. */
+  public boolean hasNews() {
+    return !news.isEmpty();
+  }
+
   /** Draws the heading into the first row. */
   public void draw(Canvas pane) {
     boolean lists = details == null && news.isEmpty() && options.card().isEmpty();

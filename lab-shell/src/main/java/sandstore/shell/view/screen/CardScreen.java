@@ -125,7 +125,9 @@ public final class CardScreen {
       int rows =
           Math.max(options.selection() == null ? 2 : MAX_DETAILS, details.rows(beside.width()));
       details.draw(beside.rows(0, rows));
-      replies.draw(beside.rows(rows, beside.height()));
+      if (!details.hasNews()) { // the news is the reply to the last key
+        replies.draw(beside.rows(rows, beside.height()));
+      }
     }
     drawKeys(screen, moment, options, layout.pictured() && lower > calm);
     return screen;
