@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.TextFormat;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -62,6 +63,28 @@ final class ClockFramesTest {
     state =
         after("node: 'client' rpc_dropped { id: 7 from: 'client' to: 'node1' kind: 'Propose' }");
     assertThat(state.findValuesAsText("lost")).containsExactly("true");
+  }
+
+  @Test
+  void aDropEndsTheSentenceOfTheStepBefore() throws IOException {
+    String step = "node: 'lab' clock_stepped { sentence: 'node1 gets a vote' }";
+    JsonNode state = after(NODE, STOP, "node: 'client' rpc_held " + MESSAGE, step);
+    assertThat(state.at("/clock/sentence").asText()).isEqualTo("node1 gets a vote");
+    state = after("node: 'client' rpc_released { fate: DROPPED message " + MESSAGE + " }");
+    assertThat(state.at("/clock/sentence").asText()).isEmpty();
+  }
+
+  @Test
+  void repeatedPreVotesLeaveTheCutInTheEvents() throws IOException {
+    var unused =
+        after(NODE, "node: 'lab' fault_set { rule { from: 'node1' to: 'node2' cut: true } }");
+    JsonNode state =
+        after(
+            Collections.nCopies(60, "node: 'node1' pre_vote_started { term: 2 }")
+                .toArray(String[]::new));
+    assertThat(state.get("events"))
+        .hasSize(3)
+        .anyMatch(event -> event.toString().contains("was cut"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.events;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
+import sandstore.proto.LinkRule;
 import sandstore.shell.view.NodeNames;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
@@ -22,6 +24,10 @@ public final class EventGroup {
   private final LabEvent first;
   private final Set<String> reporters = new HashSet<>();
   private final Map<NodeId, Set<NodeId>> peersByReporter = new TreeMap<>();
+
+  /** A link counts once for both directions, as in the reply of {@code heal}. */
+  private final Set<Set<String>> links = new HashSet<>();
+
   private int size;
 
   EventGroup(LabEvent first) {
@@ -32,6 +38,9 @@ public final class EventGroup {
   void add(Event event) {
     size++;
     reporters.add(event.getNode());
+    LinkRule rule =
+        event.hasFaultSet() ? event.getFaultSet().getRule() : event.getFaultCleared().getRule();
+    links.add(ImmutableSet.of(rule.getFrom(), rule.getTo()));
     String peer =
         event.getPeerSuspected().getPeer()
             + event.getPeerDead().getPeer()
@@ -62,7 +71,10 @@ public final class EventGroup {
       case PEER_ALIVE ->
           aboutPeers("hear", event.getPeerAlive().getAgain() ? " again" : " for the first time");
       case FAULT_SET, FAULT_CLEARED ->
-          EventSentence.of(event) + " (and " + English.count(size - 1, "more link") + ")";
+          EventSentence.of(event)
+              + (links.size() == 1
+                  ? " (in both directions)"
+                  : " (and " + English.count(links.size() - 1, "more link") + ")");
       default ->
           EventSentence.of(event)
               + (reporters.size() == 1

@@ -10,7 +10,9 @@ import sandstore.lab.reply.Style;
 import sandstore.proto.ClockChanged;
 import sandstore.proto.ClockPicture;
 import sandstore.proto.ClockStepped;
+import sandstore.proto.HeldFate;
 import sandstore.proto.PendingTimer;
+import sandstore.proto.RpcReleased;
 import sandstore.proto.TimersListed;
 import sandstore.wire.NodeId;
 
@@ -149,6 +151,13 @@ public record ClockView(
   ClockView after(ClockStepped step) {
     return isStopped()
         ? new ClockView(changes, timers, Style.sanitize(step.getSentence()), lastRate)
+        : this;
+  }
+
+  /** After a dropped message, the step before it is no longer the last thing that has happened. */
+  ClockView after(RpcReleased release) {
+    return release.getFate() == HeldFate.DROPPED
+        ? new ClockView(changes, timers, "", lastRate)
         : this;
   }
 

@@ -85,7 +85,7 @@ public final class EventFold {
                   node.state().getFsyncFailed() || e.getDiskFailed().getRefusesChunks());
       case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
       case EVENTS_LOST -> node.clearVolatileState();
-      case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);
+      case RPC_HELD, RPC_RELEASED -> LabEventCases.heldOrReleased(view, e);
 
       case CHUNK_CROSSED -> view.sites = view.sites.plus(e.getChunkCrossed());
       case REPAIR_DONE -> view.ageCounts();

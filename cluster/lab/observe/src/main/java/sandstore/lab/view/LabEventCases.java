@@ -35,7 +35,7 @@ final class LabEventCases {
       case FAULT_CLEARED -> faultCleared(view, event);
       case ORDERS_OBEYED -> view.raiseFaultVersion(event.getOrdersObeyed().getVersion());
       case INVARIANT_JUDGED -> judged(view, event);
-      case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), event);
+      case RPC_HELD, RPC_RELEASED -> heldOrReleased(view, event);
       case CHUNK_SENT -> view.operations = view.operations.after(event.getChunkSent());
       case LATENCY_MEASURED -> view.operations = view.operations.after(event.getLatencyMeasured());
       case OPERATION_INVOKED -> count(view, 1, 0, 0, 0);
@@ -170,5 +170,11 @@ final class LabEventCases {
             o.unknown() + unknown,
             view.operations.chain(),
             view.operations.measured());
+  }
+
+  /** Nodes and the lab's clients both hold messages. */
+  static void heldOrReleased(ViewDraft view, Event event) {
+    view.held = view.held.after(view.order(), event);
+    view.clock = view.clock.after(event.getRpcReleased());
   }
 }
