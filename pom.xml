@@ -597,6 +597,12 @@
         <version>${selenium.version}</version>
         <scope>test</scope>
       </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-firefox-driver</artifactId>
+        <version>${selenium.version}</version>
+        <scope>test</scope>
+      </dependency>
       <!-- who may import whom -->
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

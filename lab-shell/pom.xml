@@ -85,6 +85,10 @@
       <artifactId>selenium-chrome-driver</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-firefox-driver</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-wire</artifactId>
       <type>test-jar</type>

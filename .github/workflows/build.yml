@@ -47,6 +47,7 @@ jobs:
       # Only an argument of Maven overrides a property of the POM.
       - run: echo "-Dsource.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>.mvn/maven.config
       - run: git update-index --assume-unchanged .mvn/maven.config # or lab --version says dirty
+      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
       - run: .ci/run
       - uses: actions/upload-artifact@v6
         with:

@@ -20,4 +20,5 @@ jobs:
       - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
       - run: .ci/run --processes

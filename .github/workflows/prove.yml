@@ -36,6 +36,7 @@ jobs:
         with:
           fetch-depth: 0 # UpgradeTest builds a released commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
       - run: .ci/install-tools
       - run: npm install --prefix .ci --no-package-lock --ignore-scripts # axe-core, for the site
       - run: .ci/prove "$PART"

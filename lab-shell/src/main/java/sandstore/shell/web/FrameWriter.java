@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.ReportedCall;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.view.ClockView;
 import sandstore.lab.view.ClusterView;
@@ -20,9 +21,11 @@ import sandstore.proto.ClockStepped;
 import sandstore.proto.Event;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
+import sandstore.shell.view.TimeSteps;
 import sandstore.shell.view.Walkthrough;
 import sandstore.shell.view.chart.LoadSection;
 import sandstore.shell.view.combined.StorySection;
+import sandstore.shell.view.events.EventList;
 import sandstore.shell.view.events.EventSection;
 import sandstore.shell.view.events.MetricSection;
 import sandstore.shell.view.network.ClusterSection;
@@ -41,7 +44,8 @@ import sandstore.wire.events.IdleEvents;
  *   <li>{@code n}, {@code t}, {@code e}: its number, its time in milliseconds, and the last event
  *       in it
  *   <li>{@code patch}, or {@code view} with the whole state
- *   <li>{@code says}: the sentence of its event; a shared frame has none
+ *   <li>{@code says}: the sentence of its event; a shared frame has none, and neither has the
+ *       store's bookkeeping
  *   <li>{@code mark}, {@code election}: a new mark, and the frames of the last election
  * </ul>
  *
@@ -119,6 +123,11 @@ final class FrameWriter {
   /** The time of the last frame. */
   long millis() {
     return frameMillis;
+  }
+
+  /** The frames of the last election. */
+  List<Long> lastElection() {
+    return walkthrough.lastElection();
   }
 
   /** Whether events have begun to share frames. */
@@ -206,11 +215,19 @@ final class FrameWriter {
     pending = true;
     if (own) {
       credit = Math.max(0, credit - cost);
-      fields.put("says", EventSection.sentence(event.event()));
+      if (!fields.isEmpty() || isWorthAStop(event.event())) {
+        fields.put("says", EventSection.sentence(event.event()));
+      }
       write(fields);
     } else if (!heartbeat) {
       state.set("load", "leftOutAt", millis);
     }
+  }
+
+  private static boolean isWorthAStop(Event event) {
+    return TimeSteps.isStep(event)
+        || EventList.notable(event)
+        || ReportedCall.of(event).isPresent();
   }
 
   /** Writes the shared frame before an event at this time, if it has waited long enough. */

@@ -21,6 +21,9 @@ public final class PageDocument {
 
   private static final String SITE_STYLE = LIVE_STYLE + resource("site.css");
 
+  /** The pages of the site embed {@link #progress}. A file is not of its neighbour's origin. */
+  private static final String OWN_FRAMES = "; frame-src 'self' file:";
+
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY =
       policy(LIVE_SCRIPT, LIVE_STYLE) + "; connect-src 'self'; worker-src 'self'";
@@ -55,14 +58,20 @@ public final class PageDocument {
   /** A lesson of the site; see {@link SiteLesson}. */
   static byte[] lesson(String data) {
     String script = script("lesson");
-    return html("page.html", policy(script, SITE_STYLE), script, SITE_STYLE, data);
+    return html("page.html", policy(script, SITE_STYLE) + OWN_FRAMES, script, SITE_STYLE, data);
   }
 
   /** The first page of the site. */
   static byte[] map(String data) {
     String script = script("map");
     String style = STYLE + resource("site-map.css");
-    return html("site-map.html", policy(script, style), script, style, data);
+    return html("site-map.html", policy(script, style) + OWN_FRAMES, script, style, data);
+  }
+
+  /** The page that keeps a reader's progress for the other pages of the site. */
+  static byte[] progress() {
+    String script = script("keeper");
+    return html("progress.html", policy(script, ""), script, "", "");
   }
 
   /** The script of the worker that reads one stream for all tabs. */

@@ -152,6 +152,7 @@ final class PageFeed implements AutoCloseable {
   private byte[] whole() {
     Map<String, Object> frame = writer.whole();
     frame.put("run", run);
+    frame.put("cluster", cluster == null ? "" : Long.toString(cluster.events().originNanos()));
     frame.put("jobReplies", jobRepliesSent);
     frame.put("now", writer.state.millis(System.nanoTime()));
     return PageJson.line(frame);

@@ -5,25 +5,40 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.CommandSource;
+import sandstore.lab.CommandSource.Access;
+import sandstore.lab.InterfaceText;
 import sandstore.lab.Lab;
+import sandstore.lab.Rights;
 import sandstore.lab.card.Card;
+import sandstore.lab.card.CardMark;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.Statement;
 import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.trial.LearnerScreen;
 import sandstore.lessons.script.TypedLine;
+import sandstore.wire.NodeId;
 
 /**
  * Reads the cards of one path through a lesson, and notes each with its picture and its replies.
@@ -33,22 +48,32 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   private static final long GLANCE_MILLIS = 600;
 
   private static final int MAX_REPLY_LINES = 40;
+  private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+  private static final Pattern NODE = Pattern.compile("node\\d+");
 
   /**
-   * A card at which the lesson waited.
+   * A card at which the lesson waited. A task has one more stop after each command.
    *
    * @param part the id of its open question or of its task; otherwise empty
    * @param moment the time of the card's own moment; empty if its picture is live
-   * @param typed the learner's lines since the last stop
+   * @param typed the learner's command that led to it; may be empty
    * @param output all lines and replies since the last stop
+   * @param looks the reply of each command that the card names, and that only observes
    */
   record Stop(
       Card card,
       String part,
       RecordedFrames.Place place,
       Optional<Long> moment,
-      List<String> typed,
-      List<Output> output) {}
+      String typed,
+      List<Output> output,
+      ClusterWords words,
+      Map<String, String> looks) {
+    /** The last stop of a lesson, with another card and no replies. */
+    Stop with(Card end) {
+      return new Stop(end, "", place, Optional.empty(), "", List.of(), words, Map.of());
+    }
+  }
 
   /** A line or a reply, and the time at which the picture reaches it. */
   record Output(long t, String text) {}
@@ -56,16 +81,27 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   final RecordedFrames frames;
   private final Lab lab;
   private final EventRedactor redactor;
-  private final String firstTask;
+  private final Optional<Stop> fork;
+  private final Optional<NodeId> firstLeader;
   private final List<Stop> stops = new ArrayList<>();
-  private final List<String> typed = new ArrayList<>();
   private final Queue<Output> output = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean awaitsAnswer = new AtomicBoolean();
 
-  /** With the id of a task, the record begins when that task is open. */
-  RecordedCards(Lab lab, String firstTask, PathRedactor paths) {
+  /** The command that has no stop yet. */
+  private String typed = "";
+
+  private boolean namesOtherNodes;
+
+  /**
+   * Listens to a new lab.
+   *
+   * @param fork for a wrong path, its open task in the record of the solutions. The record begins
+   *     there
+   */
+  RecordedCards(Lab lab, Optional<Stop> fork, Optional<NodeId> firstLeader, PathRedactor paths) {
     this.lab = lab;
-    this.firstTask = firstTask;
+    this.fork = fork;
+    this.firstLeader = firstLeader;
     redactor = new EventRedactor(paths.andHome(lab.home()), true);
     frames = new RecordedFrames(lab, redactor);
     lab.columns(() -> Card.COLUMNS);
@@ -85,6 +121,16 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
         .anyMatch(verdict -> verdict.answers().isEmpty());
   }
 
+  /** Whether the path was given up, because its task names other nodes than the fork's. */
+  boolean namesOtherNodes() {
+    return namesOtherNodes;
+  }
+
+  @Override
+  public Optional<NodeId> firstLeader() {
+    return firstLeader;
+  }
+
   @Override
   public boolean readsToTheEnd() {
     return false;
@@ -98,9 +144,27 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
   @Override
   public CommandResult typeForLesson(LessonSession session, TypedLine line)
       throws InterruptedException {
-    typed.add(line.text());
-    print("› " + line.text());
-    CommandResult result = session.player(this::receive).play(line);
+    SingleSteps steps = new SingleSteps(lab, session, step -> play(session, step));
+    Iterator<Statement> commands = line.statements().iterator();
+    if (!typed.isEmpty()) {
+      glance(); // the commands of one line follow each other at once
+    }
+    CommandResult result = steps.play(commands.next());
+    while (result.status() == 0 && commands.hasNext()) {
+      result = steps.play(commands.next());
+    }
+    return result;
+  }
+
+  private CommandResult play(LessonSession session, TypedLine step) throws InterruptedException {
+    if (!typed.isEmpty() && !stops.isEmpty()) {
+      lab.cluster().ifPresent(Cluster::settleOwnEvents);
+      session.checks().awaitResults();
+      note("");
+    }
+    typed = step.text();
+    print("› " + step.text());
+    CommandResult result = session.player(this::receive).play(step);
     if (result.status() != 0) {
       print(result.outcome() + ": " + result.message());
     }
@@ -113,13 +177,16 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
       return; // it repeats the simulated learner's answer, which is not the reader's
     }
     if (reply instanceof Reply.Result result && !Card.isRepeatedBy(reply)) {
-      List<String> lines = result.text();
-      print(
-          String.join("\n", Iterables.limit(lines, MAX_REPLY_LINES))
-              + (lines.size() > MAX_REPLY_LINES ? "\n…" : ""));
+      print(text(result));
     } else if (reply instanceof Reply.Note note) {
       print(note.text());
     }
+  }
+
+  private static String text(Reply.Result result) {
+    List<String> lines = result.text();
+    return String.join("\n", Iterables.limit(lines, MAX_REPLY_LINES))
+        + (lines.size() > MAX_REPLY_LINES ? "\n…" : "");
   }
 
   private void print(String styled) {
@@ -127,37 +194,55 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
     long millis =
         lab.cluster().map(up -> (nanos - up.events().originNanos()) / 1_000_000).orElse(0L);
     if (!styled.isBlank()) {
-      // Of a lesson's local file, only the name stays.
-      String text =
-          Style.strip(styled).replaceAll(Pattern.quote(lab.home() + "/") + "(\\S*/)?", "");
-      output.add(new Output(millis, redactor.withoutSecrets(text)));
+      output.add(new Output(millis, published(styled)));
     }
   }
 
+  /** Of a lesson's local file, only the name stays. */
+  private String published(String styled) {
+    return redactor.withoutSecrets(
+        Style.strip(styled).replaceAll(Pattern.quote(lab.home() + "/") + "(\\S*/)?", ""));
+  }
+
   @Override
-  public void read(Card card) {
+  public void read(Card card) throws OffScriptException {
     String part = partOf(card);
     awaitsAnswer.set(card.asks());
-    if (stops.isEmpty() && !firstTask.isEmpty() && !part.equals(firstTask)) {
-      return;
-    }
-    if (stops.isEmpty() && !firstTask.isEmpty()) {
-      typed.clear();
+    if (stops.isEmpty() && fork.isPresent()) {
+      typed = "";
       output.clear();
+      if (!part.equals(fork.get().part())) {
+        return;
+      }
+      namesOtherNodes = !namedNodes(card).equals(namedNodes(fork.get().card()));
+      if (namesOtherNodes) {
+        throw new OffScriptException("its task names other nodes than in the run of the solution");
+      }
     }
     frames.begin();
     if (card.kind() != Card.Kind.END) {
+      glance();
       note(part);
       practise(card);
     }
   }
 
+  private static List<String> namedNodes(Card card) {
+    Stream<String> marked =
+        card.picture().marks().stream()
+            .flatMap(
+                mark -> mark instanceof CardMark.OfNode on ? Stream.of(on.node()) : Stream.of());
+    return Stream.concat(NODE.matcher(card.text()).results().map(MatchResult::group), marked)
+        .toList();
+  }
+
   /** A card may ask the reader to stop or to run the clock. */
   private void practise(Card card) {
     if (card.practice() != Card.Practice.NONE && card.suggestion().startsWith("clock")) {
-      typed.add(card.suggestion());
+      typed = card.suggestion();
       print("› " + card.suggestion());
       var unused = type(card.suggestion());
+      glance();
       note("");
     }
   }
@@ -172,9 +257,12 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
             : "";
   }
 
-  private void note(String part) {
+  private void glance() {
     Uninterruptibles.sleepUninterruptibly(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
     lab.cluster().ifPresent(Cluster::settleOwnEvents);
+  }
+
+  private void note(String part) {
     Card card = lab.card();
     long moment = card.picture().moment();
     stops.add(
@@ -183,9 +271,39 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
             part,
             frames.now(),
             moment == 0 ? Optional.empty() : frames.millisOf(moment),
-            List.copyOf(typed),
-            ImmutableList.copyOf(Iterables.consumingIterable(output))));
-    typed.clear();
+            typed,
+            ImmutableList.copyOf(Iterables.consumingIterable(output)),
+            ClusterWords.of(lab.view()),
+            card.asks() ? Map.of() : looks(card)));
+    typed = "";
+  }
+
+  private Map<String, String> looks(Card card) {
+    Map<String, String> looks = new LinkedHashMap<>();
+    for (MatchResult code : CODE.matcher(InterfaceText.forPage(card.text())).results().toList()) {
+      String line = code.group(1);
+      List<String> replies = new ArrayList<>();
+      Consumer<Reply> keep =
+          reply -> {
+            if (reply instanceof Reply.Result result) {
+              replies.add(text(result));
+            }
+          };
+      if (observes(line)
+          && lab.runFrom(new CommandSource(lab.home(), Access.REMOTE_READ_ONLY, keep), line)
+                  .status()
+              == 0) {
+        looks.put(line, published(String.join("\n", replies)));
+      }
+    }
+    return looks;
+  }
+
+  private boolean observes(String line) {
+    return line.matches("[\\w /.-]+")
+        && lab.spec(line.replaceFirst(" .*", ""))
+            .filter(command -> CommandCatalog.rights(command).effect() == Rights.Effect.OBSERVES)
+            .isPresent();
   }
 
   @Override

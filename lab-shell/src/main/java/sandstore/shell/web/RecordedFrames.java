@@ -34,8 +34,9 @@ final class RecordedFrames implements AutoCloseable {
    * @param run its place among the runs
    * @param n the number of the frame
    * @param t its time in milliseconds
+   * @param election the frames of the last election up to it
    */
-  record Place(int run, long n, long t) {}
+  record Place(int run, long n, long t, List<Long> election) {}
 
   private final Lab lab;
   private final EventRedactor redactor;
@@ -86,7 +87,8 @@ final class RecordedFrames implements AutoCloseable {
   synchronized Place now() {
     Run run = follow();
     run.writer().writeAt(System.nanoTime());
-    return new Place(runs.size() - 1, run.writer().number(), run.writer().millis());
+    return new Place(
+        runs.size() - 1, run.writer().number(), run.writer().millis(), run.writer().lastElection());
   }
 
   /** The time of an event of the present cluster; empty if it is gone. */

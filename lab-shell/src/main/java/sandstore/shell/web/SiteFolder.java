@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -19,7 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.output.OutputFolder;
@@ -28,14 +26,19 @@ import sandstore.lessons.command.LessonSite;
 import sandstore.lessons.engine.trial.LearnerScreen;
 import sandstore.lessons.engine.trial.LessonTrial;
 import sandstore.lessons.script.Lesson;
+import sandstore.wire.NodeId;
 
 /**
- * Records lessons, and writes the static site: {@code index.html}, and one page for each lesson.
+ * Records lessons, and writes the static site: {@code index.html}, {@code progress.html}, and one
+ * page for each lesson.
  */
 @AutoService(LessonSite.class)
 public final class SiteFolder implements LessonSite {
   /** A busy machine can start an election that the lesson has not planned. */
   private static final int ATTEMPTS = 3;
+
+  /** A task can name a node that the hash of a chunk has chosen. */
+  private static final int ATTEMPTS_FOR_SAME_NODES = 30;
 
   private static final int USUAL_NODES = 3;
   private static final long END_SECONDS = 60;
@@ -81,16 +84,16 @@ public final class SiteFolder implements LessonSite {
       LessonTrial trial, Lesson lesson, PathRedactor paths, Consumer<LessonTrial.Result> each)
       throws Exception {
     Optional<RecordedCards> solutions =
-        play("", paths, screen -> trial.cards(lesson, screen), each);
+        play(Optional.empty(), paths, screen -> trial.cards(lesson, screen), each);
     if (solutions.isEmpty()) {
       return Optional.empty();
     }
-    Set<String> tasks =
-        solutions.get().stops().stream().map(RecordedCards.Stop::part).collect(Collectors.toSet());
     Map<Lesson.Way, RecordedCards> wrongPaths = new LinkedHashMap<>();
     for (Lesson.Way way : lesson.ways()) {
-      if (!way.right() && tasks.contains(way.of())) {
-        play(way.of(), paths, screen -> trial.cards(lesson, way, screen), each)
+      Optional<RecordedCards.Stop> task =
+          solutions.get().stops().stream().filter(stop -> stop.part().equals(way.of())).findFirst();
+      if (!way.right() && task.isPresent()) {
+        play(task, paths, screen -> trial.cards(lesson, way, screen), each)
             .ifPresent(cards -> wrongPaths.put(way, cards));
       }
     }
@@ -98,19 +101,22 @@ public final class SiteFolder implements LessonSite {
   }
 
   private Optional<RecordedCards> play(
-      String firstTask,
+      Optional<RecordedCards.Stop> fork,
       PathRedactor paths,
       Function<Function<Lab, LearnerScreen>, LessonTrial.Walk> walk,
       Consumer<LessonTrial.Result> each)
       throws Exception {
-    for (int attempt = 1; ; attempt++) {
+    for (int attempt = 1, failures = 0; ; attempt++) {
+      // Earlier cards can replace the first leader. Then another one may lead to the same nodes.
+      Optional<NodeId> leader =
+          attempt % 2 == 0 ? Optional.empty() : fork.flatMap(task -> task.words().leader());
       List<RecordedCards> made = new ArrayList<>();
       LessonTrial.Result result;
       try {
         result =
             walk.apply(
                     lab -> {
-                      made.add(new RecordedCards(lab, firstTask, paths));
+                      made.add(new RecordedCards(lab, fork, leader, paths));
                       return made.get(0);
                     })
                 .play()
@@ -126,7 +132,8 @@ public final class SiteFolder implements LessonSite {
                 result.seconds(),
                 "the run differed from one of its questions");
       }
-      if (result.passed() || attempt == ATTEMPTS) {
+      failures += made.stream().anyMatch(RecordedCards::namesOtherNodes) ? 0 : 1;
+      if (result.passed() || failures == ATTEMPTS || attempt == ATTEMPTS_FOR_SAME_NODES) {
         synchronized (this) {
           each.accept(result);
         }
@@ -138,6 +145,9 @@ public final class SiteFolder implements LessonSite {
   private synchronized void add(
       Lesson lesson, SiteLesson.Recording recording, SiteIndex index, OutputFolder folder)
       throws IOException {
+    folder
+        .file("progress.html", PageDocument.PAGE)
+        .write(out -> out.write(PageDocument.progress()));
     byte[] page = PageDocument.lesson(SiteLesson.data(lesson, recording, folder.paths()));
     folder.file(SiteIndex.fileOf(lesson), PageDocument.PAGE).write(out -> out.write(page));
     index.add(lesson, recording.solutions().frames.failover());

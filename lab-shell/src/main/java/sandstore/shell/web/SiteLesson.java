@@ -27,8 +27,11 @@ import sandstore.lessons.script.Lesson;
  *   <li>{@code output}: the lines and replies that led to it, each with its time
  *   <li>{@code question}: the id of the question that it asks or grades
  *   <li>{@code verdicts}: the verdict for each answer
- *   <li>{@code moves}: what the reader can do. Each has its {@code lines}, whether it is {@code
- *       right}, the frame {@code from} which it plays, and the card that follows as {@code result}
+ *   <li>{@code words}: see {@link ClusterWords}
+ *   <li>{@code looks}: the replies of the commands that the card names, and that only observe
+ *   <li>{@code moves}: what the reader can do. Each is {@code right} or not, plays {@code from} a
+ *       frame, and has {@code steps}. A step has the fields of a card, and the {@code line} that
+ *       leads to it; an empty one only waits
  * </ul>
  */
 final class SiteLesson {
@@ -64,20 +67,22 @@ final class SiteLesson {
     RecordedCards path = recording.solutions();
     List<RecordedCards.Stop> stops = path.stops();
     List<Map<String, Object>> cards = new ArrayList<>();
-    for (int i = 0; i < stops.size(); i++) {
+    for (int i = 0, next; i < stops.size(); i = next) {
       RecordedCards.Stop stop = stops.get(i);
       Map<String, Object> fields = fields(path, stop, "");
-      // A task comes twice: open, and done.
-      if (i + 1 < stops.size() && stops.get(i + 1).card().number() == stop.card().number()) {
+      next = i + 1;
+      while (next < stops.size() && stops.get(next).card().number() == stop.card().number()) {
+        next++;
+      }
+      if (next > i + 1) {
         List<Map<String, Object>> moves =
-            new ArrayList<>(List.of(move(path, stop, stops.get(++i), "")));
+            new ArrayList<>(List.of(move(path, stops.subList(i, next), "")));
         recording
             .wrongPaths()
             .forEach(
                 (way, wrong) -> {
                   if (way.of().equals(stop.part())) {
-                    List<RecordedCards.Stop> two = wrong.stops();
-                    moves.add(move(wrong, two.get(0), two.get(two.size() - 1), whyNot(way)));
+                    moves.add(move(wrong, wrong.stops(), whyNot(way)));
                   }
                 });
         fields.put("moves", moves);
@@ -85,22 +90,21 @@ final class SiteLesson {
       cards.add(fields);
     }
     RecordedCards.Stop last = stops.get(stops.size() - 1);
-    cards.add(
-        fields(
-            path,
-            new RecordedCards.Stop(
-                end(last.card()), "", last.place(), Optional.empty(), List.of(), List.of()),
-            ""));
+    cards.add(fields(path, last.with(end(last.card())), ""));
     return cards;
   }
 
+  /** The first stop is the open task. */
   private Map<String, Object> move(
-      RecordedCards path, RecordedCards.Stop before, RecordedCards.Stop after, String whyNot) {
+      RecordedCards path, List<RecordedCards.Stop> stops, String whyNot) {
+    List<Map<String, Object>> steps = new ArrayList<>();
+    for (int i = 1; i < stops.size(); i++) {
+      Map<String, Object> step = fields(path, stops.get(i), i == stops.size() - 1 ? whyNot : "");
+      step.put("line", stops.get(i).typed());
+      steps.add(step);
+    }
     return Map.of(
-        "lines", after.typed(),
-        "right", whyNot.isEmpty(),
-        "from", place(path, before.place()),
-        "result", fields(path, after, whyNot));
+        "right", whyNot.isEmpty(), "from", place(path, stops.get(0).place()), "steps", steps);
   }
 
   /** The author's comment in the block of a wrong path says what is wrong with it. */
@@ -124,6 +128,8 @@ final class SiteLesson {
     fields.put("card", new CardFields(card, Optional.empty(), false, stop.moment()).toMap());
     fields.put("at", place(path, stop.place()));
     fields.put("output", stop.output());
+    fields.put("words", stop.words());
+    fields.put("looks", stop.looks());
     if (card.asks()) {
       fields.put("question", stop.part());
     }
@@ -146,7 +152,7 @@ final class SiteLesson {
               runs.add(path.frames.data(own.run()));
               return runs.size() - 1;
             });
-    return new RecordedFrames.Place(run, own.n(), own.t());
+    return new RecordedFrames.Place(run, own.n(), own.t(), own.election());
   }
 
   private Card end(Card last) {

@@ -10,7 +10,12 @@
  *
  * <p>The page offers the actions of {@link sandstore.shell.view.action}, as the terminal does. Live
  * frames have the general ones; for those on a node or another object, the page asks {@code
- * PageActions}.
+ * PageActions}. Each passes {@code action-gate.js}, which refuses it in the past and without a
+ * connection.
+ *
+ * <p>A lesson of the site is the same page with a recording. {@code RecordedCards} notes the card
+ * after each command of a solution or a wrong path. In the page, {@code recorded-task.js} walks
+ * through these steps, and {@code progress.js} alone keeps what the reader has done.
  *
  * <p>The page is in the resources of this package. It has no build step and no library, and it
  * never turns text into HTML.

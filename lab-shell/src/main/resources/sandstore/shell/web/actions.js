@@ -24,12 +24,15 @@ class Actions {
   #asks = false;
   #source;
   #runner;
+  #gate;
 
   /**
    * @param {LabConnection} source
    * @param {CommandRunner} runner
+   * @param {ActionGate} gate
    */
-  constructor(source, runner) {
+  constructor(source, runner, gate) {
+    this.#gate = gate;
     this.#source = source;
     this.#runner = runner;
   }
@@ -43,7 +46,7 @@ class Actions {
    * Runs a line at once. While the clock is stopped, the next step waits for it.
    * @param {string} line
    */
-  run(line) {
+  #run(line) {
     const done = this.#runner.run(line);
     if (this.#source.newest.view.clock?.state === 'stopped') this.#others = Promise.allSettled([this.#others, done]);
     return done;
@@ -101,15 +104,16 @@ class Actions {
    * @param {LabAction} action
    */
   async perform(action) {
-    if (action.whyNot) {
-      this.#runner.print(`"${capital(action.label)}" is not possible: ${action.whyNot}.`);
+    const whyNot = this.#gate.whyNoAction || action.whyNot;
+    if (whyNot) {
+      this.#runner.print(`"${capital(action.label)}" is not possible: ${whyNot}.`);
     } else if (action.destroys) {
       const confirmed = {...action, key: 'y', destroys: false};
       this.#inMenu = Promise.resolve([confirmed]);
       menu.close(); // so the focus begins on "No"
       showMenu('This destroys data. If no intact copy is left, the file is lost.', this.#menuButton(confirmed, `Yes, ${action.line}`), 'No');
     } else {
-      await this.run(action.line);
+      await this.#run(action.line);
     }
   }
 
@@ -151,7 +155,7 @@ class Actions {
   }
 
   /**
-   * Opens the menu of an object. It offers what is possible now, also while the picture shows the past.
+   * Opens the menu of an object.
    * @param {string} title
    * @param {string} [object]
    */
@@ -171,7 +175,7 @@ class Actions {
   onMessage(id, text) {
     const open = () => {
       const travels = this.#source.newest.view.clock?.state === 'slow';
-      const actions = Promise.resolve(travels && this.run('clock stop')).then(() => this.on(`held=${id}`));
+      const actions = Promise.resolve(travels && this.perform({id: 'stop', key: '', label: 'stop the clock', line: 'clock stop', whyNot: '', destroys: false})).then(() => this.on(`held=${id}`));
       this.#open(`${id}: ${text}`, actions, action => `${action.label} ${id}`, 'This message no longer waits.');
     };
     return {

@@ -33,12 +33,15 @@ class Ballot {
    * @param {string} choice
    */
   async #vote(poll, choice) {
+    const {isConnected} = this.#source;
     try {
+      if (!isConnected) throw new Error();
       await this.#source.call('answer', {poll, choice, voter: this.#voter}, {method: 'POST'});
       this.#chosen[poll] = choice;
       stored('localStorage', 'answer', JSON.stringify(Object.fromEntries(Object.entries(this.#chosen).slice(-5))));
     } catch (error) {
-      this.#problems[poll] = error instanceof Error ? error.message : String(error);
+      const refusal = error instanceof Error && error.cause === 'refused' && error.message;
+      this.#problems[poll] = refusal || `Your vote ${isConnected ? 'may not have been' : 'was not'} counted; tap again.`;
     }
     this.version++;
   }

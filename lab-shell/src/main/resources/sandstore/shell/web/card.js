@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws a card of a lesson, a puzzle or a quiz, with its buttons.
-/* global SIGNS, h, capital, count */
+/* global SIGNS, h, capital, count, codeWords */
 /* exported drawCard, drawCardButtons, fitCard */
 
 /** @typedef {any[]} Prose the tree that MarkdownTree.java makes */
@@ -56,7 +56,7 @@ const SMALLEST_PERCENT = 64;
 const CROWDED_PERCENT = 76;
 
 /** @type {(nodes: Prose) => Child[]} */
-const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
+const prose = nodes => nodes.map(node => !Array.isArray(node) ? node : h(node[0], {}, node[0] === 'code' ? codeWords(node.slice(1).join('')) : prose(node.slice(1))));
 
 /**
  * @param {Card} card
@@ -114,7 +114,7 @@ function drawTally({tally}) {
 function drawCardButtons({suggestion, help, back, forward, presented}, {run, move, openCourse}) {
   return [
     h('div', {class: 'row'}, !presented && suggestion && suggestion !== forward.line &&
-      h('button', {id: 'suggestion', title: 'Runs this command', onclick: () => run(suggestion)}, h('code', {}, suggestion))),
+      h('button', {id: 'suggestion', title: 'Runs this command', onclick: () => run(suggestion)}, h('code', {}, codeWords(suggestion)))),
     h('div', {class: 'row turn'},
       h('button', {id: 'card-back', disabled: !back, 'aria-keyshortcuts': 'PageUp', title: 'Left arrow or Page Up', onclick: () => move(back)}, 'Back'),
       h('button', {id: 'card-forward', disabled: !forward.line, 'aria-keyshortcuts': 'PageDown', title: 'Enter, right arrow or Page Down', onclick: () => move(forward.line)}, forward.label)),

@@ -9,6 +9,7 @@
  * @property {(path: string, query: Record<string, string>, options?: RequestInit) => Promise<Response>} call
  * @property {(line: string) => Promise<Record<string, string>[]>} execute
  * @property {{view: {actions?: GeneralActions, clock?: ClockState}}} newest
+ * @property {boolean} isConnected
  * @property {number} jobReplies how many replies the jobs of all pages have given
  */
 
@@ -27,6 +28,7 @@ class CommandRunner {
   onCourse = () => {};
   #repliedAt = 0;
   #source;
+  #gate;
   #onRun;
   #output = '';
   #running = 0;
@@ -36,9 +38,11 @@ class CommandRunner {
 
   /**
    * @param {LabConnection} source
+   * @param {ActionGate} gate
    * @param {() => void} onRun is called before each line is sent
    */
-  constructor(source, onRun) {
+  constructor(source, gate, onRun) {
+    this.#gate = gate;
     this.#source = source;
     this.#onRun = onRun;
   }
@@ -79,6 +83,7 @@ class CommandRunner {
    * @param {string} echo
    */
   async #send(line, echo) {
+    if (this.#gate.whyNoLine) return this.print(echo, `Nothing ran: ${this.#gate.whyNoLine}.`);
     this.#jobRepliesRead ??= this.#source.jobReplies;
     this.#running++;
     if (this.presents || line.includes('--present')) this.#output = '';

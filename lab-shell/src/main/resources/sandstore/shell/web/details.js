@@ -13,7 +13,7 @@ function drawDetails(view) {
     : ['click a node or a row · ', h('button', {class: 'bare accent', onclick: showLegend}, 'Legend')];
   return drawPane('Details', hint, h('div', {class: `text ${selection ? 'filled' : ''}`, tabindex: 0, role: 'group', 'aria-label': 'Details', 'aria-live': selection && 'polite'},
     selection ? h('p', {}, text ?? 'The selected object is not in the picture at this moment.') : !view.asks && drawNews(view),
-    object && view.actions && h('p', {class: 'row'}, view.actions.buttonsOn(object, view.cluster, view.waiting, view.nodes))));
+    object && view.offers && h('p', {class: 'row'}, view.offers.buttonsOn(object, view.cluster, view.waiting, view.nodes))));
 }
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws trees of elements. A string always becomes text, never HTML.
-/* exported stored, legend, caption, scrolling, count, seconds, capital, keyHint, nodesOf, showDetails, bytes */
+/* exported stored, codeWords, legend, caption, scrolling, count, seconds, capital, keyHint, nodesOf, showDetails, bytes */
 
 /** @typedef {{tag: string, attributes: Record<string, unknown>, children: Child[]}} Tree */
 /** @typedef {Tree | string | number | false | undefined | Child[]} Child */
@@ -117,6 +117,8 @@ const seconds = (millis, digits = 1) => `${(millis / 1000).toFixed(digits)} s`;
 const capital = text => text.replace(/^(?!node\d)./, first => first.toUpperCase());
 /** @param {string} key */
 const keyHint = key => key.trim() && h('kbd', {'aria-hidden': 'true'}, key);
+/** @param {string} code a line may break between its words, but not in an option */
+const codeWords = code => code.split(/(?<=\s|^)(--?[\w-]+|<?->)/).map((part, i) => i % 2 ? h('span', {class: 'whole'}, part) : part);
 /** @type {(a: string, b: string) => number} */
 const byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
 /** @param {{nodes?: Record<string, object>}} view */

@@ -25,7 +25,7 @@ class Keys {
 
   /**
    * @param {Record<string, (() => void) | undefined>} looking the keys that change only what the page shows
-   * @param {{actions: Actions, line: CommandLine, isPast: () => boolean, isAsked: () => boolean}} [acting] only with the acting key
+   * @param {{actions: Actions, line: CommandLine, isAsked: () => boolean}} [acting] only with the acting key
    */
   constructor(looking, acting) {
     this.#looking = looking;
@@ -88,7 +88,7 @@ class Keys {
     this.#acted = this.#acted.then(async () => {
       const action = (await letter.selected)?.find(one => one.key === letter.key);
       const meaning = !menu.open && this.#meaning(letter.key);
-      if (action) this.#acting?.actions.select(menu.open ? action : this.#inPresent(action));
+      if (action) this.#acting?.actions.select(action);
       else if (meaning) meaning();
       else this.#type(letter.key);
     });
@@ -101,16 +101,11 @@ class Keys {
    */
   #meaning(key) {
     if (this.#looking[key] || !this.#acting) return this.#looking[key];
-    const {actions, isPast} = this.#acting;
+    const {actions} = this.#acting;
     const {general, controls, breakpoints} = actions.offered;
-    if (key === 'U' && breakpoints.length && !isPast()) return () => actions.chooseBreakpoint();
+    if (key === 'U' && breakpoints.length) return () => actions.chooseBreakpoint();
     const action = [...general, ...controls].find(one => one.key === key);
-    return action && (() => isPast() ? actions.perform(this.#inPresent(action)) : actions.press(action.id));
-  }
-
-  /** @param {LabAction} action */
-  #inPresent(action) {
-    return this.#acting?.isPast() ? {...action, whyNot: 'you look at the past; the key l goes back to now'} : action;
+    return action && (() => actions.press(action.id));
   }
 
   /** @param {string} text */
@@ -126,7 +121,7 @@ class Keys {
    */
   #moveFocus(key, target) {
     const arrow = ARROWS[key];
-    if (!arrow || !this.#acting || target.closest('#marks, #slider, #lesson, .scroll, aside')) return false;
+    if (!arrow || !this.#acting || target.closest('#marks, #slider, #card-body, #steps, .scroll, aside')) return false;
     const [selector, direction] = arrow;
     const all = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
     const at = all.findIndex(element => element === target);

@@ -3,6 +3,7 @@
 
 /** By this much in a second, the browser's clock may run ahead of the lab's. */
 const DRIFT_MILLIS = 5;
+const NEWS_MILLIS = 8000;
 
 class LabSource {
   isLive = true;
@@ -10,7 +11,11 @@ class LabSource {
   begin = 0;
   marks = [];
   election = [];
-  problem = '';
+  isConnected = true;
+  /** It names one run of a cluster, from `up` to `down`; empty if none is up. */
+  cluster = '';
+  #trouble = '';
+  #news = {text: '', until: 0};
   jobReplies = 0;
   #key;
   #clockOffset = 0;
@@ -30,7 +35,7 @@ class LabSource {
       throw new Error('The lab does not answer.');
     });
     if (response.ok) return response;
-    throw new Error(response.status === 410 ? GONE : `The lab refused: ${(await response.json()).message}.`);
+    throw new Error(response.status === 410 ? GONE : `The lab refused: ${(await response.json()).message}.`, {cause: 'refused'});
   }
 
   /**
@@ -56,14 +61,26 @@ class LabSource {
     document.onvisibilitychange();
   }
 
+  /** The banner above the page. */
+  get problem() {
+    const advice = this.mayAct ? 'If the lab or its server has ended, type "serve web" at the lab\'s prompt.' : 'It needs "serve web" at the lab\'s prompt.';
+    if (!this.isConnected) return `This picture is not live: ${this.#trouble}. Nothing that you do here reaches the lab. The page tries again. ${advice}`;
+    return performance.now() < this.#news.until ? this.#news.text : '';
+  }
+
   #receive({lines = [], problem}) {
-    this.problem = problem ? `This picture is not live: ${problem}. The page tries again.` : '';
+    const [wasConnected, cluster] = [this.isConnected, this.cluster];
+    this.isConnected = !problem;
+    this.#trouble = problem;
     for (const frame of lines.map(line => JSON.parse(line))) {
-      for (const field of ['run', 'begin', 'marks', 'election', 'jobReplies']) this[field] = frame[field] ?? this[field];
+      for (const field of ['run', 'cluster', 'begin', 'marks', 'election', 'jobReplies']) this[field] = frame[field] ?? this[field];
       if (frame.mark) this.marks = [...this.marks.slice(-999), frame.mark];
       if ('now' in frame) this.#setClock(frame);
       if (frame.n) this.newest = momentAfter(this.newest, frame);
     }
+    if (wasConnected || problem) return;
+    const state = !this.cluster ? 'No cluster is up.' : this.cluster === cluster ? 'It is the same cluster.' : 'The cluster was started again meanwhile.';
+    this.#news = {text: `The page is connected again. ${state}`, until: performance.now() + NEWS_MILLIS};
   }
 
   /**
@@ -76,7 +93,7 @@ class LabSource {
 
   /** The newest time, in milliseconds. */
   get end() {
-    const runs = this.newest.view.cluster?.topology && !this.problem;
+    const runs = this.newest.view.cluster?.topology && this.isConnected;
     return Math.max(this.newest.t, runs ? performance.now() + this.#clockOffset : 0);
   }
 

@@ -34,20 +34,36 @@ class LessonPage {
     this.#runner = runner;
     this.#ballot = new Ballot(source);
     new ResizeObserver(() => $('card-body') && fitCard($('card-body'))).observe($('card'));
+    addEventListener('keydown', event => this.#press(event), {capture: true});
+    menu.addEventListener('close', () => this.focusCard());
     if (!runner) return;
     this.#course = course;
     runner.onCourse = () => this.#openCourse();
     for (const type of ['click', 'focusin']) $('picture').addEventListener(type, event => this.#hasSelected ||= Boolean(event.target.closest('.node')));
-    addEventListener('keydown', event => {
-      if (this.card && event.key === 'N' && event.target.value === '' && event.target === $('line') && document.body.dataset.time === 'stopped') {
-        event.preventDefault(); // a card may name this key right after a typed command
-        $('do-next')?.click();
-      }
-      const line = this.card && cardKeyLine(event, this.card);
-      if (line === undefined) return;
+  }
+
+  /** @param {KeyboardEvent} event */
+  #press(event) {
+    const {card} = this;
+    if (!card) return;
+    // A card may name this key right after a typed command.
+    if (event.key === 'N' && event.target.value === '' && document.body.dataset.time === 'stopped' && event.target.matches('#line, #move')) {
       event.preventDefault();
-      if (!event.repeat) this.#move(line);
-    }, {capture: true});
+      return this.#runner.step ? this.#runner.step() : $('do-next')?.click();
+    }
+    // With a command line, a letter may begin a word.
+    const letter = !document.body.classList.contains('acting') && answerKey(event, card);
+    const line = this.#runner ? cardKeyLine(event, card) : undefined;
+    if (!letter && line === undefined) return;
+    event.preventDefault();
+    if (event.repeat) return;
+    if (letter) this.#reader(card).choose?.(letter);
+    else this.#move(line);
+  }
+
+  /** Gives the keys back to the card, unless the reader is typing. */
+  focusCard() {
+    if (this.card && !document.activeElement?.matches('input[id=line], dialog[open] *')) $('card').focus({preventScroll: true});
   }
 
   /**
@@ -75,7 +91,7 @@ class LessonPage {
     select(undefined);
     [this.#since, this.#leftAt] = [Math.min(this.#leftAt, this.#source.end), this.#source.end];
     // Or Enter would press the last card's button again.
-    if (document.activeElement?.closest('#card, #stage, .help, #suggestion')) document.activeElement.blur();
+    if (document.activeElement?.closest('#lesson, #stage')) this.focusCard();
     if (card?.presented) this.#runner?.clearOldReplies();
     if (card) scrollTo(0, 0);
   }
@@ -101,6 +117,7 @@ class LessonPage {
         : h('div', {class: 'row'}, h('button', {onclick: openCourse}, 'Course'), caption('Lessons, puzzles and the drill')));
     }
     if (card) fitCard($('card-body'));
+    if (document.activeElement === document.body) this.focusCard();
   }
 
   /**
@@ -109,7 +126,8 @@ class LessonPage {
    */
   #reader(card) {
     const poll = card.asks ? this.#source.newest.view.lesson.polls.find(one => !one.counts) : undefined;
-    if (this.#runner) return {votes: poll?.answers, hasSelected: this.#hasSelected, advice: this.#source.newest.view.lesson.advice, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
+    // Only its own button closes the vote of a class, so the presenter's click is a vote.
+    if (this.#runner && !(card.presented && poll)) return {votes: poll?.answers, hasSelected: this.#hasSelected, advice: this.#source.newest.view.lesson.advice, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
     if (poll) return {votes: poll.answers, ...this.#ballot.reader(poll.id)};
     return {advice: card.asks ? 'You watch this lesson; your key cannot answer it.' : undefined};
   }
@@ -120,7 +138,7 @@ class LessonPage {
 
   /** @param {string} line of a button, which gives up the focus so that Enter continues */
   #run(line) {
-    document.activeElement?.blur();
+    this.focusCard();
     this.#runner.run(line);
   }
 
@@ -133,7 +151,7 @@ class LessonPage {
     const {card} = this;
     const stale = line !== 'show' && card === this.#turned.card && performance.now() - this.#turned.at < TURN_MILLIS;
     if (!line || this.#moves || stale) return;
-    if (document.activeElement?.closest('#lesson')) document.activeElement.blur();
+    if (document.activeElement?.closest('#lesson')) this.focusCard();
     this.#moves = true;
     this.#leftAt = this.#source.end;
     await this.#runner.turnCard(line);

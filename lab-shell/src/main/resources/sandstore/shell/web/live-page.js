@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Starts the page of a running lab.
-/* global start, fragment, stored, LabSource, CommandRunner, Actions, Gestures, LessonPage, CourseDialog, CommandLine */
+/* global start, fragment, stored, LabSource, ActionGate, CommandRunner, Actions, Gestures, LessonPage, CourseDialog, CommandLine */
 
 /** Moves the key from the address bar into the storage of this tab. */
 function takeKey() {
@@ -13,8 +13,9 @@ const labSource = new LabSource(takeKey());
 
 start(labSource, player => {
   if (!labSource.mayAct) return {lesson: new LessonPage(labSource, player, undefined, undefined)};
-  const runner = new CommandRunner(labSource, () => player.goLive());
-  const actions = new Actions(labSource, runner);
+  const gate = new ActionGate(labSource, player);
+  const runner = new CommandRunner(labSource, gate, () => player.goLive());
+  const actions = new Actions(labSource, runner, gate);
   new Gestures(actions);
   return {
     runner,

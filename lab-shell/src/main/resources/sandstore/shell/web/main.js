@@ -42,7 +42,7 @@ function draw() {
   const card = lesson?.card;
   const view = {
     ...moment.view, marks: new CardMarks(), parts: ['messages', 'logs', 'chunks'], since: 0, ...card && lesson.needs(moment.view),
-    actions: mode === 'live' ? actions : undefined, picked: pickedMessage() ?? moment.view.next?.messages?.[0],
+    actions: mode === 'live' ? actions : undefined, offers: isSite ? runner : mode === 'live' && actions, picked: pickedMessage() ?? moment.view.next?.messages?.[0],
   };
   const fresh = changed('picture', shownView, $('picture').clientWidth, mode, chunkPage, selection, actions?.listed, card, view.since, view.picked,
     shownView === 'Metrics' && view.metrics, card && view.loadCharts, ...SECTIONS.map(name => view[name]));
@@ -172,10 +172,12 @@ async function openPage(connect) {
   document.body.classList.toggle('acting', Boolean(actions));
   new ResizeObserver(() => placeLists()).observe($('picture'));
   const viewKeys = Object.fromEntries(Object.keys(VIEWS).map((name, i) => [i + 1, () => shownView = name]));
-  new Keys({...viewKeys, ...connectTimeControls(source, player), Escape: () => select(undefined), N: isSite ? () => runner.step() : undefined}, actions && {
+  new Keys({...viewKeys, ...connectTimeControls(source, player), Escape: () => {
+    select(undefined);
+    lesson?.focusCard();
+  }, N: isSite ? () => runner.step() : undefined}, actions && {
     actions,
     line: parts.line,
-    isPast: () => player.mode !== 'live',
     isAsked: () => Boolean(source.newest.view.lesson?.asks),
   });
   await followLink();

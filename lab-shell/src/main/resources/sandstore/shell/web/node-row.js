@@ -85,13 +85,13 @@ const faultWords = (labels, narrow) =>
   [labels.join(', '), labels.length > 1 ? `${labels[0]} +${labels.length - 1}` : labels[0], ...narrow ? [SIGNS.DAMAGED.glyph] : []];
 
 /**
- * A node's vote, or the votes that a candidate has; the longest wording is first.
+ * A node's vote, or the votes for a candidate, which may still be on their way; the longest wording is first.
  * @param {any} node
  * @param {any} election the last one
  */
 function voteOf({id, term, votedFor}, election) {
   const votes = election?.term === term && election.outcome === 'open' && election.votes[id]?.length;
-  if (votes) return [`${count(votes, 'vote')}, needs ${election.majority}`, count(votes, 'vote'), `${votes}/${election.majority}`, `${votes}/${election.majority}`];
+  if (votes) return [`${count(votes, 'vote')} cast for it`, `${count(votes, 'vote')} cast`, `${votes} cast`, `${SIGNS.YES.glyph}${votes}`];
   return votedFor ? [`voted for ${votedFor === id ? 'itself' : votedFor}`, `for ${votedFor}`, `→${votedFor}`, `→${votedFor.replace('node', '')}`] : ['', '', '', ''];
 }
 

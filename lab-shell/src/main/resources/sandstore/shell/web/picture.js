@@ -20,6 +20,7 @@
  * @property {CardMarks} marks those of the card
  * @property {CardMarks} related those of the selection
  * @property {Actions} [actions] only with the acting key, and only in the present
+ * @property {{buttonsOn: (object: string, ...inputs: unknown[]) => Child}} [offers] the actions, or on the site the recorded steps
  * @property {string[]} parts the panes that must have room
  * @property {number} since what has ended before this time belongs to an earlier card
  * @property {string} [picked] the waiting message that the user points at, or else the one that the next step delivers

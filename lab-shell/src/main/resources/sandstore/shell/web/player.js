@@ -14,6 +14,7 @@ class Player {
   walk = [];
   #source;
   #run;
+  #cluster;
   #frames = [];
   #moves = Promise.resolve();
   #waiting = 0;
@@ -31,11 +32,12 @@ class Player {
     const source = this.#source;
     if (this.#waiting) return;
     if (this.#run !== source.run) {
-      const wasLookingBack = this.mode !== 'live';
-      this.#run = source.run;
-      this.#frames = [];
+      const [wasLookingBack, isSame] = [this.mode !== 'live', this.#cluster === source.cluster];
+      [this.#run, this.#cluster, this.#frames] = [source.run, source.cluster, []];
+      // A new server numbers the frames of the same cluster differently, but their times stay.
+      if (wasLookingBack && isSame && source.cluster) return void this.seek(this.time);
       this.goLive();
-      if (wasLookingBack) this.problem = 'A new cluster has started. The moments of the old one are gone.';
+      if (wasLookingBack) this.problem = 'That run of the cluster has ended, and its moments are gone.';
     }
     if (this.mode === 'playing' && this.time + millis * this.speed >= source.end) {
       if (source.isLive) this.goLive();
@@ -123,7 +125,7 @@ class Player {
     if (this.walk.length) {
       const next = this.walk[this.walk.indexOf(this.moment.n) + direction];
       if (next) await this.#show('n', next);
-      else this.mode = 'paused';
+      else Object.assign(this, {mode: 'paused', problem: direction > 0 ? 'That was the last step of the election.' : ''});
       return;
     }
     const last = this.#source.newest.n;

@@ -3,13 +3,15 @@
 /* global unpack */
 /* exported RecordedSource */
 
-/** @typedef {{run: number, n: number, t: number}} RecordedPlace */
-/** @typedef {{lines: string[], right: boolean, from: RecordedPlace, result: RecordedCard}} RecordedMove */
+/** @typedef {{run: number, n: number, t: number, election: number[]}} RecordedPlace */
+/** @typedef {{right: boolean, from: RecordedPlace, steps: (RecordedCard & {line: string})[]}} RecordedMove */
 /**
  * @typedef {object} RecordedCard
  * @property {Card} card
  * @property {RecordedPlace} at
  * @property {{t: number, text: string}[]} output
+ * @property {ClusterWords} words
+ * @property {Record<string, string>} looks
  * @property {string} [question]
  * @property {Record<string, Card['verdict']>} [verdicts]
  * @property {RecordedMove[]} [moves]
@@ -20,6 +22,7 @@ class RecordedSource {
   /** @type {{id: string, title: string, edition: string, cards: RecordedCard[]}} */
   lesson = {id: '', title: '', edition: '', cards: []};
   begin = 0;
+  problem = '';
   end = 0;
   /** @type {{t: number}[]} */
   marks = [];
@@ -58,11 +61,11 @@ class RecordedSource {
    * @param {RecordedPlace} end
    */
   limit(begin, end) {
-    const {marks, election, begin: first} = this.#frames;
+    const {marks, begin: first} = this.#frames;
     this.begin = Math.min(end.t, Math.max(first, begin));
     this.end = end.t;
     this.marks = marks.filter((/** @type {{t: number}} */ mark) => mark.t <= end.t);
-    this.election = election.at(-1) <= end.n ? election : [];
+    this.election = end.election;
     this.newest = {...this.newest, n: end.n};
   }
 

@@ -269,7 +269,7 @@ mkdir /x
         WebLab web = new WebLab(folder)) {
       browser.open(web.acting);
       web.ok("up raft --pace slow; transfer node1; cut node2 -> node3");
-      browser.awaitText("#node2", "cut");
+      browser.awaitText("#messages .link", "cut");
       browser.click("Links");
       browser.awaitText("#faults", "node2 → node3: cut");
       browser.find(".link [marker-end]");

@@ -118,6 +118,19 @@ final class FramesTest {
   }
 
   @Test
+  void aStepThroughThePastPassesOverBookkeeping() throws IOException {
+    List<String> frames = new ArrayList<>();
+    FrameWriter writer =
+        new FrameWriter(0, new FrameHistory(1 << 20), frame -> frames.add(text(frame)));
+    for (String event : List.of("orders_obeyed { version: 4 }", "commit_advanced { to: 1 }")) {
+      writer.add(
+          new LabEvent(
+              writer.order() + 1, 0, TextFormat.parse("node: 'node1' " + event, Event.class)));
+    }
+    assertThat(frames).map(frame -> frame.contains("\"says\"")).containsExactly(false, true);
+  }
+
+  @Test
   void aDiskErrorDoesNotShowWhereTheHomeIs() throws IOException {
     Event failed =
         TextFormat.parse(

@@ -3,7 +3,6 @@ package sandstore.shell.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,28 +13,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import sandstore.RequiredTool;
 
-/** Reads a lesson of the site in a browser, by its buttons alone, and notes what is wrong. */
+/** Reads a lesson of the site in a browser, as its cards say, and notes what is wrong. */
 final class SiteReader {
   private static final Path AXE = Path.of("../.ci/node_modules/axe-core/axe.min.js");
 
   /** Waits until the page has drawn the card and the picture that follow the last input. */
   private static final String SETTLE =
       """
-      const done = arguments[0];
-      const frames = count => count ? requestAnimationFrame(() => frames(count - 1)) : done();
-      const wait = () => typeof runner === 'object' && source.newest.view.lesson && !runner.isLoading
-        ? (draw(), frames(1)) : setTimeout(wait, 5);
-      setTimeout(wait);""";
+      return new Promise(done => {
+        const wait = () => typeof runner === 'object' && source.newest.view.lesson && !runner.isLoading
+          ? (draw(), requestAnimationFrame(() => done())) : setTimeout(wait, 5);
+        setTimeout(wait);
+      });""";
 
-  private static final Path CHECK = Path.of("src/test/resources/sandstore/shell/web/card-check.js");
+  static final Path CHECK = Path.of("src/test/resources/sandstore/shell/web/card-check.js");
+
+  /** The recorded data of the present card. */
+  static final String RECORDED = "source.lesson.cards[lesson.card.number - 1]";
+
+  /** All that a reload must keep. */
+  private static final String SHOWN =
+      "[location.hash, ...['card-body', 'steps', 'nodes', 'output'].map(id => $(id)?.textContent)].join('\\n')";
 
   final List<String> problems = new ArrayList<>();
   private final Browser browser;
   private final Set<String> audited = new HashSet<>();
-  private String place = "";
+  String place = "";
+  private String file = "";
 
   /** The box of the row of nodes on the first card that has one. */
   private String nodeRow = "";
@@ -45,7 +54,8 @@ final class SiteReader {
   }
 
   void settle() {
-    browser.driver.executeAsyncScript(SETTLE);
+    browser.find("main:not([hidden]) #card-body"); // a click may have begun to load another page
+    var unused = browser.run(SETTLE);
   }
 
   void press(String selector, int index) {
@@ -57,51 +67,81 @@ final class SiteReader {
     return Integer.parseInt(browser.value("document.querySelectorAll('" + selector + "').length"));
   }
 
-  /** Takes the right move, or the first choice, or else continues. */
+  void note(String problem) {
+    problems.add(place + ": " + problem);
+  }
+
+  /** Reloads the page, which must show the same afterwards. */
+  void reload() {
+    String before = browser.value(SHOWN);
+    browser.driver.navigate().refresh();
+    settle();
+    assertThat(browser.value(SHOWN)).as(place + ", after a reload").isEqualTo(before);
+  }
+
+  /** Does the task, or takes the first choice, or else continues. */
   void advance() {
-    if (count("#moves") > 0) {
-      press("#moves button", moves().indexOf(true));
+    if (count("#moves.open") > 0) {
+      new TaskReader(this, browser).solve();
     } else {
       press(count(".choices button:enabled") > 0 ? ".choices button" : "#card-forward", 0);
     }
   }
 
-  /** For each button of the open task, whether its move is the right one. */
-  private List<Boolean> moves() {
-    String rights =
-        browser.value(
-            """
-            [...document.querySelectorAll('#moves button')].map(button => source.lesson.cards[source.newest.view.lesson.card.number - 1]
-              .moves.find(move => (move.lines.join('; ') || 'Only wait') === button.textContent).right).join()""");
-    return Splitter.on(',').splitToStream(rights).map(Boolean::parseBoolean).toList();
-  }
-
-  /** Reads all cards and tries each wrong move. Each verdict must agree with the given answers. */
+  /**
+   * Reads all cards from the first, and tries each wrong move. Each verdict, and the score on the
+   * last card and on the map, must agree with the given answers.
+   */
   void read(Path page, boolean rightAnswers) {
     nodeRow = "";
-    browser.open(page.toUri() + "#card=1");
-    settle();
-    while (true) {
-      String kind = look(page);
-      if (kind.equals("end")) {
-        assertThat(browser.text("#card-body")).contains("lesson start ");
-        problems.addAll(browser.errors());
-        return;
-      }
+    file = String.valueOf(page.getFileName());
+    openFromTheMap(page);
+    int questions = 0;
+    while (!look().equals("end")) {
       if (count(".ruling") > 0 && count(rightAnswers ? ".ruling.right" : ".ruling.wrong") == 0) {
-        problems.add(place + ": " + browser.text(".ruling"));
+        note(browser.text(".ruling"));
       }
       if (browser.value("$('output').textContent").contains("noted:")) {
-        problems.add(place + ": it shows an answer that is not the reader's");
+        note("it shows an answer that is not the reader's");
       }
-      if (count("#moves") > 0) {
-        tryWrongMoves(page);
-      }
-      if (count(".choices button:enabled") > 0) {
-        press(".choices button", choice(rightAnswers));
+      if (count("#moves.open") > 0) {
+        TaskReader task = new TaskReader(this, browser);
+        task.tryWrongMoves();
+        task.solve();
+      } else if (count(".choices button:enabled") > 0) {
+        browser.press(browser.value("lesson.card.choices[" + choice(rightAnswers) + "].letter"));
+        settle();
+        reload();
+        questions++;
       } else {
-        advance();
+        typeTheLooks();
+        press("#card-forward", 0);
       }
+    }
+    assertThat(browser.text("#card-body")).contains("lesson start ");
+    String score = "%s of %s right".formatted(rightAnswers ? questions : 0, questions);
+    assertThat(browser.text("#ballots")).as(place).contains(questions == 0 ? "" : score);
+    browser.find("#card-forward").click();
+    browser.awaitText("#lessons [href=\"" + file + "\"]", "done", questions == 0 ? "" : score);
+    if (browser.isChromium()) {
+      problems.addAll(browser.errors());
+    }
+  }
+
+  /** Opens a lesson from the map, and retakes it if it is begun. */
+  private void openFromTheMap(Path page) {
+    browser.open(page.resolveSibling("index.html").toUri().toString());
+    String link = "#lessons [href=\"" + file + "\"]";
+    browser.find(link);
+    browser.find(count(link + " + button") > 0 ? link + " + button" : link).click();
+    settle();
+  }
+
+  private void typeTheLooks() {
+    for (String line : browser.values("Object.keys(runner.task.shown.looks)")) {
+      browser.find("#move").sendKeys(line, Keys.ENTER);
+      settle();
+      browser.awaitText("#output", "› " + line + "\n");
     }
   }
 
@@ -115,22 +155,10 @@ final class SiteReader {
                 .formatted(right ? "right" : "wrong")));
   }
 
-  private void tryWrongMoves(Path page) {
-    List<Boolean> moves = moves();
-    for (int i = 0; i < moves.size(); i++) {
-      if (!moves.get(i)) {
-        press("#moves button", i);
-        var unused = look(page);
-        assertThat(browser.text("#card-body")).as(place).contains("does not complete the task");
-        press("#card-forward", 0);
-      }
-    }
-  }
-
   /** Checks the present card, and returns its kind. */
-  private String look(Path page) {
+  String look() {
     String kind = browser.value("source.newest.view.lesson.card.kind");
-    place = page.getFileName() + browser.value("location.hash + ' at ' + innerWidth");
+    place = file + browser.value("location.hash + ' at ' + innerWidth");
     Map<?, ?> found =
         (Map<?, ?>) Objects.requireNonNull(run(CHECK, "return checkCard(lesson.card, player)"));
     ((List<?>) found.get("problems")).forEach(problem -> problems.add(place + ": " + problem));
@@ -147,9 +175,9 @@ final class SiteReader {
     return kind;
   }
 
-  private Object run(Path script, String then) {
+  private @Nullable Object run(Path script, String then) {
     try {
-      return browser.driver.executeScript(Files.readString(script) + "\n" + then);
+      return browser.run(Files.readString(script) + "\n" + then);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -164,10 +192,10 @@ final class SiteReader {
     }
     var unused = run(AXE, "");
     Object found =
-        browser.driver.executeAsyncScript(
+        browser.run(
             """
-            axe.run().then(({violations}) => arguments[0](violations.filter(one => /serious|critical/.test(one.impact))
-              .map(one => `${one.id}: ${one.nodes[0].html.slice(0, 160)}`)));""");
+            return axe.run({iframes: false}).then(({violations}) => violations.filter(one => /serious|critical/.test(one.impact))
+              .map(one => `${one.id}: ${one.nodes[0].html.slice(0, 160)}`));""");
     ((List<?>) Objects.requireNonNull(found))
         .forEach(finding -> problems.add(place + " " + kind + ": " + finding));
   }

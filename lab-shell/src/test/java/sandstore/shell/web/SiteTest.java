@@ -25,7 +25,7 @@ import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
 
 /**
- * Writes the site with {@code lesson site}, and reads it in Chromium from files. {@code
+ * Writes the site with {@code lesson site}, and reads it in Chromium and Firefox from files. {@code
  * -Dsite=FOLDER} reads a site that is already written.
  */
 @Tag("slow")
@@ -46,7 +46,7 @@ final class SiteTest {
   }
 
   @Test
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void theFirstLessonAndATeachersLessonPlayFromFiles() throws Exception {
     Path own = folder.resolve("mine.md");
     String skeleton =
@@ -67,6 +67,14 @@ final class SiteTest {
       browser.open(site.resolve("index.html").toUri().toString());
       browser.awaitText("#lessons", "2 of 2 done");
       browser.awaitText("#begin", "You have done all lessons");
+    }
+    try (Browser firefox = Browser.firefox()) {
+      keepTheProgress(firefox, site);
+      keepReleasedProgress(firefox, site);
+      SiteReader reader = new SiteReader(firefox);
+      reader.read(site.resolve("lesson-first-hour.html"), true);
+      reader.read(site.resolve("lesson-mine.html"), false);
+      assertThat(reader.problems).isEmpty();
     }
   }
 
@@ -94,7 +102,8 @@ final class SiteTest {
 
     browser.open(site.resolve("index.html").toUri().toString());
     browser.awaitText("#begin", "Continue", "at card");
-    browser.open(site.resolve("lesson-first-hour.html").toUri() + "#card=1");
+    browser.find("#lessons button").click();
+    browser.find("#card-body");
     reader.settle();
     browser.find("#node2").click();
     browser.awaitText("#details", "node2: ", "Its log ends at entry");
@@ -102,7 +111,6 @@ final class SiteTest {
     assertThat(reader.count(".selected")).as("a selection ends with its card").isZero();
     browser.find("#move").sendKeys("rm /hello", Keys.ENTER);
     browser.awaitText("#ballots", "Nothing ran");
-    browser.find("#move").clear();
     browser.find("#move").sendKeys(" Put  --text hello /hello", Keys.ENTER);
     browser.awaitText("#output", "› put --text hello /hello");
     browser.find(".checklist .ticked");
@@ -110,6 +118,56 @@ final class SiteTest {
     browser.awaitText("#card .heading", "3 of");
     browser.find("#back").click();
     browser.awaitText("#says", "Event e");
+  }
+
+  /** Only what the reader does changes the progress, and the first answer counts. */
+  private static void keepTheProgress(Browser browser, Path site) {
+    SiteReader reader = new SiteReader(browser);
+    String page = site.resolve("lesson-first-hour.html").toUri().toString();
+    String map = site.resolve("index.html").toUri().toString();
+    browser.open(page + "#card=999");
+    browser.awaitText("#ballots", "Your place is card 1");
+    browser.open(page + "#card=6");
+    browser.awaitText(".ruling", "not answered");
+    browser.open(map);
+    browser.awaitText("#begin", "Start");
+
+    reader.press("#start", 0);
+    browser.doubleClick("#card-forward");
+    reader.settle();
+    browser.awaitText("#card .heading", "2 of");
+    while (reader.count(".choices button") == 0) {
+      reader.advance();
+    }
+    reader.press(".help [title=skip]", 0);
+    browser.find("#move").sendKeys("cat /hello", Keys.ENTER);
+    browser.awaitText("#ballots", "Nothing ran");
+    browser
+        .find("#move")
+        .sendKeys(browser.value("'kill ' + runner.task.shown.words.groups.leader"), Keys.ENTER);
+    browser.awaitText(".checklist .ticked", "leader killed");
+    assertThat(browser.value("$('walk').disabled")).isEqualTo("false");
+    browser.find("#node2").sendKeys(Keys.ENTER, Keys.ARROW_LEFT);
+    browser.awaitText("#ballots", "You skipped");
+    assertThat(reader.count(".choices button:enabled")).isZero();
+
+    browser.driver.navigate().back();
+    browser.awaitText("#begin", "Continue", "at card 5");
+    browser.open(page + "#card=2");
+    browser.awaitText(".checklist .ticked", "stored");
+    browser.open(page);
+    browser.awaitText(".checklist .ticked", "leader killed");
+  }
+
+  /** The sites of 1.2.0 saved it in the storage of the lesson's own page. */
+  private static void keepReleasedProgress(Browser browser, Path site) {
+    String page = site.resolve("lesson-mine.html").toUri().toString();
+    browser.open(page);
+    new SiteReader(browser).settle();
+    browser.value(
+        "localStorage['lesson mine'] = JSON.stringify({edition: source.lesson.edition, card: 1, answers: {}, done: false})");
+    browser.open(page);
+    browser.awaitText("#card .heading", "2 of");
   }
 
   static Stream<String> lessons() {

@@ -73,7 +73,7 @@ function checkTexts() {
  * @param {Card} card
  */
 function checkMarks({picture, kind}) {
-  const mayLack = kind === 'task' && Boolean($('moves') || document.querySelector('.notice > *'));
+  const mayLack = kind === 'task' && Boolean(document.querySelector('#moves.open, .notice > *'));
   return picture.marks.map(mark => {
     const all = [...document.querySelectorAll(selectorOf(mark))].filter(element => mark.kind === 'node' || !('path' in mark) || element.getAttribute('title')?.startsWith(`${mark.path} #`));
     if (!all.length) return !mayLack && `not marked: ${JSON.stringify(mark)}`;

@@ -79,7 +79,7 @@ final class Detour implements LearnerScreen {
    */
   void play() throws OffScriptException, InterruptedException, IOException {
     List<String> problems = new ArrayList<>();
-    learner.start("");
+    learner.start();
     while (learner.session().state().phase() != Phase.FINISHED) {
       try {
         step();

@@ -4,10 +4,13 @@ package sandstore.lessons.engine.trial;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.script.TypedLine;
+import sandstore.wire.NodeId;
 
 /** The interface in front of a simulated learner. */
 public interface LearnerScreen {
@@ -24,7 +27,12 @@ public interface LearnerScreen {
   }
 
   /** The lesson waits at this card. A task comes twice: open, and done. */
-  default void read(Card card) {}
+  default void read(Card card) throws OffScriptException {}
+
+  /** The node that should lead when the lesson begins, if that can be chosen. */
+  default Optional<NodeId> firstLeader() {
+    return Optional.empty();
+  }
 
   /** Whether the learner also takes the task that names no command, and reads the summaries. */
   default boolean readsToTheEnd() {

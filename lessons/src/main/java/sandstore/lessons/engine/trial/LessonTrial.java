@@ -88,7 +88,7 @@ public final class LessonTrial {
 
   /** The solutions, then each wrong path if they are wanted. Several threads may play them. */
   public List<Walk> walks(Lesson lesson, boolean wrongPaths) {
-    Steps solutions = (lab, onIdle) -> solve(lab, lesson, silent(lab), "");
+    Steps solutions = (lab, onIdle) -> solve(lab, lesson, silent(lab));
     List<Walk> walks = new ArrayList<>(List.of(walk(lesson, "solutions", solutions)));
     for (Lesson.Way way : lesson.ways()) {
       if (wrongPaths && !way.right()) {
@@ -109,10 +109,10 @@ public final class LessonTrial {
     return line -> lab.run(line, reply -> {});
   }
 
-  private void solve(Lab lab, Lesson lesson, LearnerScreen screen, String options)
+  private void solve(Lab lab, Lesson lesson, LearnerScreen screen)
       throws OffScriptException, InterruptedException, IOException {
     SimulatedLearner learner = new SimulatedLearner(lab, lesson, screen, thinking);
-    learner.start(options);
+    learner.start();
     requireSameAnswers(lesson, learner.finish());
   }
 
@@ -129,7 +129,7 @@ public final class LessonTrial {
         (lab, onIdle) -> {
           Transcript screen = new Transcript(lab, lesson, run);
           try {
-            solve(lab, lesson, screen, screen.leader().map(node -> " --leader " + node).orElse(""));
+            solve(lab, lesson, screen);
             var unused = screen.type("quit");
           } finally {
             Files.write(folder.resolve(lesson.id() + "-" + run + ".txt"), screen.lines());
@@ -144,7 +144,7 @@ public final class LessonTrial {
         "cards",
         (lab, onIdle) -> {
           lab.showCards(true);
-          solve(lab, lesson, screen.apply(lab), "");
+          solve(lab, lesson, screen.apply(lab));
         });
   }
 

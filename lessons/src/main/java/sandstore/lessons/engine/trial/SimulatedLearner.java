@@ -23,8 +23,10 @@ import sandstore.lessons.engine.machine.LessonStep;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonSetup;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Takes a lesson as a learner does: it reads the state of the session, and types a command. Every
@@ -32,6 +34,7 @@ import sandstore.lessons.script.TypedLine;
  */
 final class SimulatedLearner {
   private static final Duration GRADED = Duration.ofSeconds(5L * TaskSolver.SLACK);
+  private static final int USUAL_NODES = 3;
 
   private final Lab lab;
   private final Lesson lesson;
@@ -53,12 +56,17 @@ final class SimulatedLearner {
     return LessonSession.in(lab);
   }
 
-  /**
-   * Starts the lesson, from a copy in the lab's working folder unless it comes with the lab.
-   *
-   * @param options further options of the command, each after a blank
-   */
-  void start(String options) throws OffScriptException, InterruptedException, IOException {
+  /** The number of nodes among which the first leader can be chosen; 0 where it cannot. */
+  static int possibleLeaders(Lesson lesson) {
+    LessonSetup setup = lesson.setup();
+    if (!setup.runs(TopologyKind.RAFT) || setup.pace().equals("manual") || lesson.isPuzzle()) {
+      return 0;
+    }
+    return setup.nodes() == 0 ? USUAL_NODES : setup.nodes();
+  }
+
+  /** Starts the lesson, from a copy in the lab's working folder unless it comes with the lab. */
+  void start() throws OffScriptException, InterruptedException, IOException {
     String name = lesson.id();
     if (LessonCatalog.graded().stream().noneMatch(own -> own.source().equals(lesson.source()))) {
       name += ".md";
@@ -67,7 +75,13 @@ final class SimulatedLearner {
       Files.writeString(lab.settings().workingFolder().resolve(name), text);
     }
     String seed = lesson.isPuzzle() ? " --seed " + lesson.seed() : "";
-    CommandResult result = screen.type(lesson.kind() + " start " + name + seed + options);
+    String leader =
+        screen
+            .firstLeader()
+            .filter(node -> node.number() <= possibleLeaders(lesson))
+            .map(node -> " --leader " + node)
+            .orElse("");
+    CommandResult result = screen.type(lesson.kind() + " start " + name + seed + leader);
     if (result.status() != 0) {
       throw new OffScriptException("it did not start: " + Style.strip(result.message()));
     }

@@ -12,15 +12,12 @@ import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.Lesson;
-import sandstore.lessons.script.LessonSetup;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
-import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.NodeId;
 
 /** The plain prompt, whose text is kept. Each run has another leader and other answers. */
 final class Transcript implements LearnerScreen {
-  private static final int USUAL_NODES = 3;
-
   private final Lab lab;
   private final Lesson lesson;
   private final int run;
@@ -33,7 +30,7 @@ final class Transcript implements LearnerScreen {
     this.lab = lab;
     this.lesson = lesson;
     this.run = run;
-    lines.add(lesson.id() + ", run " + run + ": " + firstLeader());
+    lines.add(lesson.id() + ", run " + run + ": " + describeStart());
     var unused = lab.addReplyListener(this::show); // until the lab closes
   }
 
@@ -41,21 +38,18 @@ final class Transcript implements LearnerScreen {
     return lines;
   }
 
-  /** The node that leads when the lesson begins; empty where that cannot be chosen. */
-  Optional<String> leader() {
-    LessonSetup setup = lesson.setup();
-    int nodes = setup.nodes() == 0 ? USUAL_NODES : setup.nodes();
-    return setup.runs(TopologyKind.RAFT) && !setup.pace().equals("manual") && !lesson.isPuzzle()
-        ? Optional.of("node" + (run % nodes + 1))
-        : Optional.empty();
+  @Override
+  public Optional<NodeId> firstLeader() {
+    int nodes = SimulatedLearner.possibleLeaders(lesson);
+    return nodes == 0 ? Optional.empty() : Optional.of(NodeId.of(run % nodes + 1));
   }
 
-  private String firstLeader() {
+  private String describeStart() {
     var blocks = lesson.screens().get(0).parts(ScreenPart.Typing.class);
     var typed = blocks.flatMap(typing -> typing.lines().stream());
     return typed.anyMatch(line -> line.runs("transfer", "elect"))
         ? "the lesson itself chooses the first leader"
-        : leader()
+        : firstLeader()
             .map(node -> node + " leads first")
             .orElse("another leader could not be chosen on " + lesson.setup().topology());
   }

@@ -30,7 +30,7 @@ record WrongPath(Lab lab, Lesson lesson, LearnerScreen screen, Runnable onIdle) 
             lesson.id(),
             Iterables.indexOf(lesson.screens(), shown -> shown.parts().contains(task)));
     SimulatedLearner learner = new SimulatedLearner(lab, lesson, screen, Duration.ZERO);
-    learner.start("");
+    learner.start();
     while (learner.openTask().filter(open -> open.id().equals(task.id())).isEmpty()) {
       learner.step();
     }

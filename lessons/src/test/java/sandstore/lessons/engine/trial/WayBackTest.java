@@ -103,7 +103,7 @@ final class WayBackTest {
       lab.runOrThrow("down; reset");
       SimulatedLearner learner =
           new SimulatedLearner(lab, lesson, line -> lab.run(line, reply -> {}), Duration.ZERO);
-      learner.start("");
+      learner.start();
       while (learner.session().state().phase() != Phase.FINISHED) {
         ScreenPart.Task task = learner.openTask().orElse(null);
         if (task != null) {
