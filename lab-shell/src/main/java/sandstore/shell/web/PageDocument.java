@@ -21,8 +21,8 @@ public final class PageDocument {
 
   private static final String SITE_STYLE = LIVE_STYLE + resource("site.css");
 
-  /** The pages of the site embed {@link #progress}. A file is not of its neighbour's origin. */
-  private static final String OWN_FRAMES = "; frame-src 'self' file:";
+  /** On a disk, the pages of the site embed {@link #progress}. */
+  private static final String OWN_FRAMES = "; frame-src file:";
 
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY =

@@ -63,7 +63,7 @@ class LabSource {
 
   /** The banner above the page. */
   get problem() {
-    const advice = this.mayAct ? 'If the lab or its server has ended, type "serve web" at the lab\'s prompt.' : 'It needs "serve web" at the lab\'s prompt.';
+    const advice = 'If the lab or its server has ended, type "serve web" at the prompt of the lab.';
     if (!this.isConnected) return `This picture is not live: ${this.#trouble}. Nothing that you do here reaches the lab. The page tries again. ${advice}`;
     return performance.now() < this.#news.until ? this.#news.text : '';
   }

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps the progress for all pages of a site, which embed this one. Firefox gives each local file a storage of its own.
+// The storage of the progress. Firefox gives each local file its own, so the pages of a site on a disk all embed progress.html, and ask it.
 /* global stored */
+/* exported keepProgress */
 
-addEventListener('message', ({data: {ids, progress}, source, origin, ports: [reply]}) => {
-  // Only a local file can embed a local file.
-  if (source !== parent || (origin !== location.origin && location.protocol !== 'file:')) return;
-  reply.postMessage(ids.map((/** @type {string} */ id) => stored('localStorage', `lesson ${id}`, progress)));
-});
+/**
+ * Returns what is saved for each lesson. With a progress, it saves that first.
+ * @param {{ids: string[], progress?: string}} request
+ */
+const keepProgress = ({ids, progress}) => ids.map(id => stored('localStorage', `lesson ${id}`, progress));
+
+// Only a local file can embed a local file.
+if (location.protocol === 'file:' && parent !== window) {
+  addEventListener('message', ({data, source, ports: [reply]}) => source === parent && reply.postMessage(keepProgress(data)));
+}

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The one owner of what a reader of the site has done. It stays in the browser; see progress-keeper.js.
-/* global stored */
+// The one owner of what a reader of the site has done. It stays in the browser.
+/* global stored, keepProgress */
 /* exported ReaderProgress, scoreText */
 
 /**
@@ -14,7 +14,7 @@
  */
 
 /** A keeper that has not answered by then is missing. */
-const KEEPER_MILLIS = 10000;
+const KEEPER_MILLIS = 5000;
 
 /** @param {SiteProgress} progress */
 const scoreText = ({score}) => score?.all ? `${score.right} of ${score.all} right` : '';
@@ -28,7 +28,7 @@ class ReaderProgress {
   #loaded = new Promise(resolve => this.#keeper.addEventListener('load', resolve));
 
   constructor() {
-    document.body.append(this.#keeper);
+    if (location.protocol === 'file:') document.body.append(this.#keeper);
   }
 
   /**
@@ -72,6 +72,7 @@ class ReaderProgress {
    * @returns {Promise<(string | undefined)[]>} what is saved for each lesson
    */
   async #ask(request) {
+    if (!this.#keeper.isConnected) return keepProgress(request);
     if (this.problem) return [];
     await this.#loaded;
     const {port1, port2} = new MessageChannel();

@@ -27,40 +27,64 @@ final class ActionGateTest {
 
   private static final String AWAIT_HEALTH =
       "wait leader != '' && nodes.all(n, n.alive && n.leader == leader) within 60s";
-  private static final String UNDO = "clock run; heal; start all; " + AWAIT_HEALTH;
+  private static final String UNDO =
+      "clock run; heal; start all; wait operations.invoked == operations.ok + operations.failed + operations.unknown within 60s; "
+          + AWAIT_HEALTH;
+
+  private static final String HOLD =
+      "hold AppendEntries; put --text x /held --timeout 60s &; wait held.size() >= 2 within 30s";
 
   /**
    * One way to act.
    *
-   * @param control without the acting key, the page lacks this element; empty for a key or a drag
+   * @param setUp the line that makes it possible
+   * @param control a button that the page may leave out or disable; empty for a key or a drag
    * @param line the start of the command that it runs in the present
    */
-  private record PageAction(String name, String control, String line, Consumer<Browser> input) {
-    static PageAction key(String key, String line) {
-      return new PageAction("the key " + key, "", line, browser -> browser.press(key));
+  private record PageAction(
+      String name, String setUp, String control, String line, Consumer<Browser> input) {
+    static PageAction key(String key, String setUp, String line) {
+      return new PageAction("the key " + key, setUp, "", line, browser -> browser.press(key));
     }
 
-    static PageAction button(String id, String line) {
-      return new PageAction(id, id, line, browser -> browser.find(id).click());
+    static PageAction button(String selector, String setUp, String line) {
+      return new PageAction(
+          selector,
+          setUp,
+          selector + ":enabled",
+          line,
+          browser -> browser.find(selector + ":enabled").click());
+    }
+
+    static PageAction of(String name, String line, Consumer<Browser> input) {
+      return new PageAction(name, "", "", line, input);
     }
   }
 
   private static final List<PageAction> ACTIONS =
       List.of(
-          PageAction.key("f", "put "),
-          PageAction.key("H", "clock stop"),
-          PageAction.key("-", "clock run 1/"),
-          PageAction.button("#tools button:enabled", "put "),
-          new PageAction(
-              "a node's key", "", "kill node3", browser -> browser.find("#node3").sendKeys("k")),
-          new PageAction(
+          PageAction.key("f", "", "put "),
+          PageAction.key("a", "cut node2 <-> node3", "heal"),
+          PageAction.key("H", "", "clock stop"),
+          PageAction.key("-", "", "clock run 1/"),
+          PageAction.key(
+              "N",
+              "clock stop; put --text x /stepped &; wait held.size() > 0 within 30s",
+              "clock step"),
+          PageAction.button("#tools button", "", "put "),
+          PageAction.button("#do-toggle", "", "clock stop"),
+          PageAction.button("#next .pick", HOLD, "deliver "),
+          PageAction.button("#next [aria-label^=Drop]", HOLD, "drop "),
+          PageAction.button("#details .row button", "", "kill node3"),
+          PageAction.of(
+              "a node's key", "kill node3", browser -> browser.find("#node3").sendKeys("k")),
+          PageAction.of(
               "a node's menu",
-              "",
               "kill node3",
               browser -> browser.find("#node3").sendKeys(Keys.ENTER, "k")),
-          new PageAction(
-              "a drag between nodes", "", "cut ", browser -> browser.swipe("#node2", "#node3")),
-          new PageAction("a drag down", "", "partition ", ActionGateTest::cutDown));
+          PageAction.of(
+              "a drag between nodes", "cut ", browser -> browser.swipe("#node2", "#node3")),
+          PageAction.of("a drag down", "partition ", ActionGateTest::cutDown));
 
   @TempDir Path folder;
 
@@ -80,46 +104,74 @@ final class ActionGateTest {
         WebLab web = new WebLab(folder)) {
       web.ok("up raft; " + AWAIT_HEALTH);
       for (PageAction action : ACTIONS) {
-        open(browser, web.acting);
-        inThePast(browser, action);
-        inThePresent(browser, action);
+        web.ok(action.setUp());
+        withTheReadOnlyKey(browser, web, action);
+        inThePast(browser, web, action);
+        withoutAConnection(browser, web, action);
+        inThePresent(browser, web, action);
         web.ok(UNDO);
       }
       aDoubleClickDropsOneMessage(browser, web);
-      withoutAConnection(browser, web);
-      withTheReadOnlyKey(browser, web);
+      reconnect(browser, web);
     }
   }
 
+  /** Selects a node, so that the details have its buttons. */
   private static void open(Browser browser, String address) {
     browser.open(address);
-    browser.awaitText("#status", "no faults");
+    browser.awaitText("#status", "leads");
     browser.value(SPY);
+    browser.value("(select({kind: 'node', key: 'node3'}), 0)");
+    browser.awaitText("#details", "node3: ");
   }
 
-  /** Forgets the replies and all that an input has left open. */
-  private static void clear(Browser browser) {
-    browser.value("(menu.close(), runner?.run('clear'), 0)");
-    browser.awaitReplies();
-    browser.value("(sent.length = 0, document.activeElement.blur(), select(undefined), 0)");
+  private static boolean isOffered(Browser browser, PageAction action) {
+    return action.control().isEmpty()
+        || browser.value("!!document.querySelector('" + action.control() + "')").equals("true");
   }
 
-  private static void inThePast(Browser browser, PageAction action) {
-    browser.find("#play").click();
+  private static void withTheReadOnlyKey(Browser browser, WebLab web, PageAction action) {
+    open(browser, web.looking);
+    assertThat(isOffered(browser, action)).as(action.name()).isEqualTo(action.control().isEmpty());
+    if (action.control().isEmpty()) {
+      action.input().accept(browser);
+    }
+    assertThat(browser.value("[typeof runner, typeof actions, sent.length]"))
+        .isEqualTo("[undefined, undefined, 0]");
+  }
+
+  private static void inThePast(Browser browser, WebLab web, PageAction action) {
+    open(browser, web.acting);
+    browser.press(" ");
     browser.awaitText("#signs", "the past");
-    browser.value("(document.activeElement.blur(), 0)");
-    action.input().accept(browser);
-    awaitOutput(browser, action, "is not possible: you look at the past");
+    if (isOffered(browser, action)) {
+      action.input().accept(browser);
+      awaitOutput(browser, action, "is not possible: you look at the past");
+    }
     assertThat(browser.values("sent")).as(action.name()).isEmpty();
-    clear(browser);
+  }
+
+  private static void withoutAConnection(Browser browser, WebLab web, PageAction action) {
+    open(browser, web.acting);
+    eventually(() -> assertThat(isOffered(browser, action)).as(action.name()).isTrue());
+    web.ok("serve stop");
+    browser.awaitText("#problem", "not live", "serve web");
+    action.input().accept(browser);
+    eventually(
+        () ->
+            assertThat(browser.text("#output"))
+                .as(action.name())
+                .containsPattern("Nothing ran|no connection"));
+    assertThat(browser.values("sent")).as(action.name()).isEmpty();
+    web.ok("serve web");
   }
 
   private static void awaitOutput(Browser browser, PageAction action, String text) {
     eventually(() -> assertThat(browser.text("#output")).as(action.name()).contains(text));
   }
 
-  private static void inThePresent(Browser browser, PageAction action) {
-    eventually(() -> assertThat(browser.text("#signs")).doesNotContain("the past"));
+  private static void inThePresent(Browser browser, WebLab web, PageAction action) {
+    open(browser, web.acting);
     action.input().accept(browser);
     awaitOutput(browser, action, "› " + action.line());
     browser.awaitReplies();
@@ -132,8 +184,7 @@ final class ActionGateTest {
 
   private static void aDoubleClickDropsOneMessage(Browser browser, WebLab web) {
     open(browser, web.acting);
-    web.ok("hold AppendEntries; mkdir /held --timeout 60s &");
-    web.ok("wait held.size() == 2 within 30s");
+    web.ok(HOLD);
     browser.find("#next li:nth-child(2) .pick");
     browser.doubleClick("#next [aria-label^=Drop]");
     browser.awaitText("#output", "› drop ");
@@ -145,16 +196,10 @@ final class ActionGateTest {
   }
 
   /** The page keeps its moment, because the cluster is the same. */
-  private static void withoutAConnection(Browser browser, WebLab web) {
+  private static void reconnect(Browser browser, WebLab web) {
     open(browser, web.acting);
     web.ok("serve stop");
     browser.awaitText("#problem", "not live", "serve web");
-    for (PageAction action : ACTIONS) {
-      int before = refusals(browser);
-      action.input().accept(browser);
-      eventually(() -> assertThat(refusals(browser)).as(action.name()).isGreaterThan(before));
-      browser.value("(menu.close(), $('line').value = '', document.activeElement.blur(), 0)");
-    }
     browser.find("#line").sendKeys("kill node3", Keys.ENTER);
     browser.awaitText("#output", "Nothing ran: the page has no connection");
     assertThat(browser.values("sent")).isEmpty();
@@ -172,23 +217,5 @@ final class ActionGateTest {
     web.ok("down; up; serve web");
     browser.awaitText("#problem", "started again");
     browser.awaitText("#says", "its moments are gone");
-  }
-
-  private static int refusals(Browser browser) {
-    return browser.text("#output").split("Nothing ran", -1).length;
-  }
-
-  private static void withTheReadOnlyKey(Browser browser, WebLab web) {
-    open(browser, web.looking);
-    for (PageAction action : ACTIONS) {
-      if (action.control().isEmpty()) {
-        action.input().accept(browser);
-      } else {
-        assertThat(browser.text(action.control())).as(action.name()).isEqualTo("null");
-      }
-    }
-    web.ok("mkdir /later");
-    browser.awaitText("#logs", "/later");
-    assertThat(browser.values("sent")).isEmpty();
   }
 }

@@ -4,7 +4,9 @@ package sandstore.shell.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +69,7 @@ final class SiteTest {
       browser.open(site.resolve("index.html").toUri().toString());
       browser.awaitText("#lessons", "2 of 2 done");
       browser.awaitText("#begin", "You have done all lessons");
+      keepTheProgressOnAServer(browser, site);
     }
     try (Browser firefox = Browser.firefox()) {
       keepTheProgress(firefox, site);
@@ -157,6 +160,35 @@ final class SiteTest {
     browser.awaitText(".checklist .ticked", "stored");
     browser.open(page);
     browser.awaitText(".checklist .ticked", "leader killed");
+  }
+
+  /** Many servers forbid frames. */
+  private static void keepTheProgressOnAServer(Browser browser, Path site) throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            byte[] page =
+                Files.readAllBytes(site.resolve(exchange.getRequestURI().getPath().substring(1)));
+            exchange.getResponseHeaders().set("x-frame-options", "DENY");
+            exchange.sendResponseHeaders(200, page.length);
+            exchange.getResponseBody().write(page);
+          }
+        });
+    server.start();
+    try {
+      browser.open("http://127.0.0.1:" + server.getAddress().getPort() + "/index.html");
+      SiteReader reader = new SiteReader(browser);
+      browser.find("#start");
+      reader.press("#start", 0);
+      reader.advance();
+      reader.advance();
+      browser.driver.navigate().back();
+      browser.awaitText("#begin", "Continue", "at card 2");
+    } finally {
+      server.stop(0);
+    }
   }
 
   /** The sites of 1.2.0 saved it in the storage of the lesson's own page. */
