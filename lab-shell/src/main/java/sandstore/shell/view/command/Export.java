@@ -82,7 +82,8 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       long begin = timeline.event(timeline.first()).map(LabEvent::receivedNanos).orElse(0L);
       long end = timeline.event(timeline.last()).map(LabEvent::receivedNanos).orElse(begin);
       List<String> before = List.of();
-      for (long t = begin; t <= end; t += 1_000_000_000 / FRAMES_A_SECOND) {
+      long pause = 1_000_000_000 / FRAMES_A_SECOND;
+      for (long t = begin; t < end + pause; t += pause) { // the last frame has the last event
         List<String> rows = frame(t).ansi(options.theme());
         StringBuilder data = new StringBuilder(before.isEmpty() ? "\u001b[2J\u001b[?25l" : "");
         for (int y = 0; y < rows.size(); y++) {
