@@ -81,9 +81,7 @@ record RaftGroup(
     if (now.getPeers().size() >= Voters.MAX_VOTERS) {
       return refused("there are " + Voters.MAX_VOTERS + " voters already");
     }
-    return now.getLearners().contains(peer)
-        ? change(done -> m.promote(peer, done))
-        : change(done -> m.node().addPeer(peer, done));
+    return change(done -> m.addVoter(peer, done));
   }
 
   private CompletableFuture<Void> remove(RaftMember m, Configuration now, PeerId peer) {

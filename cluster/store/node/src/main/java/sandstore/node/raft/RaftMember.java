@@ -429,14 +429,19 @@ final class RaftMember {
         .addAllReplicators(replication.of(internals.replications(), view.term()));
   }
 
-  /** Makes a learner a voter. If that fails, it stays a learner. */
-  void promote(PeerId learner, Closure done) {
-    internals.promote(
-        learner,
-        status -> {
-          internals.restoreReplicators();
-          done.run(status);
-        });
+  /** Gives a node a vote. If that fails, a learner stays a learner. */
+  void addVoter(PeerId peer, Closure done) {
+    if (configuration().getLearners().contains(peer)) {
+      internals.promote(
+          peer,
+          status -> {
+            internals.restoreReplicators();
+            done.run(status);
+          });
+    } else {
+      node().addPeer(peer, done);
+    }
+    internals.testCatchUp(peer);
   }
 
   Configuration configuration() {

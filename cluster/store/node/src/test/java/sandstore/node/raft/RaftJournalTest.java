@@ -6,9 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.core.NodeLocks;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.MoreCollectors;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +21,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -362,8 +369,38 @@ class RaftJournalTest {
     Group.make(leader, session, 2);
   }
 
+  @Test
+  void aNewVoterThatAnswersBeforeTheLeaderWaitsIsAdded()
+      throws ReflectiveOperationException, IOException {
+    start(3);
+    group.member(1).journal.elect();
+    Group.Member leader = group.awaitLeader();
+    configure(leader, Step.REMOVE);
+    Node raft = Iterables.find(NodeManager.getInstance().getAllNodes(), Node::isLeader);
+    Field replicators = NodeImpl.class.getDeclaredField("replicatorGroup");
+    replicators.setAccessible(true);
+    ((ReplicatorGroup) replicators.get(raft)).addReplicator(Peers.of(NodeId.of(3), 1));
+    Awaitility.await()
+        .until(
+            () ->
+                new NodeInternals(raft, 0)
+                        .replications().stream()
+                            .filter(to -> to.state().equals("Replicate"))
+                            .count()
+                    == 2);
+
+    configure(leader, Step.ADD_VOTER);
+    assertThat(leader.state().getVotersList()).containsExactly("node1", "node2", "node3");
+  }
+
   private static void configure(Group.Member leader, Step step) {
-    leader.journal.group().orElseThrow().configure(step, NodeId.of(3), 1).join();
+    leader
+        .journal
+        .group()
+        .orElseThrow()
+        .configure(step, NodeId.of(3), 1)
+        .orTimeout(1, TimeUnit.MINUTES)
+        .join();
   }
 
   private static List<String> kinds(Group.Member member) {

@@ -180,6 +180,24 @@ public final class NodeInternals {
     }
   }
 
+  /**
+   * Tests whether a new voter has caught up already. JRaft sends it a probe, and only then begins
+   * to wait for a reply. If the reply comes in between, and no entry follows, it would wait for
+   * ever.
+   */
+  public void testCatchUp(PeerId voter) {
+    ThreadId id = ((ReplicatorGroup) get(REPLICATORS)).getReplicator(voter);
+    if (id != null && id.lock() instanceof Replicator replicator) {
+      try {
+        if (replicator.getState() == Replicator.State.Replicate) {
+          invoke(PrivateMembers.NOTIFY_CAUGHT_UP, replicator, RaftError.SUCCESS.getNumber(), false);
+        }
+      } finally {
+        id.unlock();
+      }
+    }
+  }
+
   /** Restarts the replicators that a failed promotion has stopped. */
   public void restoreReplicators() {
     if (!lacksReplicator(configuration())) {

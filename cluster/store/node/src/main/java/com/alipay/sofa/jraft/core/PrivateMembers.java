@@ -27,6 +27,8 @@ final class PrivateMembers {
   static final Field CHANGE = field(NodeImpl.class, "confCtx");
   static final Method CHANGE_START =
       method(CHANGE.getType(), "start", Configuration.class, Configuration.class, Closure.class);
+  static final Method NOTIFY_CAUGHT_UP =
+      method(Replicator.class, "notifyOnCaughtUp", int.class, boolean.class);
   static final Field LOG_LOCK = field(LogManagerImpl.class, "readLock");
   static final Method IN_MEMORY = method(LogManagerImpl.class, "getEntryFromMemory", long.class);
   static final Method ELECT_SELF = method(NodeImpl.class, "electSelf");
