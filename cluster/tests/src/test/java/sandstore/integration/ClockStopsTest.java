@@ -91,7 +91,7 @@ final class ClockStopsTest {
   void aHundredStopsLeaveNoTrace() throws Exception {
     up(new TestLab(home), System.getProperty("pace", "real"));
     // A follower's random timeout is up to twice the configured one.
-    Duration longest = lab.cluster().spec().electionTimeout().multipliedBy(2);
+    Duration longest = lab.cluster().spec().timing().electionTimeout().multipliedBy(2);
     stopMany(
         Integer.getInteger("stops", 100),
         List.of(Work.values()),

@@ -174,7 +174,9 @@ final class PromptPrinter implements ReplyPrinter {
   private void draw(Task current, long now) {
     current.rate.at(now, current.last.done());
     current.drawn = now;
-    output.bar(ProgressBar.draw(current.last, current.rate.perSecond(), output.columns()));
+    output.bar(
+        current.last.chart(),
+        ProgressBar.draw(current.last, current.rate.perSecond(), output.columns()));
   }
 
   private void endTask() {

@@ -1,10 +1,13 @@
 package sandstore.shell.line;
 
 import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Queues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
@@ -49,7 +52,10 @@ final class TerminalOutput {
   private final boolean colours;
   private Size size;
   private boolean reportedTooSmall;
-  private String bar = "";
+
+  /** The bar is the last of these rows. */
+  private List<String> bar = List.of();
+
   private AttributedString status = AttributedString.EMPTY;
 
   /** The bar and the status line are drawn, and the cursor is at their beginning. */
@@ -169,11 +175,21 @@ final class TerminalOutput {
   private void draw() {
     AttributedString below = status();
     if (!viewOpen && !echoing && !reader.typing() && (!bar.isEmpty() || below.length() > 0)) {
-      terminal.writer().print(row(bar));
+      int room = Math.max(1, terminal.getSize().getRows() - PROMPT_ROWS);
+      List<String> rows =
+          new ArrayList<>(
+              bar.isEmpty()
+                  ? List.of("")
+                  : bar.subList(Math.max(0, bar.size() - room), bar.size()));
       if (below.length() > 0) {
-        terminal.writer().print("\r\n" + row(below.toAnsi()) + UP);
+        rows.add(below.toAnsi());
       }
-      terminal.writer().print("\r");
+      terminal
+          .writer()
+          .print(
+              String.join("\r\n", Lists.transform(rows, this::row))
+                  + UP.repeat(rows.size() - 1)
+                  + "\r");
       drawn = true;
     }
     terminal.flush();
@@ -227,10 +243,20 @@ final class TerminalOutput {
 
   /** Draws the bar; not while a line is typed. */
   void bar(String text) {
+    bar(List.of(), text);
+  }
+
+  /** The same below a chart. */
+  void bar(List<String> chart, String text) {
     if (redraws) {
       reader.locked(
           () -> {
-            bar = reader.typing() || viewOpen ? "" : colours ? text : Style.strip(text);
+            bar =
+                reader.typing() || viewOpen || text.isEmpty()
+                    ? List.of()
+                    : Stream.concat(chart.stream(), Stream.of(text))
+                        .map(row -> colours ? row : Style.strip(row))
+                        .toList();
             clear();
             draw();
           });
@@ -245,7 +271,7 @@ final class TerminalOutput {
 
   /** A line is about to be typed at the cursor. */
   void begin() {
-    bar = "";
+    bar = List.of();
     clear();
   }
 

@@ -10,6 +10,9 @@
 /** @typedef {{name: string, size: string, p50: Labelled, p99: Labelled, bars: number[]}} ChartSample */
 /** @typedef {{title: string, logarithmic: boolean, x: Labelled[], samples: ChartSample[]}} DistributionChart */
 
+/** @typedef {{name: string, says: string, failed: string, dots: number[], median: Labelled | [], interval: number[]}} DotPlotRow */
+/** @typedef {{title: string, progress: string, logarithmic: boolean, x: Labelled[], rows: DotPlotRow[]}} DotPlotChart */
+
 /** The most that a character of a label needs. */
 const CHART_CHARACTER = 7.5;
 const CHART_LINE = 18;
@@ -141,14 +144,40 @@ function drawDistribution(chart, {width, marked}) {
 }
 
 /**
- * The charts beside a card, as in LoadLine.java: that of `users` while they run, and the results of `bench` unless the card marks something else.
- * @param {{loadCharts?: {users?: TimeSeriesChart, retrying?: string, latencies?: DistributionChart}}} view
+ * Each variant has its name and its median, a dot for each trial, and below them the interval of the median.
+ * @param {DotPlotChart} chart
+ * @param {{width: number, marked?: boolean}} size
+ */
+function drawDotPlot(chart, {width, marked}) {
+  const beside = width >= 600;
+  const left = beside ? 190 : CHART_MARGIN + 8;
+  const rowHeight = beside ? 40 : 50;
+  const bottom = chart.rows.length * rowHeight;
+  const x = (/** @type {number} */ position) => (left + (width - left - CHART_MARGIN - 8) * position / 1000).toFixed(1);
+  const rows = chart.rows.map(({name, failed, dots, median: [middle, label], interval: [low, high]}, i) => {
+    const base = (i + 1) * rowHeight - 8;
+    return [
+      h('text', {x: 0, y: base - (beside ? 10 : 27), class: 'name'}, name, label && h('tspan', {class: 'dim'}, ` · ${label}`), failed && h('tspan', {class: 'bad'}, ` · ${failed}`)),
+      h('path', {class: 'dots plain', d: dots.map((at, n) => `M${x(at)} ${base - 11 - n % 3 * 4}h0`).join('')}),
+      middle !== undefined && h('path', {class: 'range', d: `M${x(middle)} ${base - 6}v12${low === undefined ? '' : `M${x(low)} ${base - 3}v6m0 -3H${x(high)}m0 -3v6`}`}),
+    ];
+  });
+  const figures = h('span', {class: 'dim'}, `${chart.progress}; dots: trials; below them: the median${chart.logarithmic ? '; logarithmic scale' : ''}`);
+  return chartFigure(`Experiment: ${chart.title}`, figures, {width, height: bottom + CHART_LINE + 2, marked, says: chart.rows.map(row => row.says).join('; ')},
+    drawChartAxis(chart.x, position => +x(position), {top: beside ? 0 : bottom, bottom, width}),
+    h('path', {class: 'grid-line', d: `M${x(0)} ${bottom}H${x(1000)}`}),
+    rows);
+}
+
+/**
+ * The charts beside a card, as in LoadLine.java: that of `users` while they run, and the results of `bench` or an experiment unless the card marks something else.
+ * @param {{loadCharts?: {users?: TimeSeriesChart, retrying?: string, latencies?: DistributionChart, experiment?: DotPlotChart}}} view
  * @param {boolean} marked the card marks nothing, so the chart is its highlight
  */
-function drawLoadCharts({loadCharts: {users, retrying, latencies} = {}}, marked) {
+function drawLoadCharts({loadCharts: {users, retrying, latencies, experiment} = {}}, marked) {
   const width = () => document.getElementById('picture')?.clientWidth || innerWidth - 40;
   return [
     users && drawTimeSeries(users, {width: width(), height: 150, marked, note: retrying}),
-    latencies && marked && drawDistribution(latencies, {width: width(), marked}),
+    marked && (experiment ? drawDotPlot(experiment, {width: width(), marked}) : latencies && drawDistribution(latencies, {width: width(), marked})),
   ];
 }

@@ -40,7 +40,7 @@ final class BlockReader {
   /** Keys whose values are not a single name. */
   private static final Set<String> NAMED_OTHERWISE = Set.of("fails", "file");
 
-  private static final Pattern FILE = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}\\.[a-z]{1,6}");
+  private static final Pattern FILE = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}\\.[a-z]{1,10}");
   private static final int MOST_EXHIBITS = 12;
   private static final Set<Kind> CHECKS = Set.of(Kind.CHECK, Kind.HOLD, Kind.NEVER);
   private static final Set<Kind> GUIDING = Set.of(Kind.TYPE, Kind.STEP, Kind.NEEDS);

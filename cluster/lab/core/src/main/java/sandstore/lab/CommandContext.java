@@ -335,8 +335,8 @@ public final class CommandContext {
               "a remote command" + refusal,
               "name it without folders, or send the bytes to /files/PATH")
           : new UsageException(
-              "a lesson" + refusal,
-              "name it without folders, and let the learner type commands that need other files");
+              source.access().noun() + refusal,
+              "name it without folders; sample makes such a file");
     }
   }
 

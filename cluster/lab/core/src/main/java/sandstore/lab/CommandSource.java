@@ -53,6 +53,8 @@ public record CommandSource(
     CONFINED(Allow.Caller.LESSON),
     /** Like {@link #CONFINED}, for a line of a lesson that the user has accepted or typed. */
     SUGGESTED(Allow.Caller.LESSON),
+    /** The lines of an experiment, with the same limits as those of a lesson. */
+    EXPERIMENT(Allow.Caller.LESSON),
     /** They may change nothing. */
     READ_ONLY(Allow.Caller.READ_ONLY),
     /** They came over the network, and may use no local file outside the working folder. */
@@ -70,6 +72,11 @@ public record CommandSource(
 
     boolean is(Allow.Caller caller) {
       return caller == Allow.Caller.ALL || callers.contains(caller);
+    }
+
+    /** Names a source that {@link #isLesson} in a refusal. */
+    String noun() {
+      return this == EXPERIMENT ? "an experiment" : "a lesson";
     }
 
     boolean isRemote() {

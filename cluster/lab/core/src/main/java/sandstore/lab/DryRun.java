@@ -46,17 +46,21 @@ record DryRun(CommandCatalog catalog, CommandContext context, CommandSource.Acce
     }
     try {
       Permissions.require(access, parser);
-      List<String> nodes =
-          parser.getParseResult().matchedArgs().stream()
-              .filter(argument -> NODE_LABELS.contains(argument.paramLabel()))
-              .flatMap(DryRun::nodeWords)
-              .toList();
+      List<String> nodes = nodeWords(parser);
       CommandCatalog.requireNeeds(parser.getCommandSpec(), context.lab());
       parser.<LabCommand>getCommand().requireApplicable(context);
       return nodes.containsAll(words) && (nodes.isEmpty() || !context.ends(nodes).isEmpty());
     } catch (UsageException e) {
       return false;
     }
+  }
+
+  /** The words of a parsed command that name nodes. */
+  static List<String> nodeWords(CommandLine parser) {
+    return parser.getParseResult().matchedArgs().stream()
+        .filter(argument -> NODE_LABELS.contains(argument.paramLabel()))
+        .flatMap(DryRun::nodeWords)
+        .toList();
   }
 
   /** An argument with completions of its own has other words after the node: {@code node2 full}. */

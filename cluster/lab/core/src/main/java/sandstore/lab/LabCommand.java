@@ -27,6 +27,20 @@ public interface LabCommand {
    */
   default void requireApplicable(CommandContext context) {}
 
+  /**
+   * Tests what the parser cannot test, without a cluster. An experiment calls it before any node
+   * starts.
+   *
+   * @param typed the arguments, with their quotes
+   * @throws sandstore.lab.syntax.UsageException if {@link #run} would refuse them on every cluster
+   */
+  default void checkArguments(List<String> typed) {}
+
+  /** The numbers of its result that an experiment can measure. */
+  default List<ResultFigure> figures() {
+    return List.of();
+  }
+
   /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
   default boolean allowsDashArguments() {
     return false;

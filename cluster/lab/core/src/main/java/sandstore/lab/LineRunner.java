@@ -13,6 +13,7 @@ import picocli.CommandLine.ParameterException;
 import sandstore.client.Caller;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.state.NodeSelector;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -365,17 +366,22 @@ final class LineRunner {
     Permissions.require(access, parser);
     LabCommand command = parser.getCommand();
     if (access.isLesson()) {
-      command.localNames(parser.getCommandSpec()).forEach(LineRunner::requireOwnFile);
+      command.localNames(parser.getCommandSpec()).forEach(name -> requireOwnFile(name, access));
     }
-    return command
-        .innerLine(StatementArguments.of(statement).map(Word::typed).toList())
-        .flatMap(inner -> findError(inner, access));
+    List<String> typed = StatementArguments.of(statement).map(Word::typed).toList();
+    if (access == CommandSource.Access.EXPERIMENT) { // a lesson may show a refusal on purpose
+      command.checkArguments(typed);
+      DryRun.nodeWords(parser).forEach(NodeSelector::requireNames);
+    }
+    return command.innerLine(typed).flatMap(inner -> findError(inner, access));
   }
 
-  private static void requireOwnFile(String name) {
+  private static void requireOwnFile(String name, CommandSource.Access access) {
     if (name.matches("(?s)[/~].*|(.*/)?\\.\\.(/.*)?")) {
       throw new UsageException(
-          "a lesson cannot use a local file outside of its own folder: " + Style.sanitize(name),
+          access.noun()
+              + " cannot use a local file outside of its own folder: "
+              + Style.sanitize(name),
           "name it without folders");
     }
   }

@@ -96,6 +96,10 @@ public final class Permissions {
               "serve api prints the key with write access");
       case REMOTE, PAGE ->
           new UsageException(what + " is refused over the network", "type it at the lab's prompt");
+      case EXPERIMENT ->
+          new UsageException(
+              "an experiment cannot run " + what,
+              "it uses only its own cluster, and starts no program");
       case FULL, CONFINED, SUGGESTED ->
           new UsageException(
               "a lesson cannot run " + what, "only the learner can, after the lesson");

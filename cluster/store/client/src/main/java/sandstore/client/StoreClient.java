@@ -45,6 +45,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -178,6 +179,15 @@ public final class StoreClient implements AutoCloseable {
    */
   public void hedge(boolean enabled) {
     resources.hedging().enabled = enabled;
+  }
+
+  /**
+   * Sets the hedge delay and the retry rule. {@link #hedge} and {@link #backOff} can switch them
+   * off.
+   */
+  public void timing(Timing timing) {
+    resources.hedging().timing = timing;
+    budget.backoff = timing.retry();
   }
 
   /**

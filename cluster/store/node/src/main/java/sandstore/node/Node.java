@@ -204,7 +204,7 @@ public final class Node implements AutoCloseable {
             .start(journal, operator.services(services(dataListener)), parts);
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
-    parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
+    parts.add(StallDetector.start(settings.timing().suspectAfter(), new EventTextLog(publisher)));
     checkSpace();
     parts
         .add(scheduler)
@@ -231,7 +231,7 @@ public final class Node implements AutoCloseable {
     UnsafeSwitches switches = new UnsafeSwitches(journal);
     Membership membership = metadata.membership();
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
-    ReadLease lease = new ReadLease(wallClock, settings.electionTimeout());
+    ReadLease lease = new ReadLease(wallClock, settings.timing().electionTimeout());
     faults.listen(rule -> switchOffChecks(rule, switches, fencing, lease));
     faults.listen(rule -> metadata.setStarting(faults.isStarting()));
     faults.listen(rule -> chunks.limitWrites(rule.getDiskLimit()));
@@ -301,7 +301,8 @@ public final class Node implements AutoCloseable {
         NodeState.newBuilder()
             .setTopology(settings.topology())
             .setZone(settings.zoneOf(settings.node()))
-            .setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis())
+            .setElectionTimeoutMillis(
+                settings.manual() ? 0 : settings.timing().electionTimeout().toMillis())
             .setPid(pid)
             .setDiskFull(health.isDiskFull())
             .setPort(port)

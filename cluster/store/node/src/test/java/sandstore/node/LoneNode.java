@@ -7,6 +7,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /** Settings of {@code node1} of topology {@code basic}, which has no peers. */
 public final class LoneNode {
@@ -26,8 +27,7 @@ public final class LoneNode {
         1,
         "spread",
         65536,
-        Duration.ofSeconds(1),
-        Duration.ofMillis(100),
+        Timing.DEFAULT.with(Timing.Setting.HEARTBEAT, Duration.ofMillis(100)),
         folder,
         folder.resolve("token"),
         0,

@@ -1,11 +1,12 @@
 package sandstore.benchmarks.compare;
 
+import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import sandstore.benchmarks.compare.ComparisonRound.Trial;
 import sandstore.lab.reply.TextTable;
+import sandstore.lab.statistics.Samples;
 
 /** The result of one task. Passes with the same index ran one after the other. */
 record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
@@ -14,43 +15,36 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
           "%-26s %10s %10s %13s (lowest .. highest pair) wanted | processor: ours, HDFS, ratio",
           "", "ours", "HDFS", "ratio");
 
-  private static double median(List<Trial> of, ToDoubleFunction<Trial> what) {
-    return middle(of.stream().mapToDouble(what).sorted().toArray());
-  }
-
-  private static double middle(double[] sorted) {
-    int n = sorted.length;
-    return n == 0 ? Double.NaN : (sorted[(n - 1) / 2] + sorted[n / 2]) / 2;
-  }
-
-  private double[] ratios(ToDoubleFunction<Trial> what) {
-    return IntStream.range(0, ours.size())
-        .mapToDouble(i -> what.applyAsDouble(ours.get(i)) / what.applyAsDouble(theirs.get(i)))
-        .sorted()
-        .toArray();
+  private Samples ratios(ToDoubleFunction<Trial> what) {
+    return new Samples(
+        Streams.zip(
+                ours.stream(),
+                theirs.stream(),
+                (our, their) -> what.applyAsDouble(our) / what.applyAsDouble(their))
+            .toList());
   }
 
   /** The median over the pairs. */
   double ratio() {
-    return middle(ratios(Trial::rate));
+    return ratios(Trial::rate).median();
   }
 
   double cpuRatio() {
-    return middle(ratios(Trial::cpu));
+    return ratios(Trial::cpu).median();
   }
 
   String describe() {
-    double[] ratios = ratios(Trial::rate);
+    Samples ratios = ratios(Trial::rate);
     double scale = task.movesBytes() ? 1e6 : 1;
     return TextTable.row(
         "%-26s %10.1f %10.1f %-6s %6.2f (%.2f .. %.2f) %6s | %s",
         task.name(),
-        median(ours, Trial::rate) / scale,
-        median(theirs, Trial::rate) / scale,
+        Samples.of(ours, Trial::rate).median() / scale,
+        Samples.of(theirs, Trial::rate).median() / scale,
         task.movesBytes() ? "MB/s" : "ops/s",
         ratio(),
-        ratios.length == 0 ? Double.NaN : ratios[0],
-        ratios.length == 0 ? Double.NaN : ratios[ratios.length - 1],
+        ratios.quantile(0),
+        ratios.quantile(1),
         Double.isNaN(task.wanted()) ? "" : String.format(Locale.ROOT, "%.2f", task.wanted()),
         describeCpu());
   }
@@ -62,8 +56,8 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
     return String.format(
         Locale.ROOT,
         "%.2f, %.2f s per %s, %.2f",
-        median(ours, Trial::cpu),
-        median(theirs, Trial::cpu),
+        Samples.of(ours, Trial::cpu).median(),
+        Samples.of(theirs, Trial::cpu).median(),
         task.movesBytes() ? "GB" : "1000",
         cpuRatio());
   }

@@ -1,21 +1,30 @@
 package sandstore.benchmarks.figures;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.auto.service.AutoService;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import sandstore.client.Call;
-import sandstore.lab.cluster.Cluster;
-import sandstore.wire.NodeId;
+import sandstore.lab.Lab;
+import sandstore.lab.experiment.Experiment;
+import sandstore.lab.experiment.ExperimentParser;
+import sandstore.lab.experiment.ExperimentResult;
+import sandstore.lab.experiment.ExperimentRun;
 
 /** Measures the time from killing the leader to the next acknowledged write. */
 @AutoService(BenchmarkSuite.class)
 public final class FailoverSuite extends BenchmarkSuite {
   private static final int KILLS_PER_TIME = 6;
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private static final String SCRIPT =
+"""
+up raft --nodes 3
+trials %s
+  measure failover: kill leader; mkdir /after-kill-$trial --timeout 60s
+  start all; wait healthy within 60s
+  measure extra = term - start.term - 1
+  ? wait false within 500ms
+""";
 
   public FailoverSuite() {
     super("failover", 30, Runs.BY_DEFAULT);
@@ -23,43 +32,26 @@ public final class FailoverSuite extends BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.onRaftCluster(
-        3,
-        (lab, cluster) -> {
-          List<Double> samples = new ArrayList<>();
-          int kills = KILLS_PER_TIME * bed.times();
-          long firstTerm = cluster.view().term();
-          for (int i = 0; i < kills; i++) {
-            bed.progress().accept("killing the leader, " + (i + 1) + " of " + kills);
-            NodeId leader = cluster.view().leader().orElseThrow().id();
-            long killed = System.nanoTime();
-            cluster.processes().kill(leader);
-            Call call = new Call(Optional.empty(), TIMEOUT, false);
-            cluster.client().makeFolder("/after-kill-" + i, false, call);
-            samples.add(TestBed.secondsSince(killed));
-            cluster.start(leader);
-            awaitCatchUp(cluster);
-            // A kill at a random point between two heartbeats.
-            cluster.await(
-                view -> false, Duration.ofMillis(500 + ThreadLocalRandom.current().nextInt(250)));
-          }
-          return List.of(
-              new MeasuredFigure("kill leader -> next acknowledged write", samples, "s", 1.2),
-              MeasuredFigure.of(
-                  "extra terms (split votes) in " + kills + " kills",
-                  "",
-                  Double.NaN,
-                  (double) (cluster.view().term() - firstTerm - kills)));
-        });
-  }
-
-  private static void awaitCatchUp(Cluster cluster) throws InterruptedException {
-    cluster.await(
-        view ->
-            view.leader().isPresent()
-                && view.running().size() == 3
-                && view.running().stream()
-                    .allMatch(n -> n.lastIndex() == view.leader().get().lastIndex()),
-        TIMEOUT);
+    int kills = KILLS_PER_TIME * bed.times();
+    Experiment experiment = ExperimentParser.parse(name(), SCRIPT.formatted(kills));
+    try (Lab lab = bed.emptyLab()) {
+      ExperimentResult result =
+          ExperimentRun.of(
+              experiment,
+              lab,
+              now ->
+                  bed.progress()
+                      .accept("killed the leader, " + now.trials().size() + " of " + kills));
+      result.trials().forEach(trial -> checkState(!trial.hasFailed(), "%s", trial.failure()));
+      List<Double> seconds =
+          result.samples("failover").values().stream().map(millis -> millis / 1000).toList();
+      return List.of(
+          new MeasuredFigure("kill leader -> next acknowledged write", seconds, "s", 1.2),
+          MeasuredFigure.of(
+              "extra terms (split votes) in " + kills + " kills",
+              "",
+              Double.NaN,
+              result.samples("extra").values().stream().mapToDouble(terms -> terms).sum()));
+    }
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.TextTable;
+import sandstore.lab.statistics.Samples;
 
 /**
  * One measured quantity.
@@ -38,9 +39,9 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
 
   record Spread(double min, double median, double p99, double max) {}
 
-  /** The middle sample; NaN if there are none. */
+  /** NaN if there are no samples. */
   public double median() {
-    return quantile(0.5);
+    return new Samples(samples).median();
   }
 
   double max() {
@@ -51,14 +52,8 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
     return quantile(0);
   }
 
-  /** The nearest-rank quantile, from 0 to 1: always one of the samples. NaN if there are none. */
   double quantile(double part) {
-    if (samples.isEmpty()) {
-      return Double.NaN;
-    }
-    double[] sorted = samples.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-    int at = (int) Math.ceil(part * sorted.length) - 1;
-    return sorted[Math.max(0, Math.min(sorted.length - 1, at))];
+    return new Samples(samples).quantile(part);
   }
 
   public Fields fields() {

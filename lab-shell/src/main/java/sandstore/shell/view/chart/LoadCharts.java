@@ -14,11 +14,15 @@ import sandstore.lab.chart.TimeSeries.Tone;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.ExperimentMeasured;
 import sandstore.proto.LatencyMeasured;
 import sandstore.proto.LoadMeasured;
 import sandstore.wire.text.English;
 
-/** Makes the charts of the commands {@code users} and {@code bench}. Not thread-safe. */
+/**
+ * Makes the charts of the commands {@code users}, {@code bench} and {@code experiment}. Not
+ * thread-safe.
+ */
 public final class LoadCharts {
   private static final int KEPT_SECONDS = 600;
 
@@ -28,10 +32,18 @@ public final class LoadCharts {
   private final TreeMap<Long, LoadMeasured> reports = new TreeMap<>();
   private final ChartMarks marks = new ChartMarks();
   private long lastNanos;
+  private Optional<ExperimentMeasured> experiment = Optional.empty();
 
   /** Takes the next event. */
   public void add(LabEvent at) {
     marks.add(at);
+    if (at.event().hasExperimentMeasured()) {
+      experiment = Optional.of(at.event().getExperimentMeasured());
+    } else if (at.event().hasLatencyMeasured()
+        || at.event().hasFaultSet()
+        || at.event().hasOperationInvoked()) {
+      experiment = Optional.empty();
+    }
     if (!at.event().hasLoadMeasured()) {
       return;
     }
@@ -43,6 +55,11 @@ public final class LoadCharts {
     reports.put(second, at.event().getLoadMeasured());
     reports.headMap(second - KEPT_SECONDS).clear();
     lastNanos = at.receivedNanos();
+  }
+
+  /** The experiment of a lesson, until the lesson does something else with its own cluster. */
+  public Optional<ExperimentMeasured> experiment() {
+    return experiment;
   }
 
   /** Whether the users run at this time. */

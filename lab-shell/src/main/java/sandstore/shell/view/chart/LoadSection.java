@@ -2,19 +2,22 @@
 package sandstore.shell.view.chart;
 
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.ExperimentMeasured;
 import sandstore.proto.LatencyMeasured;
 import sandstore.shell.view.PageSection;
 import sandstore.shell.view.PageState;
 
-/** The charts of {@code users} and {@code bench}, for the web page. */
+/** The charts of {@code users}, {@code bench} and {@code experiment}, for the web page. */
 public final class LoadSection implements PageSection {
   private static final String SECTION = "loadCharts";
 
   private final LoadCharts charts = new LoadCharts();
   private List<LatencyMeasured> written = List.of();
   private boolean reported;
+  private Optional<ExperimentMeasured> writtenExperiment = Optional.empty();
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
@@ -32,6 +35,10 @@ public final class LoadSection implements PageSection {
       state.set(SECTION, "retrying", charts.retrying());
     }
     reported = false;
+    if (!charts.experiment().equals(writtenExperiment)) {
+      writtenExperiment = charts.experiment();
+      state.set(SECTION, "experiment", writtenExperiment.map(PageCharts::of).orElse(null));
+    }
     if (!view.operations().measured().equals(written)) {
       written = view.operations().measured();
       state.set(SECTION, "latencies", LoadCharts.latencies(view).map(PageCharts::of).orElse(null));

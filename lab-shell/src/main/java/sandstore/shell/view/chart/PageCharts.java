@@ -6,10 +6,15 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import sandstore.lab.chart.ChartAxis;
 import sandstore.lab.chart.Distribution;
+import sandstore.lab.chart.DotPlot;
 import sandstore.lab.chart.TimeSeries;
 import sandstore.lab.chart.TimeSeries.Curve;
+import sandstore.lab.eventtext.ExperimentChart;
+import sandstore.proto.ExperimentMeasured;
 import sandstore.shell.view.PageState;
 
 /**
@@ -70,6 +75,44 @@ public final class PageCharts {
         "logarithmic", chart.x().logarithmic(),
         "x", ticks(chart.x()),
         "samples", samples.toList());
+  }
+
+  /** The dot plot of an experiment. */
+  public static Map<String, Object> of(ExperimentMeasured event) {
+    DotPlot chart = ExperimentChart.of(event);
+    return Map.of(
+        "title",
+        chart.title(),
+        "progress",
+        ExperimentChart.progress(event),
+        "logarithmic",
+        chart.axis().logarithmic(),
+        "x",
+        ticks(chart.axis()),
+        "rows",
+        chart.rows().stream().map(row -> row(chart, row)).toList());
+  }
+
+  private static Map<String, Object> row(DotPlot chart, DotPlot.Row row) {
+    Function<Double, Integer> place = value -> place(chart.axis().position(value));
+    return Map.of(
+        "name",
+        row.name(),
+        "says",
+        chart.sentence(row),
+        "failed",
+        DotPlot.failures(row),
+        "dots",
+        row.samples().values().stream().map(place).toList(),
+        "median",
+        row.samples().isEmpty()
+            ? List.of()
+            : List.of(place.apply(row.samples().median()), chart.median(row)),
+        "interval",
+        row.samples().interval().stream()
+            .flatMap(range -> Stream.of(range.low(), range.high()))
+            .map(place)
+            .toList());
   }
 
   private static Map<String, Object> curve(TimeSeries chart, int number, long origin) {

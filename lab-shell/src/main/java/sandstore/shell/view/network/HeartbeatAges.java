@@ -1,5 +1,6 @@
 package sandstore.shell.view.network;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -67,7 +68,7 @@ public final class HeartbeatAges {
           n.leader().ifPresent(p -> primaryOf.put(n.id().name(), p.name()));
         }
       }
-      timeout = Math.max(timeout, n.electionTimeoutMillis());
+      timeout = Math.max(timeout, Math.max(n.electionTimeoutMillis(), ages.timeoutMillis(n) / 2));
     }
     moment.back(
         TIMEOUTS * timeout,
@@ -155,8 +156,10 @@ public final class HeartbeatAges {
       range(canvas, x, y, width, node);
       return;
     }
-    int length =
-        (int) Math.min(width, Math.round(width * own / (LONGEST * node.electionTimeoutMillis())));
+    double longest =
+        Math.max(
+            LONGEST * node.electionTimeoutMillis(), (double) Collections.max(timeouts.values()));
+    int length = (int) Math.max(1, Math.round(width * own / longest));
     Long left = remaining.get(node.id().name());
     long age = left == null ? ageMillis(node).orElse(own) : own - left;
     // The usual gap between two heartbeats would make the bar flicker.

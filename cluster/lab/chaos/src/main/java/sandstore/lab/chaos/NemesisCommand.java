@@ -185,7 +185,7 @@ public final class NemesisCommand implements LabCommand {
       throw new UsageException("a schedule must last between 2 s and 1 day", "--for 30s");
     }
     long chosen = seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed;
-    double electionSeconds = cluster.spec().electionTimeout().toMillis() / 1e3;
+    double electionSeconds = cluster.spec().timing().electionTimeout().toMillis() / 1e3;
     var planner = new SchedulePlanner(topology, nodes, seconds, electionSeconds);
     play(context, planner.plan(chosen, names.stream().distinct().toList()));
   }

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import sandstore.proto.Policy;
+import sandstore.wire.settings.Timing;
 
 /**
  * The load of a benchmark.
@@ -17,8 +19,17 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param size bytes of each file that is written or read
  * @param time how long the threads start measured operations
  * @param warmUp how long they run before that, without measurement
+ * @param policy how its files differ from the policy of their folder
+ * @param timing how its client differs from the others of the cluster
  */
-public record BenchmarkLoad(Work work, int threads, long size, Duration time, Duration warmUp) {
+public record BenchmarkLoad(
+    Work work,
+    int threads,
+    long size,
+    Duration time,
+    Duration warmUp,
+    Policy policy,
+    Timing timing) {
   /** The mix of operations. */
   public enum Work {
     /** Each thread overwrites its own file. */

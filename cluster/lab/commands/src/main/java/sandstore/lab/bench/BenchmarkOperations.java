@@ -92,7 +92,8 @@ final class BenchmarkOperations {
   private FileInfo put(String path, long size, WriteGuarantee guarantee)
       throws InterruptedException {
     NewChunks stored = new NewChunks();
-    FileInfo file = client.put(new RandomBytes(size), size, path, null, call, stored);
+    FileInfo file =
+        client.put(new RandomBytes(size), size, path, null, load.policy(), call, stored);
     guarantee.stored(stored.chunks, file.getShared());
     return file;
   }
@@ -117,8 +118,8 @@ final class BenchmarkOperations {
     return !source.isEmpty() ? source : source(ThreadLocalRandom.current().nextInt(files));
   }
 
-  /** The reads so far that also went to a second replica. */
-  long hedges() {
-    return client.hedged().hedges();
+  /** The reads so far, and how many also went to a second replica. */
+  StoreClient.Hedged hedged() {
+    return client.hedged();
   }
 }

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.ResultFigure;
+import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.TextTable;
 
@@ -21,6 +24,7 @@ import sandstore.lab.reply.TextTable;
  * @param cpuSeconds processor time, by process; NaN if the system does not report it
  * @param residentMiB the largest memory sample, by process
  * @param threadSwitches voluntary ones, of all processes; NaN if unknown
+ * @param hedgedPercent the reads of a chunk that also went to a second replica
  */
 public record BenchmarkResult(
     BenchmarkLoad load,
@@ -30,14 +34,39 @@ public record BenchmarkResult(
     Map<String, Long> failures,
     Map<String, Double> cpuSeconds,
     Map<String, Double> residentMiB,
-    double threadSwitches) {
+    double threadSwitches,
+    double hedgedPercent) {
+
   /** With smaller files, the bytes per second say nothing, so the table leaves them out. */
   private static final long LARGE_FILE_BYTES = 16 << 10;
 
-  /** The first line of a file of {@link #csv} lines. */
-  public static final String CSV_HEADER =
-      "work,operation,threads,size_bytes,seconds,operations,failed,operations_per_s,bytes_per_s,"
-          + "p50_ms,p90_ms,p99_ms,p999_ms,max_ms,cpu_s,cpu_s_per_gb,cpu_s_per_1000,promise";
+  /** What an experiment can measure. Each figure covers all kinds of operations. */
+  public static final List<ResultFigure> FIGURES =
+      List.of(
+          figure("p50", ChartUnit.MILLIS, Rate::p50Millis),
+          figure("p90", ChartUnit.MILLIS, Rate::p90Millis),
+          figure("p99", ChartUnit.MILLIS, Rate::p99Millis),
+          figure("p999", ChartUnit.MILLIS, Rate::p999Millis),
+          figure("max", ChartUnit.MILLIS, Rate::maxMillis),
+          ResultFigure.of(
+              "perSecond", ChartUnit.NUMBER, Fields.class, all -> all.total().perSecond()),
+          ResultFigure.of(
+              "bytesPerSecond", ChartUnit.BYTES, Fields.class, all -> all.total().bytesPerSecond()),
+          ResultFigure.of(
+              "failed",
+              ChartUnit.COUNT,
+              Fields.class,
+              all -> all.failures().values().stream().mapToDouble(n -> n).sum()),
+          ResultFigure.of("hedged", ChartUnit.PERCENT, Fields.class, Fields::hedgedPercent));
+
+  /** A latency has no value if no operation has succeeded. */
+  private static ResultFigure figure(String name, ChartUnit unit, ToDoubleFunction<Rate> value) {
+    return ResultFigure.of(
+        name,
+        unit,
+        Fields.class,
+        all -> all.total().count() == 0 ? Double.NaN : value.applyAsDouble(all.total()));
+  }
 
   /**
    * The result of a measurement. The figures for the processor are absent if the system does not
@@ -46,6 +75,8 @@ public record BenchmarkResult(
    * @param work the kind of load
    * @param size of each file
    * @param promise what an acknowledgement guarantees
+   * @param total all kinds of operations together
+   * @param hedgedPercent the reads of a chunk that also went to a second replica
    * @param failures failed operations, by error code
    * @param cpuSeconds by process
    * @param cpuSecondsPerGB for 10⁹ bytes
@@ -62,6 +93,8 @@ public record BenchmarkResult(
       double seconds,
       String promise,
       List<Rate> operations,
+      Rate total,
+      double hedgedPercent,
       Map<String, Long> failures,
       Map<String, Double> cpuSeconds,
       @Nullable Double cpuSecondsPerGB,
@@ -99,7 +132,7 @@ public record BenchmarkResult(
   }
 
   /** One line for each kind of operation; processor time is that of all of them together. */
-  public List<String> csv() {
+  List<String> csv() {
     return latencies.entrySet().stream().map(e -> csvLine(e.getKey(), e.getValue())).toList();
   }
 
@@ -125,7 +158,7 @@ public record BenchmarkResult(
   /** The result for {@code --json}. */
   public Fields fields() {
     List<Rate> rates = new ArrayList<>();
-    latencies.forEach((kind, latency) -> rates.add(rate(kind, latency)));
+    latencies.forEach((kind, latency) -> rates.add(rate(kind.word(), latency)));
     return new Fields(
         load.work().word(),
         load.threads(),
@@ -134,6 +167,8 @@ public record BenchmarkResult(
         seconds,
         guarantee,
         rates,
+        rate("all", LatencyHistogram.sum(latencies.values())),
+        hedgedPercent,
         failures,
         known(cpuSeconds),
         hasCpu() && bytes() > 0 ? cpu() / (bytes() / 1e9) : null,
@@ -142,9 +177,9 @@ public record BenchmarkResult(
         known(residentMiB));
   }
 
-  private Rate rate(OperationKind kind, LatencyHistogram latency) {
+  private Rate rate(String name, LatencyHistogram latency) {
     return new Rate(
-        kind.word(),
+        name,
         latency.count(),
         latency.bytes(),
         latency.count() / seconds,

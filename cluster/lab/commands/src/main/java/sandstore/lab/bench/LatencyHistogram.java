@@ -1,5 +1,6 @@
 package sandstore.lab.bench;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,15 @@ import sandstore.proto.LatencyMeasured;
 record LatencyHistogram(Histogram nanos, long bytes, long failed) {
   /** Each bin ends at this multiple of its start, which gives about 24 bins from 1 to 10. */
   private static final double BIN_FACTOR = 1.1;
+
+  static LatencyHistogram sum(Collection<LatencyHistogram> parts) {
+    Histogram all = new Histogram(OperationCounter.DIGITS);
+    parts.forEach(part -> all.add(part.nanos));
+    return new LatencyHistogram(
+        all,
+        parts.stream().mapToLong(LatencyHistogram::bytes).sum(),
+        parts.stream().mapToLong(LatencyHistogram::failed).sum());
+  }
 
   long count() {
     return nanos.getTotalCount();

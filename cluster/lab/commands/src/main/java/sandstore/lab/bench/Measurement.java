@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
+import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
@@ -18,6 +19,7 @@ import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyMeasured;
 import sandstore.wire.StoreException;
+import sandstore.wire.settings.Timing;
 
 /**
  * Runs one benchmark on a cluster, in a temporary folder, and reports its latencies as events.
@@ -52,6 +54,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
     String wanted =
         "/bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong() >>> 1 | 1L << 62);
     try (UnrecordedClient connection = cluster.openClient("bench")) {
+      connection.client().timing(timing());
       String folder = StoreNames.of(cluster).claimFolder(connection.client(), wanted, MAKE_FOLDER);
       BenchmarkOperations operations =
           new BenchmarkOperations(connection.client(), folder, load, source);
@@ -67,19 +70,25 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
     }
   }
 
+  private Timing timing() {
+    return load.timing().over(cluster.spec().timing());
+  }
+
   private BenchmarkResult measure(BenchmarkOperations operations)
       throws InterruptedException, IOException {
     round(
         operations, load.warmUp(), ", warming up", new OperationCounter(load.work().kinds()), null);
     ResourceUsage usage = new ResourceUsage(ResourceUsage.pids(cluster));
     OperationCounter counter = new OperationCounter(load.work().kinds());
-    long hedges = operations.hedges();
+    StoreClient.Hedged before = operations.hedged();
     double seconds = round(operations, load.time(), "", counter, usage);
     usage.sampleMemory();
     String guarantee =
         counter.guarantee.describe(load.work(), cluster.spec(), cluster.view().voters().size());
     var latencies = counter.latencies();
-    latencies.forEach((kind, latency) -> report(kind, latency, operations.hedges() - hedges));
+    long hedges = operations.hedged().hedges() - before.hedges();
+    long reads = operations.hedged().reads() - before.reads();
+    latencies.forEach((kind, latency) -> report(kind, latency, hedges));
     return new BenchmarkResult(
         load,
         guarantee,
@@ -88,7 +97,8 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
         counter.failures(),
         usage.cpuSeconds(),
         usage.peakMiB(),
-        usage.threadSwitches());
+        usage.threadSwitches(),
+        100.0 * hedges / Math.max(1, reads));
   }
 
   private void report(OperationKind kind, LatencyHistogram latency, long hedges) {
@@ -108,7 +118,8 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, String source, Wa
             .setHedges(hedges)
             .addAllBins(latency.bins())
             .setFaults((int) faults)
-            .setHedgingOff(SafetySetting.off(view).contains(SafetySetting.HEDGING));
+            .setHedgingOff(
+                !timing().hedges() || SafetySetting.off(view).contains(SafetySetting.HEDGING));
     cluster.labEvents().report(Event.newBuilder().setLatencyMeasured(result));
   }
 

@@ -11,7 +11,7 @@ import sandstore.wire.StoreException;
 
 /** Records the latency and size of each finished operation. Thread-safe. */
 final class OperationCounter {
-  private static final int DIGITS = 3;
+  static final int DIGITS = 3;
 
   final WriteGuarantee guarantee = new WriteGuarantee();
   private final Map<OperationKind, Counts> counts = new EnumMap<>(OperationKind.class);

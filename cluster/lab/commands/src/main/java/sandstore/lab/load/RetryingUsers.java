@@ -21,7 +21,6 @@ import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.StoreNames;
 import sandstore.lab.cluster.clients.UnrecordedClient;
-import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
 import sandstore.proto.LoadMeasured;
 import sandstore.wire.StoreException;
@@ -32,12 +31,8 @@ import sandstore.wire.transport.DaemonThreads;
  * becomes one event. Thread-safe.
  */
 final class RetryingUsers implements AutoCloseable {
-  static final int COUNT = 24;
-  private static final String WANTED_FOLDER = "/users";
 
-  private static final long MEAN_PAUSE_MILLIS = 5_000;
-  private static final long FIRST_BACKOFF_MILLIS = 2_000;
-  private static final long MAX_BACKOFF_MILLIS = 8_000;
+  private static final String WANTED_FOLDER = "/users";
 
   /** An attempt that is refused at once would otherwise take a whole processor. */
   private static final long MIN_PAUSE_MILLIS = 20;
@@ -50,6 +45,9 @@ final class RetryingUsers implements AutoCloseable {
   private final Set<String> retrying = ConcurrentHashMap.newKeySet();
   private String folder = WANTED_FOLDER;
   private @Nullable Runnable stop;
+  private int count;
+  private long beganNanos;
+  private long endedNanos;
 
   RetryingUsers(Cluster cluster) {
     this.cluster = cluster;
@@ -64,12 +62,19 @@ final class RetryingUsers implements AutoCloseable {
     return folder;
   }
 
+  /** The totals of the latest start. */
+  synchronized UserTotals totals() {
+    long end = running() ? cluster.clock().nanos() : endedNanos;
+    return new UserTotals(count, attempts.get(), succeeded.get(), (end - beganNanos) / 1e9);
+  }
+
   /** Does nothing if the users already run. */
-  void start() throws InterruptedException {
+  void start(UserSettings settings) throws InterruptedException {
     if (!running()) {
       // Outside the lock, because a stopped clock delays this request.
       startThreads(
-          StoreNames.of(cluster).claimFolder(cluster.client(), WANTED_FOLDER, Call.DEFAULT));
+          StoreNames.of(cluster).claimFolder(cluster.client(), WANTED_FOLDER, Call.DEFAULT),
+          settings);
     }
   }
 
@@ -77,7 +82,7 @@ final class RetryingUsers implements AutoCloseable {
     cluster.clock().sleep(Duration.ofMillis(millis));
   }
 
-  private synchronized void startThreads(String newFolder) {
+  private synchronized void startThreads(String newFolder, UserSettings settings) {
     if (running()) {
       return;
     }
@@ -85,34 +90,39 @@ final class RetryingUsers implements AutoCloseable {
     retrying.clear();
     attempts.set(0);
     succeeded.set(0);
+    count = settings.count();
+    beganNanos = cluster.clock().nanos();
     UnrecordedClient connection = cluster.openClient("users");
-    ExecutorService threads = Executors.newFixedThreadPool(COUNT + 1, new DaemonThreads("user"));
+    ExecutorService threads = Executors.newFixedThreadPool(count + 1, new DaemonThreads("user"));
     stop =
         () -> {
           threads.shutdownNow();
           connection.close();
         };
     threads.execute(this::measure);
-    IntStream.rangeClosed(1, COUNT)
+    IntStream.rangeClosed(1, count)
         .forEach(
-            user -> threads.execute(() -> work(connection.client(), newFolder, user, threads)));
+            user ->
+                threads.execute(
+                    () -> work(connection.client(), newFolder, user, settings, threads)));
   }
 
-  private void work(StoreClient client, String in, int user, ExecutorService threads) {
-    Random random = new Random(user);
+  private void work(
+      StoreClient client, String in, int user, UserSettings settings, ExecutorService threads) {
+    Random random = settings.random(user);
+    long think = settings.thinkMillis();
     String path = in + "/user" + user;
     try {
-      sleep(MEAN_PAUSE_MILLIS * (user - 1) / COUNT);
+      sleep(think * (user - 1) / settings.count());
       while (!threads.isShutdown()) {
-        for (long backoff = FIRST_BACKOFF_MILLIS;
-            !save(client, path) && !threads.isShutdown();
-            backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
+        for (int failures = 1; !save(client, path) && !threads.isShutdown(); failures++) {
           retrying.add(path);
-          boolean atOnce = SafetySetting.off(cluster.view()).contains(SafetySetting.BACKOFF);
-          sleep(atOnce ? MIN_PAUSE_MILLIS : random.nextLong(backoff));
+          sleep(
+              Math.max(
+                  MIN_PAUSE_MILLIS, settings.pause(cluster.view(), failures, random).toMillis()));
         }
         retrying.remove(path);
-        sleep(MEAN_PAUSE_MILLIS / 2 + random.nextLong(MEAN_PAUSE_MILLIS));
+        sleep(think / 2 + random.nextLong(think));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -134,22 +144,28 @@ final class RetryingUsers implements AutoCloseable {
 
   private void measure() {
     int steadySeconds = 0;
+    int attemptsBefore = 0;
+    int okBefore = 0;
     try {
       while (!Thread.currentThread().isInterrupted()) {
         long faults = cluster.view().faultVersion();
         sleep(1_000);
         steadySeconds = faults == cluster.view().faultVersion() ? steadySeconds + 1 : 0;
+        int allAttempts = attempts.get();
+        int allOk = succeeded.get();
         cluster
             .labEvents()
             .report(
                 Event.newBuilder()
                     .setLoadMeasured(
                         LoadMeasured.newBuilder()
-                            .setAttempts(attempts.getAndSet(0))
-                            .setOk(succeeded.getAndSet(0))
+                            .setAttempts(allAttempts - attemptsBefore)
+                            .setOk(allOk - okBefore)
                             .setRetrying(retrying.size())
                             .setSteadySeconds(steadySeconds)
                             .build()));
+        attemptsBefore = allAttempts;
+        okBefore = allOk;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -160,6 +176,7 @@ final class RetryingUsers implements AutoCloseable {
   public synchronized void close() {
     if (stop != null) {
       stop.run();
+      endedNanos = cluster.clock().nanos();
       stop = null;
     }
   }

@@ -15,13 +15,21 @@ import sandstore.lab.view.SafetySetting;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.proto.LatencyMeasured;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.settings.TopologyKind;
 
 final class BenchmarkResultTest {
   private static final BenchmarkLoad PUTS =
       new BenchmarkLoad(
-          BenchmarkLoad.Work.PUTS, 4, 64 << 20, Duration.ofSeconds(10), Duration.ofSeconds(5));
+          BenchmarkLoad.Work.PUTS,
+          4,
+          64 << 20,
+          Duration.ofSeconds(10),
+          Duration.ofSeconds(5),
+          Policy.getDefaultInstance(),
+          Timing.DEFAULT);
 
   @Test
   void aSystemWithoutProcessorTimeIsNamed() {
@@ -54,7 +62,8 @@ final class BenchmarkResultTest {
         counter.failures(),
         cpu,
         Map.of("node1", 150.0),
-        Double.NaN);
+        Double.NaN,
+        0);
   }
 
   @Test
@@ -76,10 +85,18 @@ final class BenchmarkResultTest {
   void smallFilesHaveNoFiguresPerByte() {
     OperationCounter counter = new OperationCounter(List.of(OperationKind.GET));
     counter.done(OperationKind.GET, 5_000_000, 6);
-    var load = new BenchmarkLoad(BenchmarkLoad.Work.GETS, 1, 6, PUTS.time(), Duration.ZERO);
+    var load =
+        new BenchmarkLoad(
+            BenchmarkLoad.Work.GETS,
+            1,
+            6,
+            PUTS.time(),
+            Duration.ZERO,
+            PUTS.policy(),
+            PUTS.timing());
     var result =
         new BenchmarkResult(
-            load, "", 1, counter.latencies(), Map.of(), Map.of("node1", 0.5), Map.of(), 0);
+            load, "", 1, counter.latencies(), Map.of(), Map.of("node1", 0.5), Map.of(), 0, 0);
     assertThat(String.join("\n", result.describe()))
         .contains("500 ms per operation")
         .doesNotContain("MiB/s", "per GB");
@@ -101,9 +118,24 @@ final class BenchmarkResultTest {
     assertThat(lines.get(0))
         .startsWith("puts,put,4,67108864,10.000,100,1,10.0,100000000,50.004,")
         .endsWith(",6.00,6.000,60.000,\"" + result().guarantee() + "\"");
-    int withoutPromise = lines.get(0).indexOf('"');
-    assertThat(lines.get(0).substring(0, withoutPromise).split(",", -1))
-        .hasSameSizeAs(BenchmarkResult.CSV_HEADER.split(","));
+  }
+
+  @Test
+  void eachCellGoesToTheColumnOfItsName() {
+    List<String> rows = result().csv();
+    Map<String, String> settings = Map.of("copies", "2");
+    String table = BenchmarkTable.addition("", rows, settings);
+    String released = table.substring(0, table.indexOf(",copies"));
+
+    assertThat(table).isEqualTo(released + ",copies\n" + rows.get(0) + ",2\n");
+    assertThat(BenchmarkTable.addition(released, rows, settings))
+        .isEqualTo("\n" + rows.get(0) + "\n");
+    assertThat(
+            BenchmarkTable.addition(
+                "\uFEFF" + released + ",\"mine, too\",copies\r\n", rows, settings))
+        .isEqualTo(rows.get(0) + ",,2\r\n");
+    assertThat(BenchmarkTable.addition(rows.get(0) + "\n", rows, settings))
+        .isEqualTo(rows.get(0) + "\n");
   }
 
   private static ChunkRef chunk(int data, int parity, int nodes) {
@@ -147,7 +179,7 @@ final class BenchmarkResultTest {
     counter.failed(OperationKind.PUT, new DefiniteFailure(Failure.Code.NO_SPACE, "no room"));
     var result =
         new BenchmarkResult(
-            PUTS, "", 1, counter.latencies(), counter.failures(), Map.of(), Map.of(), 0);
+            PUTS, "", 1, counter.latencies(), counter.failures(), Map.of(), Map.of(), 0, 0);
     assertThat(result.csv())
         .anyMatch(row -> row.startsWith("puts,put,4,67108864,1.000,0,1,"))
         .anyMatch(row -> row.startsWith("puts,get,4,67108864,1.000,0,0,"));
@@ -157,7 +189,7 @@ final class BenchmarkResultTest {
   void nothingMovedHasNoCostAByte() {
     BenchmarkResult none =
         new BenchmarkResult(
-            PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of(), Double.NaN);
+            PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of(), Double.NaN, 0);
     assertThat(JsonLines.fields(none.fields()))
         .doesNotContainKeys("cpuSecondsPerGB", "cpuSecondsPer1000");
     assertThat(none.describe()).noneMatch(line -> line.contains(" per "));

@@ -36,7 +36,8 @@ final class ReplyCodec {
               .setDone(p.done())
               .setTotal(p.total())
               .setUnit(p.unit())
-              .setDetail(p.detail()));
+              .setDetail(p.detail())
+              .addAllChart(p.chart()));
     }
     return response.build();
   }
@@ -81,7 +82,13 @@ final class ReplyCodec {
       case PROGRESS -> {
         Progress p = response.getProgress();
         yield Optional.of(
-            new Reply.Progress(p.getTask(), p.getDone(), p.getTotal(), p.getUnit(), p.getDetail()));
+            new Reply.Progress(
+                p.getTask(),
+                p.getDone(),
+                p.getTotal(),
+                p.getUnit(),
+                p.getDetail(),
+                p.getChartList()));
       }
       case ENDING, WHAT_NOT_SET -> Optional.empty();
     };

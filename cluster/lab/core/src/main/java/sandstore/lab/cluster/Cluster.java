@@ -163,7 +163,7 @@ public final class Cluster implements AutoCloseable {
             clock,
             clientEvents,
             this::nodes,
-            stateFile.spec().manual());
+            stateFile.spec());
     faults =
         new FaultPublisher(
             stateFile.format(),

@@ -37,6 +37,7 @@ public final class NodeProcess implements NodeHandle {
   private final Path errors;
   private final CompletableFuture<Listening> listening = new CompletableFuture<>();
   private volatile ExitReason.Kind actOfLab = ExitReason.Kind.OTHER;
+  private volatile long signalNanos;
   private volatile String refusal = "";
   private volatile boolean paused;
   private boolean guarded;
@@ -93,16 +94,26 @@ public final class NodeProcess implements NodeHandle {
     return process.onExit().thenApply(ended -> this);
   }
 
+  private void noteSignal(ExitReason.Kind act) {
+    signalNanos = System.nanoTime();
+    actOfLab = act;
+  }
+
+  /** The {@link System#nanoTime} of the lab's last signal to end the process. */
+  public long signalNanos() {
+    return signalNanos;
+  }
+
   /** SIGKILL. */
   @Override
   public void kill() {
-    actOfLab = ExitReason.Kind.KILLED;
+    noteSignal(ExitReason.Kind.KILLED);
     process.toHandle().destroyForcibly();
   }
 
   /** SIGKILL, reported as a power failure. */
   public void losePower() {
-    actOfLab = ExitReason.Kind.POWER_CUT;
+    noteSignal(ExitReason.Kind.POWER_CUT);
     process.toHandle().destroyForcibly();
   }
 
@@ -112,7 +123,7 @@ public final class NodeProcess implements NodeHandle {
    */
   @Override
   public void stop() throws IOException, InterruptedException {
-    actOfLab = ExitReason.Kind.STOPPED;
+    noteSignal(ExitReason.Kind.STOPPED);
     // Process.destroy would close our end of its input too, and that means "the lab is gone".
     process.toHandle().destroy();
     if (paused) {

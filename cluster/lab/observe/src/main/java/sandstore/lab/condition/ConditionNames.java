@@ -29,6 +29,8 @@ public final class ConditionNames {
           new Name("files", "int", "files in the namespace, by the leader's last count"),
           new Name("chunks", "int", "chunks of these files, by the same count"),
           new Name("underReplicated", "int", "chunks with too few live copies, by the same count"),
+          new Name(
+              "healthy", "bool", "all nodes run and are up to date, and no chunk lacks a copy"),
           new Name("lagChunks", "int", "chunks that a second site lacks, by the same count"),
           new Name("lagBytes", "int", "the bytes of these chunks"),
           new Name("lagSeconds", "int", "the age of the oldest write that a second site lacks"),
@@ -48,6 +50,7 @@ public final class ConditionNames {
           new Name("chain", "list(string)", "the nodes to which the last chunk was sent, in order"),
           new Name("p50Millis", "int", "the median latency of the last bench"),
           new Name("p99Millis", "int", "its 99th percentile; both are 0 before the first bench"),
+          new Name("usersRetrying", "int", "users whose last attempt failed, by their last report"),
           new Name("held", "list(Held)", "messages that wait to be released, oldest first"),
           new Name("clock", "string", "the cluster's clock: running, slow or stopped"),
           new Name("health", "map(map(string))", "health[by][of]: alive, suspect, dead or ''"),

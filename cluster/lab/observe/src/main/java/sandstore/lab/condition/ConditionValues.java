@@ -64,6 +64,7 @@ final class ConditionValues {
     values.put("files", () -> count(view.files()));
     values.put("chunks", () -> count(view.chunks()));
     values.put("underReplicated", () -> count(view.underReplicated()));
+    values.put("healthy", () -> healthy(view));
     Lag lag = view.siteState().lag();
     boolean counted = view.chunks().isPresent();
     values.put("lagChunks", () -> counted ? lag.getChunks() : UNKNOWN);
@@ -87,6 +88,7 @@ final class ConditionValues {
     values.put("chain", () -> view.operations().chain());
     values.put("p50Millis", () -> (view.operations().lastMeasured().getP50Micros() + 500) / 1000);
     values.put("p99Millis", () -> (view.operations().lastMeasured().getP99Micros() + 500) / 1000);
+    values.put("usersRetrying", () -> view.operations().retrying());
     values.put(
         "held", () -> view.heldMessages().held().stream().map(ConditionValues::held).toList());
     values.put("clock", () -> view.clock().state());
@@ -162,6 +164,24 @@ final class ConditionValues {
       return leader.get().id().name();
     }
     return view.running().stream().allMatch(NodeView::known) ? "" : UNKNOWN;
+  }
+
+  private static boolean healthy(ClusterView view) {
+    return view.leader()
+            .filter(
+                leader ->
+                    view.nodes().values().stream()
+                        .allMatch(node -> node.equals(leader) || follows(node, leader)))
+            .isPresent()
+        && view.underReplicated().equals(OptionalLong.of(0));
+  }
+
+  private static boolean follows(NodeView node, NodeView leader) {
+    return node.process() == Process.RUNNING
+        && node.known()
+        && node.leader().equals(Optional.of(leader.id()))
+        && node.appliedIndex() >= leader.commitIndex()
+        && leader.health().get(node.id()) == Health.ALIVE;
   }
 
   private static Object corrupt(ClusterView view) {

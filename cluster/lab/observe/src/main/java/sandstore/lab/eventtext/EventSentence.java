@@ -211,6 +211,7 @@ public final class EventSentence {
           fillTemplate("the recovery is confirmed: garbage collection is on again");
       case LATENCY_MEASURED ->
           "bench measured " + ChunkSentences.latency(event.getLatencyMeasured());
+      case EXPERIMENT_MEASURED -> ExperimentChart.sentence(event.getExperimentMeasured());
       case LOAD_MEASURED ->
           fillTemplate("users: {attempts:attempt} in one second, {ok} ok, {retrying} retrying");
 

@@ -19,6 +19,7 @@ import sandstore.proto.Health;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.LatencyMeasured;
 import sandstore.proto.LinkRule;
+import sandstore.proto.LoadMeasured;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
 import sandstore.wire.LinkEffects;
@@ -83,7 +84,7 @@ public record ClusterView(
           List.of(),
           0,
           List.of(),
-          new Operations(0, 0, 0, 0, List.of(), List.of()),
+          new Operations(0, 0, 0, 0, List.of(), List.of(), 0),
           OptionalLong.empty(),
           OptionalLong.empty(),
           OptionalLong.empty(),
@@ -139,6 +140,7 @@ public record ClusterView(
    *
    * @param chain the nodes to which the client sent its last chunk, in order
    * @param measured the last three results of {@code bench}, oldest first
+   * @param retrying the simulated users whose last attempt failed
    */
   public record Operations(
       long invoked,
@@ -146,15 +148,26 @@ public record ClusterView(
       long failed,
       long unknown,
       List<String> chain,
-      List<LatencyMeasured> measured) {
+      List<LatencyMeasured> measured,
+      long retrying) {
+    Operations after(LoadMeasured load) {
+      return new Operations(invoked, ok, failed, unknown, chain, measured, load.getRetrying());
+    }
+
     Operations after(ChunkSent sent) {
-      return new Operations(invoked, ok, failed, unknown, sent.getNodesList(), measured);
+      return new Operations(invoked, ok, failed, unknown, sent.getNodesList(), measured, retrying);
     }
 
     Operations after(LatencyMeasured result) {
       var kept = measured.stream().skip(Math.max(0, measured.size() - 2));
       return new Operations(
-          invoked, ok, failed, unknown, chain, Stream.concat(kept, Stream.of(result)).toList());
+          invoked,
+          ok,
+          failed,
+          unknown,
+          chain,
+          Stream.concat(kept, Stream.of(result)).toList(),
+          retrying);
     }
 
     /** Without a result, all its numbers are 0. */

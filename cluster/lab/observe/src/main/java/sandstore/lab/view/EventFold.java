@@ -122,7 +122,7 @@ public final class EventFold {
           NODE_LEFT,
           NODE_REACHABILITY -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED, CONTENTS_SURVEYED -> {}
-      case CHUNK_WRITTEN, CHUNK_READ, LATENCY_MEASURED -> {}
+      case CHUNK_WRITTEN, CHUNK_READ, LATENCY_MEASURED, LOAD_MEASURED -> {}
       case CLOCK_CHANGED, CLOCK_STEPPED, TIMERS_LISTED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
       case REQUEST_SERVED,
@@ -132,7 +132,7 @@ public final class EventFold {
           ADMIN_STATE,
           RECOVERY_FORCED,
           RECOVERY_CONFIRMED,
-          LOAD_MEASURED,
+          EXPERIMENT_MEASURED,
           REQUEST_WAITING -> {}
       // An event of a later version.
       case KIND_NOT_SET -> {}

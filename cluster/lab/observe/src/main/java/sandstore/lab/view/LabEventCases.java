@@ -37,6 +37,7 @@ final class LabEventCases {
       case INVARIANT_JUDGED -> judged(view, event);
       case RPC_HELD, RPC_RELEASED -> heldOrReleased(view, event);
       case CHUNK_SENT -> view.operations = view.operations.after(event.getChunkSent());
+      case LOAD_MEASURED -> view.operations = view.operations.after(event.getLoadMeasured());
       case LATENCY_MEASURED -> view.operations = view.operations.after(event.getLatencyMeasured());
       case OPERATION_INVOKED -> count(view, 1, 0, 0, 0);
       case OPERATION_OK -> count(view, 0, 1, 0, 0);
@@ -169,7 +170,8 @@ final class LabEventCases {
             o.failed() + failed,
             o.unknown() + unknown,
             view.operations.chain(),
-            view.operations.measured());
+            view.operations.measured(),
+            view.operations.retrying());
   }
 
   /** Nodes and the lab's clients both hold messages. */

@@ -44,7 +44,8 @@ public final class ViewCodec {
                     .setFailed(view.operations().failed())
                     .setUnknown(view.operations().unknown())
                     .addAllChain(view.operations().chain())
-                    .addAllMeasured(view.operations().measured()))
+                    .addAllMeasured(view.operations().measured())
+                    .setRetrying(view.operations().retrying()))
             .setNamespaceIndex(view.namespaceIndex())
             .setUpkeep(RepairStateCodec.of(view.repairState()))
             .setGate(HeldMessagesCodec.of(view.heldMessages()));
@@ -83,7 +84,8 @@ public final class ViewCodec {
             counts.getFailed(),
             counts.getUnknown(),
             counts.getChainList(),
-            counts.getMeasuredList()),
+            counts.getMeasuredList(),
+            counts.getRetrying()),
         optionalLong(picture.hasFiles(), picture.getFiles()),
         optionalLong(picture.hasChunks(), picture.getChunks()),
         optionalLong(picture.hasUnderReplicated(), picture.getUnderReplicated()),

@@ -92,6 +92,7 @@ class EventSentenceTest {
           switch (field.getJavaType()) {
             case INT -> 2;
             case LONG -> 2L;
+            case DOUBLE -> 2.0;
             case BOOLEAN -> true;
             case STRING -> "node2";
             case MESSAGE -> filled(message.newBuilderForField(field));

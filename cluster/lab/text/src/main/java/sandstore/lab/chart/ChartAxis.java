@@ -29,8 +29,14 @@ public record ChartAxis(double from, double to, boolean logarithmic, List<Tick> 
   public record Tick(double position, String label) {}
 
   /** An axis that covers these values. It begins at 0, unless times have a long tail. */
-  static ChartAxis covering(DoubleStream values, ChartUnit unit) {
-    DoubleSummaryStatistics range = values.filter(value -> value > 0).summaryStatistics();
+  public static ChartAxis covering(DoubleStream values, ChartUnit unit) {
+    double[] all = values.toArray();
+    DoubleSummaryStatistics range =
+        DoubleStream.of(all).filter(value -> value > 0).summaryStatistics();
+    double lowest = DoubleStream.of(all).min().orElse(0);
+    if (lowest < 0) {
+      return aroundZero(lowest, Math.max(0, range.getMax()), unit);
+    }
     if (unit == ChartUnit.MILLIS && range.getMax() > LINEAR_SPREAD * range.getMin()) {
       return powersOfTen(range.getMin(), range.getMax(), unit);
     }
@@ -55,9 +61,20 @@ public record ChartAxis(double from, double to, boolean logarithmic, List<Tick> 
     return new ChartAxis(0, step * steps, false, List.copyOf(ticks));
   }
 
+  private static ChartAxis aroundZero(double min, double max, ChartUnit unit) {
+    double step = roundStep((max - min) / (MAX_TICKS - 3), unit);
+    int first = (int) Math.floor(min / step);
+    int steps = (int) Math.ceil(max / step) - first;
+    List<Tick> ticks =
+        IntStream.rangeClosed(0, steps)
+            .mapToObj(i -> new Tick((double) i / steps, unit.format((first + i) * step)))
+            .toList();
+    return new ChartAxis(first * step, (first + steps) * step, false, ticks);
+  }
+
   /** The next of 1, 2, 5, 10 and so on; for bytes, the next power of two. */
   private static double roundStep(double least, ChartUnit unit) {
-    if (unit != ChartUnit.MILLIS && least <= 1) {
+    if ((unit == ChartUnit.COUNT || unit == ChartUnit.BYTES) && least <= 1) {
       return 1;
     }
     if (unit == ChartUnit.BYTES) {

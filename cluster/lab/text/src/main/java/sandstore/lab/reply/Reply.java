@@ -1,5 +1,6 @@
 package sandstore.lab.reply;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,9 +92,26 @@ public sealed interface Reply {
    * @param total 0 if it is unknown
    * @param unit of {@code done} and {@code total}, such as {@code bytes}
    * @param detail a few words that may change, such as the replicas
+   * @param chart the result so far, which a terminal draws above the bar
    */
   @ResultKind("progress")
-  record Progress(String task, long done, long total, String unit, String detail) implements Reply {
+  record Progress(
+      String task,
+      long done,
+      long total,
+      String unit,
+      String detail,
+      @JsonIgnore List<String> chart)
+      implements Reply {
+    public Progress {
+      chart = chart.stream().map(Style::sanitizeStyled).toList();
+    }
+
+    /** Progress without a chart. */
+    public Progress(String task, long done, long total, String unit, String detail) {
+      this(task, done, total, unit, detail, List.of());
+    }
+
     /** Whole percent, rounded down: 100 only when everything is done. */
     public int percent() {
       return total <= 0 ? 0 : (int) Math.min(100, (long) (100.0 * done / total));

@@ -89,7 +89,8 @@ public final class PrimaryBackupJournal implements Journal {
   public synchronized void start() throws IOException {
     replica = new ReplicaState(context, membership);
     for (NodeId peer : settings.others()) {
-      senders.add(new BackupSender(this, channels, peer, settings.electionTimeout().toMillis()));
+      senders.add(
+          new BackupSender(this, channels, peer, settings.timing().suspectAfter().toMillis()));
     }
     Future<?> ticks =
         PeriodicTask.withFixedDelay(

@@ -97,7 +97,7 @@ public final class Membership implements AutoCloseable {
     this.beat = channels.clock().newScheduler("membership");
     this.events = events;
     this.self = self;
-    long timeout = settings.suspicionTimeout().toMillis();
+    long timeout = settings.timing().suspectAfter().toMillis();
     this.intervalMillis = Math.max(25, timeout / BEATS_PER_TIMEOUT);
     this.raftTraffic = new RaftTraffic(intervalMillis);
 
@@ -105,7 +105,8 @@ public final class Membership implements AutoCloseable {
     this.firstMillis = Math.max(intervalMillis, schedule.first().toMillis());
     this.mutual = schedule.mutual();
     this.knownNodes = KnownNodes.of(settings, MemberTable.EMPTY);
-    this.detector = new FailureDetector(settings.others(), timeout, 3 * timeout);
+    this.detector =
+        new FailureDetector(settings.others(), timeout, settings.timing().deadAfter().toMillis());
     activity.listen(this::recordContact);
   }
 
@@ -267,7 +268,7 @@ public final class Membership implements AutoCloseable {
     heard.accept(state);
     stateMillis.put(peer, now);
     if (state.getMembersCount() > 0) {
-      long lifetime = MAX_STATE_AGE_MILLIS + 2 * settings.suspicionTimeout().toMillis();
+      long lifetime = MAX_STATE_AGE_MILLIS + 2 * settings.timing().suspectAfter().toMillis();
       leaderReport = new LeaderReport(state, now + lifetime);
       adopt(leaderReport, now);
     }

@@ -1,11 +1,12 @@
 /**
  * The members of the cluster, and each node's opinion of their health.
  *
- * <p><b>Failure detection.</b> In each pair of nodes, one sends a heartbeat three times per
- * election timeout, and the other replies. A node that gets no heartbeat sends its own. A peer is
- * {@code ALIVE} while any message from it arrives. It is {@code SUSPECT} after one election timeout
- * of silence, and {@code DEAD} after three. {@link sandstore.node.membership.FailureDetector} is
- * pure; {@link sandstore.node.membership.Membership} has the clock and the network.
+ * <p><b>Failure detection.</b> In each pair of nodes, one sends a heartbeat three times within the
+ * time to suspect, and the other replies. A node that gets no heartbeat sends its own. A peer is
+ * {@code ALIVE} while any message from it arrives. By default, it is {@code SUSPECT} after one
+ * election timeout of silence, and {@code DEAD} after three. {@link
+ * sandstore.node.membership.FailureDetector} is pure; {@link sandstore.node.membership.Membership}
+ * has the clock and the network.
  *
  * <p><b>Fewer heartbeats.</b> While Raft's heartbeats arrive, a leader and a follower exchange only
  * their state, every 1.5 seconds or so ({@code RaftTraffic}). Above five nodes, a learner exchanges

@@ -1,6 +1,8 @@
 package sandstore.node.placement;
 
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,9 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.proto.ReplicaListCount;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.chunk.SafetyRule;
 
 /** Counts files by the failures that they survive, from their sound replicas on live nodes. */
@@ -39,6 +43,37 @@ public final class FaultToleranceCounts {
       files.put(FaultTolerance.NOTHING_TO_LOSE, empty);
     }
     return files;
+  }
+
+  /**
+   * Counts the chunks by the nodes that have a sound replica. It looks only at the distinct replica
+   * lists, and at the damaged chunks.
+   */
+  public static List<ReplicaListCount> byNodes(
+      Namespace namespace, Set<NodeId> alive, SetMultimap<ChunkKey, NodeId> faulty) {
+    Map<ReplicaListCount, Long> counts = new HashMap<>();
+    namespace
+        .replicaCounts()
+        .forEach((list, chunks) -> counts.merge(sound(list, alive), chunks, Long::sum));
+    for (ChunkKey key : faulty.keySet()) {
+      PlacedChunk chunk = namespace.chunk(key.toProto());
+      if (chunk != null) {
+        counts.merge(sound(chunk.list(), alive), -1L, Long::sum);
+        counts.merge(sound(chunk.list(), Sets.difference(alive, faulty.get(key))), 1L, Long::sum);
+      }
+    }
+    counts.values().removeIf(chunks -> chunks == 0);
+    return counts.entrySet().stream()
+        .map(count -> count.getKey().toBuilder().setChunks(count.getValue()).build())
+        .toList();
+  }
+
+  private static ReplicaListCount sound(ReplicaList list, Set<NodeId> nodes) {
+    return ReplicaListCount.newBuilder()
+        .addAllNodes(
+            list.nodes().stream().filter(nodes::contains).sorted().map(NodeId::name).toList())
+        .setNeeded(list.redundancy().needed())
+        .build();
   }
 
   private static FaultTolerance ofFile(

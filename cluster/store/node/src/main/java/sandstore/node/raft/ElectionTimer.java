@@ -1,13 +1,13 @@
 package sandstore.node.raft;
 
-import java.time.Duration;
 import java.util.function.DoubleSupplier;
+import sandstore.wire.settings.Timing;
 
 /**
- * A follower's election timer. It expires at a random time between 1 and 1.4 election timeouts
- * after the last contact with the leader (Raft, section 5.2). The paper allows up to two timeouts.
- * With the narrower range writes resume sooner, and {@link PreVoteTie} keeps split votes rare.
- * Retries use the wide range.
+ * A follower's election timer. It expires at a random time of the {@link Timing}'s range after the
+ * last contact with the leader (Raft, section 5.2). By default that is 1 to 1.4 election timeouts;
+ * the paper allows up to two. With the narrower range writes resume sooner, and {@link PreVoteTie}
+ * keeps split votes rare. Retries use the wide range.
  *
  * <p>JRaft has its own timer, but heartbeats do not reset it. It checks for a silent leader only
  * when it fires, which is unpredictable and takes a third of a second longer on average. This timer
@@ -29,9 +29,9 @@ import java.util.function.DoubleSupplier;
 final class ElectionTimer {
   private static final int STARTUP_FACTOR = 3;
   private static final int SHORT_WAIT_DIVISOR = 4;
-  private static final double FIRST_SPREAD = 0.4;
 
   private final long timeoutMillis;
+  private final long spreadMillis;
   private final DoubleSupplier random;
   private final long startupEnd;
   private boolean starting = true;
@@ -50,8 +50,9 @@ final class ElectionTimer {
   /**
    * @param random uniform in [0, 1)
    */
-  ElectionTimer(Duration timeout, DoubleSupplier random, long nowMillis) {
-    this.timeoutMillis = timeout.toMillis();
+  ElectionTimer(Timing timing, DoubleSupplier random, long nowMillis) {
+    this.timeoutMillis = timing.electionTimeout().toMillis();
+    this.spreadMillis = timing.longestElectionTimeout().toMillis() - timeoutMillis;
     this.random = random;
     this.startupEnd = nowMillis + 2 * STARTUP_FACTOR * timeoutMillis;
     drawTimeout(Long.MIN_VALUE);
@@ -113,7 +114,7 @@ final class ElectionTimer {
   private void drawTimeout(long nowMillis) {
     previousTimeout = ownTimeout;
     drawnMillis = nowMillis;
-    ownTimeout = (long) (timeoutMillis * (1 + FIRST_SPREAD * random.getAsDouble()));
+    ownTimeout = timeoutMillis + (long) (spreadMillis * random.getAsDouble());
   }
 
   private void reset(long millis) {

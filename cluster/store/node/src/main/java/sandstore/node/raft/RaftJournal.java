@@ -132,7 +132,7 @@ public final class RaftJournal implements Journal {
     var listener =
         new RaftMessageListener(
             roles, replication, onPreVote, this::onActivity, this::checkCommit, context.clock());
-    long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
+    long timeout = Math.min(settings.timing().electionTimeout().toMillis(), MAX_RPC_MILLIS);
     JournalEvents events = new JournalEvents(reporter);
     var requests =
         new RequestExplainer(settings.node().name(), events, this::stateReader, channels::hasHolds);
@@ -456,7 +456,8 @@ public final class RaftJournal implements Journal {
 
   @Override
   public void describe(NodeState.Builder to) {
-    to.setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis());
+    to.setElectionTimeoutMillis(
+        settings.manual() ? 0 : settings.timing().electionTimeout().toMillis());
     Journal stopped = quarantined;
     RaftMember m = lastMember;
     if (stopped != null) {

@@ -42,7 +42,7 @@ import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.clock.RealTime;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.settings.ElectionMode;
-import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /**
  * A running Raft peer: JRaft's node and its files. {@link #tick} polls the state for which JRaft
@@ -126,9 +126,10 @@ final class RaftMember {
     this.policy = policy;
     this.electionTimer =
         new ElectionTimer(
-            electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), clock.millis());
+            options.timing(), () -> ThreadLocalRandom.current().nextDouble(), clock.millis());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
+    internals.setHeartbeat(Math.toIntExact(options.timing().heartbeat().toMillis()));
     internals.suspendStepDownTimer(elections == ElectionMode.ON_COMMAND);
   }
 
@@ -251,7 +252,7 @@ final class RaftMember {
     List<NamedTimer> pending = new ArrayList<>();
     if (internals.isFollower()
         && mayCampaign()
-        && options.electionMillis() < NodeSettings.NEVER.toMillis()) {
+        && options.electionMillis() < Timing.NEVER.toMillis()) {
       synchronized (electionTimer) {
         electionTimer.onPreVoteGranted(grantedAt);
         electionTimer.update(

@@ -10,6 +10,7 @@ import com.google.common.primitives.Ints;
 import java.util.concurrent.TimeUnit;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /**
  * JRaft's options for this store, and the connections of this node.
@@ -27,10 +28,16 @@ final class RaftNodeOptions extends NodeOptions {
   private static final int SNAPSHOT_MILLIS = 2 * (int) TransferLimits.MAX_TIMEOUT.toMillis();
 
   private final RaftConnections connections;
+  private final Timing timing;
   private volatile ClusterClock clock = ClusterClock.REAL;
 
-  private RaftNodeOptions(RaftConnections connections) {
+  private RaftNodeOptions(RaftConnections connections, Timing timing) {
     this.connections = connections;
+    this.timing = timing;
+  }
+
+  Timing timing() {
+    return timing;
   }
 
   RaftConnections connections() {
@@ -68,9 +75,9 @@ final class RaftNodeOptions extends NodeOptions {
   }
 
   static RaftNodeOptions of(NodeSettings settings, RaftConnections connections) {
-    RaftNodeOptions o = new RaftNodeOptions(connections);
-    int election = Math.toIntExact(settings.electionTimeout().toMillis());
-    int heartbeat = Math.max(1, Math.toIntExact(settings.heartbeat().toMillis()));
+    RaftNodeOptions o = new RaftNodeOptions(connections, settings.timing());
+    int election = Math.toIntExact(settings.timing().electionTimeout().toMillis());
+    int heartbeat = Math.max(1, Math.toIntExact(settings.timing().heartbeat().toMillis()));
 
     o.setInitialConf(settings.founder() ? Peers.initial(settings.nodes()) : new Configuration());
     o.setElectionTimeoutMs(election);
@@ -90,7 +97,8 @@ final class RaftNodeOptions extends NodeOptions {
             2, "raft-append-reply-", DISRUPTOR_SLOTS, true));
 
     RaftOptions r = new RaftOptions();
-    r.setMaxElectionDelayMs(election);
+    r.setMaxElectionDelayMs(
+        Math.max(1, Math.toIntExact(o.timing.longestVoteTimeout().toMillis()) - election));
     r.setElectionHeartbeatFactor(Math.max(1, election / heartbeat));
     r.setReplicatorPipeline(false);
     if (settings.manual()) {

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.PeriodicTask;
 
@@ -26,7 +27,7 @@ import sandstore.wire.transport.PeriodicTask;
  */
 final class RaftTimers implements Scheduler {
   /** A longer delay means that the timer is suspended, or that the pace is manual. */
-  private static final long SUSPENDED_NANOS = NodeSettings.NEVER.toNanos() / 2;
+  private static final long SUSPENDED_NANOS = Timing.NEVER.toNanos() / 2;
 
   final RoleTimer vote = new RoleTimer();
   final RoleTimer stepDown = new RoleTimer();
@@ -61,7 +62,7 @@ final class RaftTimers implements Scheduler {
   /** When the leader sends its next heartbeat; empty while all of them wait for a reply. */
   OptionalLong heartbeatDueNanos() {
     return replication.nextDueNanos().stream()
-        .filter(due -> due <= clock.after(2 * settings.heartbeat().toNanos()))
+        .filter(due -> due <= clock.after(2 * settings.timing().heartbeat().toNanos()))
         .findAny();
   }
 
@@ -70,7 +71,7 @@ final class RaftTimers implements Scheduler {
    */
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    long nanos = Math.min(unit.toNanos(delay), settings.electionTimeout().toNanos());
+    long nanos = Math.min(unit.toNanos(delay), settings.timing().electionTimeout().toNanos());
     return replication.schedule(task, nanos, TimeUnit.NANOSECONDS);
   }
 

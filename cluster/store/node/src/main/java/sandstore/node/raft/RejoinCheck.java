@@ -33,7 +33,7 @@ final class RejoinCheck {
   @RealTime("a node must be able to start while the clock is stopped")
   static @Nullable VouchResponse ask(
       Channels channels, NodeSettings settings, VouchRequest request) {
-    long millis = Math.min(settings.suspicionTimeout().toMillis(), MAX_TIMEOUT_MILLIS);
+    long millis = Math.min(settings.timing().suspectAfter().toMillis(), MAX_TIMEOUT_MILLIS);
     var answers = askEach(channels, settings.others(), request, Duration.ofMillis(millis)).values();
     for (CompletableFuture<VouchResponse> answer : answers) {
       var unused = answer.orTimeout(millis, TimeUnit.MILLISECONDS);

@@ -217,6 +217,11 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
             .collect(Collectors.toMap(m -> new NodeId(m.getNode()), Member::getZone));
     PromisesResponse.Builder response =
         PromisesResponse.newBuilder().setStamp(access.stamp(reading));
+    if (request.getByNodes()) {
+      return response
+          .addAllLists(FaultToleranceCounts.byNodes(reading.namespace(), alive, faulty))
+          .build();
+    }
     boolean coded =
         reading.namespace().replicaCounts().chunks(list -> list.redundancy().isCoded()) > 0;
     FaultToleranceCounts.count(reading.namespace(), alive, faulty, zones)

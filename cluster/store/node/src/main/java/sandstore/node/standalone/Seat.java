@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -137,8 +136,7 @@ record Seat(
         Math.min(2, common.replicas()),
         common.placement(),
         common.chunkSize(),
-        common.electionTimeout(),
-        Duration.ofMillis(Math.min(300, common.electionTimeout().toMillis() / 4)),
+        common.timing(),
         data,
         file.tokenFile(),
         self.address().getPort(),

@@ -27,7 +27,7 @@ public final class RaftTopology implements Topology {
    */
   @Override
   public HeartbeatSchedule heartbeats(NodeSettings settings) {
-    return new HeartbeatSchedule(settings.suspicionTimeout().multipliedBy(2), false);
+    return new HeartbeatSchedule(settings.timing().suspectAfter().multipliedBy(2), false);
   }
 
   @Override

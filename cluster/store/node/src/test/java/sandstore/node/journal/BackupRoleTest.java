@@ -37,6 +37,7 @@ import sandstore.wire.failover.InSyncReplicas;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /** One backup, node2 of three, and what its primaries send to it. */
 final class BackupRoleTest {
@@ -64,8 +65,7 @@ final class BackupRoleTest {
             1,
             "spread",
             65536,
-            Duration.ofSeconds(1),
-            Duration.ofMillis(100),
+            Timing.DEFAULT.with(Timing.Setting.HEARTBEAT, Duration.ofMillis(100)),
             folder,
             folder.resolve("token"),
             0,

@@ -26,6 +26,7 @@ import sandstore.wire.Token;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 class MembershipTest {
   private static final NodeId ONE = NodeId.of(1);
@@ -150,8 +151,7 @@ class MembershipTest {
         1,
         "spread",
         65536,
-        Duration.ofMillis(100),
-        Duration.ofMillis(25),
+        Timing.DEFAULT.with(Timing.Setting.SUSPECT_AFTER, Duration.ofMillis(100)),
         folder,
         folder.resolve("token"),
         0,

@@ -2,12 +2,12 @@ package sandstore.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import sandstore.wire.settings.Timing;
 
 class ElectionTimerTest {
   private double chance = 0;
-  private final ElectionTimer clock = new ElectionTimer(Duration.ofSeconds(1), () -> chance, 0);
+  private final ElectionTimer clock = new ElectionTimer(Timing.DEFAULT, () -> chance, 0);
 
   @Test
   void countsFromTheLastSignOfTheLeader() {

@@ -45,6 +45,7 @@ import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /** A whole Raft group in this process, each member with its own server, gate and folder. */
 final class Group implements AutoCloseable {
@@ -156,8 +157,9 @@ final class Group implements AutoCloseable {
         Math.min(2, ids.size()),
         "spread",
         64 << 10,
-        ELECTION,
-        Duration.ofMillis(100),
+        Timing.DEFAULT
+            .with(Timing.Setting.ELECTION_TIMEOUT, ELECTION)
+            .with(Timing.Setting.HEARTBEAT, Duration.ofMillis(100)),
         folder.resolve(id.name()),
         folder.resolve("token"),
         0,

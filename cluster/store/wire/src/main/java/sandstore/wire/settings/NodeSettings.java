@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +27,7 @@ import sandstore.wire.file.HomeFile;
  * @param minReplicas the number of copies that a commit requires
  * @param placement the name of the policy that chooses nodes for chunks
  * @param chunkSize in bytes
- * @param electionTimeout a follower starts an election after 1 to 1.4 times this without a leader.
- *     In {@code replicated}, a backup takes over after it
- * @param heartbeat the interval between heartbeats of Raft's leader
+ * @param timing its timers
  * @param folder contains all data of the node
  * @param tokenFile contains the lab's token
  * @param port the port to listen on. If it is 0 or in use, the system chooses one
@@ -52,8 +49,7 @@ public record NodeSettings(
     int minReplicas,
     String placement,
     int chunkSize,
-    Duration electionTimeout,
-    Duration heartbeat,
+    Timing timing,
     Path folder,
     Path tokenFile,
     int port,
@@ -62,8 +58,6 @@ public record NodeSettings(
     boolean founder,
     ListenAddress listenAddress,
     ElectionMode elections) {
-  /** An election timeout that does not expire while the user delivers messages by hand. */
-  public static final Duration NEVER = Duration.ofHours(4);
 
   public static final String FILE = "node.properties";
 
@@ -133,8 +127,7 @@ public record NodeSettings(
     p.setProperty("minReplicas", Integer.toString(minReplicas));
     p.setProperty("placement", placement);
     p.setProperty("chunkSizeBytes", Integer.toString(chunkSize));
-    p.setProperty("electionTimeoutMillis", Long.toString(electionTimeout.toMillis()));
-    p.setProperty("heartbeatMillis", Long.toString(heartbeat.toMillis()));
+    timing.write(p::setProperty);
     p.setProperty("folder", folder.toString());
     p.setProperty("tokenFile", tokenFile.toString());
     p.setProperty("port", Integer.toString(port));
@@ -154,12 +147,7 @@ public record NodeSettings(
 
   /** Whether nodes campaign only on command, and send entries one by one. */
   public boolean manual() {
-    return electionTimeout.compareTo(NEVER) >= 0;
-  }
-
-  /** How long another node may be silent before it is suspected. */
-  public Duration suspicionTimeout() {
-    return manual() ? heartbeat.multipliedBy(10) : electionTimeout;
+    return timing.manual();
   }
 
   /**
@@ -176,8 +164,7 @@ public record NodeSettings(
         (int) number(p, "minReplicas"),
         text(p, "placement"),
         (int) number(p, "chunkSizeBytes"),
-        Duration.ofMillis(number(p, "electionTimeoutMillis")),
-        Duration.ofMillis(number(p, "heartbeatMillis")),
+        Timing.read(key -> p.getProperty(key, "")),
         Path.of(text(p, "folder")),
         Path.of(text(p, "tokenFile")),
         (int) number(p, "port"),

@@ -24,6 +24,7 @@ import sandstore.wire.Token;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 
 /**
  * Describes a cluster whose nodes run without a lab. {@code lab deploy} writes it. Nodes, labs,
@@ -61,7 +62,7 @@ public record ClusterFile(
       int replicas,
       String placement,
       int chunkSize,
-      Duration electionTimeout,
+      Timing timing,
       Duration repairGrace,
       Duration lease) {
     /** A restart on a platform can take minutes, so the grace period is long. */
@@ -71,13 +72,22 @@ public record ClusterFile(
             3,
             PlacementName.DEFAULT,
             8 << 20,
-            Duration.ofSeconds(1),
+            Timing.DEFAULT.with(Timing.Setting.ELECTION_TIMEOUT, Duration.ofSeconds(1)),
             Duration.ofMinutes(5),
             Duration.ofSeconds(20));
 
     public Settings withReplicas(int copies) {
-      return new Settings(
-          format, copies, placement, chunkSize, electionTimeout, repairGrace, lease);
+      return new Settings(format, copies, placement, chunkSize, timing, repairGrace, lease);
+    }
+
+    private static Timing readTiming(KeyValueFile values) throws IOException {
+      try {
+        Timing timing = Timing.read(key -> values.text(key, "")).over(DEFAULT.timing);
+        timing.check();
+        return timing;
+      } catch (IllegalArgumentException e) {
+        throw values.problem(e.getMessage() + "; write a time as a number of milliseconds");
+      }
     }
 
     private static Settings read(KeyValueFile values) throws IOException {
@@ -91,12 +101,7 @@ public record ClusterFile(
           values.number("replicas", DEFAULT.replicas, 1, MAX_NODES),
           placement,
           values.number("chunk-size-bytes", DEFAULT.chunkSize, 64 << 10, 64 << 20),
-          Duration.ofMillis(
-              values.number(
-                  "election-timeout-millis",
-                  (int) DEFAULT.electionTimeout.toMillis(),
-                  500,
-                  10_000)),
+          readTiming(values),
           Duration.ofSeconds(
               values.number(
                   "repair-grace-seconds", (int) DEFAULT.repairGrace.toSeconds(), 1, 86_400)),
@@ -187,7 +192,7 @@ public record ClusterFile(
     lines.add("replicas = " + settings.replicas);
     lines.add("placement = " + settings.placement);
     lines.add("chunk-size-bytes = " + settings.chunkSize);
-    lines.add("election-timeout-millis = " + settings.electionTimeout.toMillis());
+    settings.timing.write((key, value) -> lines.add(key + " = " + value));
     lines.add("repair-grace-seconds = " + settings.repairGrace.toSeconds());
     lines.add("lease-seconds = " + settings.lease.toSeconds());
     for (Entry node : nodes) {

@@ -47,6 +47,17 @@ final class ClusterFileTest {
   }
 
   @Test
+  void itKeepsTheTimers() throws IOException {
+    ClusterFile file =
+        read(
+            TEXT + "election-timeout-millis = 150 - 300\ndead-after-millis = 5000\nRetry = Fixed\n",
+            StandardCharsets.UTF_8);
+    assertThat(file.settings().timing().options())
+        .isEqualTo(" --election-timeout 150-300ms --dead-after 5000ms --retry fixed");
+    assertThat(read(file.text(), StandardCharsets.UTF_8)).isEqualTo(file);
+  }
+
+  @Test
   void theWaysInWhichEditorsSaveItChangeNothing() throws IOException {
     ClusterFile clean = read(TEXT, StandardCharsets.UTF_8);
     String edited =
@@ -72,6 +83,8 @@ final class ClusterFileTest {
           """
       replicaz = 2               | knows no key replicaz
       replicas = many            | replicas must be a number from 1 to 15
+      heartbeat-millis = 900     | heartbeat must be 10 to 500 ms here, not 900
+      retry = often              | retry must be none, fixed, exponential or jitter
       cluster = c2               | line 6 sets cluster a second time
       node3.zone = zone1         | node3.address = host1:7400
       node3.address = host:70000 | node3.address = host1:7400

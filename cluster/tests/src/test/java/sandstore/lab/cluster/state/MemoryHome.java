@@ -9,6 +9,7 @@ import sandstore.proto.CopyCounts;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.member.Voters;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -30,6 +31,7 @@ public final class MemoryHome {
                 plan.placement(),
                 OperatorPlan.CHUNK_BYTES,
                 "real",
+                Timing.DEFAULT,
                 sites));
   }
 

@@ -87,7 +87,7 @@ final class OwnRaftJournal implements Journal {
             .clock()
             .orTimeout(
                 result,
-                3 * context.settings().suspicionTimeout().toMillis(),
+                3 * context.settings().timing().suspectAfter().toMillis(),
                 TimeUnit.MILLISECONDS);
   }
 

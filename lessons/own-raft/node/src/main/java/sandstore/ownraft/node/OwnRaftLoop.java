@@ -90,7 +90,9 @@ final class OwnRaftLoop {
     machine = new OwnRaftStateMachine(context);
     sender =
         new OwnRaftSender(
-            channels, replica.storage(), context.settings().suspicionTimeout().multipliedBy(2));
+            channels,
+            replica.storage(),
+            context.settings().timing().suspectAfter().multipliedBy(2));
     timers = new OwnRaftTimers(context, timersSuspended);
     thread = new DaemonThreads("own-raft").newThread(this::run);
   }

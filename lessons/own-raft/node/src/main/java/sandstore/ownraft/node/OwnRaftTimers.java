@@ -15,6 +15,7 @@ import sandstore.proto.Event;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.clock.NamedTimer;
 import sandstore.wire.settings.ElectionMode;
+import sandstore.wire.settings.Timing;
 
 /**
  * The election timer and the heartbeat timer of a node. One thread uses it, but any thread may call
@@ -39,7 +40,7 @@ final class OwnRaftTimers {
     reportedNanos = contactNanos - REPORT_NANOS;
     drawTimeout();
     // The peers need time to connect to a node that has just started, and there is no pre-vote.
-    restart(timeoutMillis + context.settings().electionTimeout().toMillis());
+    restart(timeoutMillis + context.settings().timing().electionTimeout().toMillis());
   }
 
   /** The cluster time at which the running timer expires. */
@@ -109,12 +110,15 @@ final class OwnRaftTimers {
   }
 
   private void drawTimeout() {
-    long shortest = context.settings().electionTimeout().toMillis();
-    timeoutMillis = ThreadLocalRandom.current().nextLong(shortest, 2 * shortest);
+    Timing timing = context.settings().timing();
+    timeoutMillis =
+        ThreadLocalRandom.current()
+            .nextLong(
+                timing.electionTimeout().toMillis(), timing.longestVoteTimeout().toMillis() + 1);
   }
 
   private void restartFor(HostedNode node) {
-    restart(node.leads() ? context.settings().heartbeat().toMillis() : timeoutMillis);
+    restart(node.leads() ? context.settings().timing().heartbeat().toMillis() : timeoutMillis);
   }
 
   private void restart(long millis) {

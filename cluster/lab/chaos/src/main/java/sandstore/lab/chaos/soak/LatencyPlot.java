@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.statistics.Samples;
 
 /**
  * An SVG plot of the latency around the start of one nemesis's faults. Each point is the median
@@ -53,10 +54,6 @@ final class LatencyPlot {
     }
   }
 
-  private static <T> double median(List<T> items, ToDoubleFunction<T> value) {
-    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
-  }
-
   private static double x(double seconds) {
     return LEFT + (seconds - FROM) / (TO - FROM) * (WIDTH - LEFT - 10);
   }
@@ -67,7 +64,7 @@ final class LatencyPlot {
   }
 
   private String draw(String nemesis) {
-    double seconds = median(faults, f -> f.to() - f.from());
+    double seconds = Samples.of(faults, f -> f.to() - f.from()).median();
     line(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
             + " font-family=\"sans-serif\" font-size=\"11\">",
@@ -102,7 +99,7 @@ final class LatencyPlot {
     for (var point : buckets.entrySet()) {
       double at = point.getKey();
       boolean gap = at - last > 2.5 * BUCKET_SECONDS;
-      double millis = median(point.getValue(), micros) / 1000;
+      double millis = Samples.of(point.getValue(), micros).median() / 1000;
       path.append(String.format(Locale.ROOT, "%s%.1f %.1f ", gap ? "M" : "L", x(at), y(millis)));
       last = at;
     }

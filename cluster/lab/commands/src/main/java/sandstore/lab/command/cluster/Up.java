@@ -37,6 +37,7 @@ import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemainingProblems;
 import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.command.shared.TimingOptions;
 import sandstore.lab.health.ProblemText;
 import sandstore.lab.health.Problems;
 import sandstore.lab.process.MachineMemory;
@@ -50,6 +51,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.member.Voters;
 import sandstore.wire.settings.OwnRaftSettings;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
@@ -57,7 +59,7 @@ import sandstore.wire.settings.TopologyKind;
 @Allow(
     to = {LESSON, REMOTE},
     options =
-        "--nodes --zones --sites --witness --rtt --bandwidth --replicas --placement --chunk-size --pace --tls --lasting --survivors")
+        "--nodes --zones --sites --witness --rtt --bandwidth --replicas --placement --chunk-size --pace --election-timeout --heartbeat --suspect-after --dead-after --hedge-after --retry --tls --lasting --survivors")
 @Command(
     name = "up",
     modelTransformer = Up.Placements.class,
@@ -77,12 +79,13 @@ import sandstore.wire.settings.TopologyKind;
       "  background, as in: mkdir /a &",
       "",
       "Without a topology, the command restarts the cluster whose data is in the lab's home. You",
-      "can choose another pace for the restart.",
+      "can choose other timers for the restart. They are no faults, so heal does not change them.",
       "",
       "  up",
       "  up raft --nodes 5",
       "  up replicated",
       "  up raft --pace manual",
+      "  up raft --nodes 5 --election-timeout 150-300ms --heartbeat 50ms",
       "  up raft --nodes 6 --zones 3 --replicas 2",
       "  up raft --nodes 6 --zones 3 --replicas 2 --placement random",
       "  up raft --sites 2+2+1 --witness site3 --rtt 30ms",
@@ -160,6 +163,10 @@ public final class Up implements ImmediateCommand {
           "election timeout: fast 500 ms, real 1 s (the default), slow 3 s; manual: no timeout")
   private @Nullable String pace;
 
+  @Mixin private TimingOptions.OfNodes timers = new TimingOptions.OfNodes();
+  @Mixin private TimingOptions.OfReads reads = new TimingOptions.OfReads();
+  @Mixin private TimingOptions.OfRetries retries = new TimingOptions.OfRetries();
+
   @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
@@ -221,7 +228,7 @@ public final class Up implements ImmediateCommand {
       new UpOnHosts(context, hosts).run(onHosts(context.lab().lifecycle()));
       return;
     }
-    ClusterSpec spec = spec(context.lab().lifecycle());
+    ClusterSpec spec = spec(context.lab().lifecycle().stored());
     AtomicBoolean noted = new AtomicBoolean();
     long started = System.nanoTime();
     ClusterLifecycle lifecycle = context.lab().lifecycle();
@@ -289,9 +296,14 @@ public final class Up implements ImmediateCommand {
         new Started(view.topology(), view.nodes().keySet(), leader, seconds, view.unheard()), text);
   }
 
+  @Override
+  public void checkArguments(List<String> typed) {
+    var unused = spec(Optional.empty());
+  }
+
   private OwnRaftSettings ownRaft(CommandContext context, String command) {
     context.requireRightToRunPrograms();
-    ClusterSpec spec = spec(context.lab().lifecycle());
+    ClusterSpec spec = spec(context.lab().lifecycle().stored());
     boolean fits =
         spec.isRaft()
             && spec.nodes() >= 3
@@ -316,10 +328,10 @@ public final class Up implements ImmediateCommand {
     if (nodes == null) {
       nodes = hosts.size();
     }
-    ClusterSpec spec = spec(lifecycle);
+    ClusterSpec spec = spec(lifecycle.stored());
     if (local || !spec.isRaft() || spec.manual() || spec.nodes() != hosts.size()) {
       throw new UsageException(
-          "--on starts raft with one node for each host; it also takes --replicas, --placement, --chunk-size and a --pace with timeouts",
+          "--on starts raft with one node for each host; it also takes --replicas, --placement, --chunk-size, the timers and a --pace with timeouts",
           "up raft --on host1,host2,host3");
     }
     return spec;
@@ -365,7 +377,7 @@ public final class Up implements ImmediateCommand {
     }
   }
 
-  private ClusterSpec spec(ClusterLifecycle lifecycle) {
+  private ClusterSpec spec(Optional<ClusterSpec> stored) {
     boolean named =
         Stream.of(topology, nodes, zones, replicas, placement).anyMatch(Objects::nonNull);
     if (witness != null && sites == null) {
@@ -373,9 +385,7 @@ public final class Up implements ImmediateCommand {
     }
     ClusterSpec usual = usual();
     ClusterSpec shape =
-        sites != null
-            ? inSites(sites, usual, lifecycle)
-            : named ? usual : lifecycle.stored().orElse(usual);
+        sites != null ? inSites(sites, usual, stored) : named ? usual : stored.orElse(usual);
     return new ClusterSpec(
         shape.topology(),
         shape.nodes(),
@@ -384,11 +394,12 @@ public final class Up implements ImmediateCommand {
         placement == null ? shape.placement() : Style.sanitize(placement),
         chunkSize == null ? usual.chunkSize() : (int) Math.min(chunkSize, Integer.MAX_VALUE),
         pace == null ? usual.pace() : pace,
+        chosen(),
         links.applyTo(shape.sites()));
   }
 
   /** The same sites keep their stored distances, home and clients. */
-  private ClusterSpec inSites(String sizes, ClusterSpec usual, ClusterLifecycle lifecycle) {
+  private ClusterSpec inSites(String sizes, ClusterSpec usual, Optional<ClusterSpec> stored) {
     SiteLayout asked = SiteLayout.of(sizes, witness == null ? "" : witness);
     String line = "up raft " + asked.options();
     int all = asked.firstSites().size();
@@ -412,10 +423,9 @@ public final class Up implements ImmediateCommand {
           line);
     }
     SiteLayout layout =
-        lifecycle
-            .stored()
+        stored
             .map(ClusterSpec::sites)
-            .filter(stored -> stored.options().equals(asked.options()))
+            .filter(before -> before.options().equals(asked.options()))
             .orElse(asked);
     return new ClusterSpec(
         usual.topology(),
@@ -425,7 +435,12 @@ public final class Up implements ImmediateCommand {
         usual.placement(),
         usual.chunkSize(),
         pace == null ? usual.pace() : pace,
+        chosen(),
         links.applyTo(layout));
+  }
+
+  private Timing chosen() {
+    return timers.chosen().over(reads.chosen()).over(retries.chosen());
   }
 
   private ClusterSpec usual() {

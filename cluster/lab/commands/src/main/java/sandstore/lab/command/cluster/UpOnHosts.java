@@ -97,7 +97,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
         spec.replicas(),
         spec.placement(),
         spec.chunkSize(),
-        spec.electionTimeout(),
+        spec.timing(),
         usual.repairGrace(),
         usual.lease());
   }

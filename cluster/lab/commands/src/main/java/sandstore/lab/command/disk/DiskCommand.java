@@ -70,15 +70,26 @@ public final class DiskCommand implements LabCommand {
 
   @Override
   public void requireApplicable(CommandContext context) {
-    if (Iterables.indexOf(words, STATES::contains) < 1) {
+    var unused = stateIndex();
+  }
+
+  private int stateIndex() {
+    int state = Iterables.indexOf(words, STATES::contains);
+    if (state < 1) {
       throw new UsageException("disk needs a node and a state", USAGE);
     }
+    return state;
+  }
+
+  @Override
+  public void checkArguments(List<String> typed) {
+    int state = stateIndex();
+    var unused = fault(words.get(state), words.subList(state + 1, words.size()), 0);
   }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    requireApplicable(context);
-    int state = Iterables.indexOf(words, STATES::contains);
+    int state = stateIndex();
     List<NodeId> nodes = context.nodes(words.subList(0, state));
     UnaryOperator<NodeRule.Builder> fault =
         fault(

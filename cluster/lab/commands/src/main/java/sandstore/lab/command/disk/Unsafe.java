@@ -102,21 +102,21 @@ public final class Unsafe implements LabCommand {
   record SwitchedOff(List<String> off) {}
 
   @Override
+  public void checkArguments(List<String> typed) {
+    if (what != null) {
+      var unused = setting(what);
+    }
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     ClusterView view = context.cluster().view();
     if (what == null) {
       list(context, SafetySetting.off(view));
       return;
     }
-    String word = Style.sanitize(what);
-    String hint = "there are " + String.join(", ", new Settings());
-    SafetySetting setting =
-        SafetySetting.named(what)
-            .orElseThrow(() -> new UsageException("there is no switch " + word, hint));
-    if (!new OffOn().contains(state)) {
-      throw new UsageException(
-          "off or on is missing", "like this: unsafe fsync off, unsafe fsync on");
-    }
+    SafetySetting setting = setting(what);
+    String word = setting.word();
     boolean off = state.equals("off");
     if (off) {
       requireEffect(setting, view);
@@ -127,6 +127,19 @@ public final class Unsafe implements LabCommand {
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
     String text = off ? describe(setting) : word + " is on again";
     new FaultReply(context, "unsafe").changeNodes(nodes, rule -> setting.set(rule, off), text);
+  }
+
+  private SafetySetting setting(String word) {
+    String hint = "there are " + String.join(", ", new Settings());
+    SafetySetting setting =
+        SafetySetting.named(word)
+            .orElseThrow(
+                () -> new UsageException("there is no switch " + Style.sanitize(word), hint));
+    if (!new OffOn().contains(state)) {
+      throw new UsageException(
+          "off or on is missing", "like this: unsafe fsync off, unsafe fsync on");
+    }
+    return setting;
   }
 
   private static void requireEffect(SafetySetting setting, ClusterView view) {

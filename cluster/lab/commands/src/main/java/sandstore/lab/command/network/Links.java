@@ -1,5 +1,6 @@
 package sandstore.lab.command.network;
 
+import com.google.common.collect.Iterables;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +58,7 @@ record Links(List<Link> links, List<Link> future, List<String> rest, String name
 
   /** These links, and the same in the other direction. */
   static List<Link> bothWays(List<Link> links) {
-    return Stream.concat(links.stream(), links.stream().map(Link::reversed)).toList();
+    return Stream.concat(links.stream(), links.stream().map(Link::reversed)).distinct().toList();
   }
 
   /**
@@ -75,6 +76,15 @@ record Links(List<Link> links, List<Link> future, List<String> rest, String name
         .toList();
   }
 
+  /** The index of the arrow. Throws a usage error unless it has a name on each side. */
+  static int arrowIn(List<String> words) {
+    int arrow = Iterables.indexOf(words, ARROWS::contains);
+    if (arrow < 1 || arrow + 1 >= words.size()) {
+      throw new UsageException("a link is two names and an arrow", USAGE);
+    }
+    return arrow;
+  }
+
   static boolean hasArrow(List<String> words) {
     return words.stream().anyMatch(ARROWS::contains);
   }
@@ -84,13 +94,7 @@ record Links(List<Link> links, List<Link> future, List<String> rest, String name
    */
   static Links parse(CommandContext context, List<String> typed) {
     List<String> words = TypographicCharacters.arrows(typed);
-    int arrow = 0;
-    while (arrow < words.size() && !ARROWS.contains(words.get(arrow))) {
-      arrow++;
-    }
-    if (arrow == 0 || arrow + 1 >= words.size()) {
-      throw new UsageException("a link is two names and an arrow", USAGE);
-    }
+    int arrow = arrowIn(words);
     List<NodeId> from = ends(context, words.subList(0, arrow));
     List<NodeId> to = ends(context, words.subList(arrow + 1, arrow + 2));
     List<String> sides = words.subList(0, arrow + 2);

@@ -4,6 +4,7 @@ import static sandstore.lab.Allow.Caller.LESSON;
 import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.Allow;
@@ -33,6 +34,11 @@ import sandstore.wire.LinkEffects;
 public final class Lose implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
   @Mixin private SeedOption seed = new SeedOption();
+
+  @Override
+  public void checkArguments(List<String> typed) {
+    var unused = Quantities.percent(words.rest());
+  }
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

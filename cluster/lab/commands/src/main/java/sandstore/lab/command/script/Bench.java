@@ -1,15 +1,11 @@
 package sandstore.lab.command.script;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static sandstore.lab.Allow.Caller.LESSON;
 import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
-import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +13,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.Call;
@@ -25,26 +22,32 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.ResultFigure;
 import sandstore.lab.Rights;
 import sandstore.lab.bench.BenchmarkLoad;
 import sandstore.lab.bench.BenchmarkResult;
+import sandstore.lab.bench.BenchmarkTable;
 import sandstore.lab.bench.Measurement;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageOptions;
+import sandstore.lab.command.shared.TimingOptions;
 import sandstore.lab.output.OutputFile;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
+import sandstore.proto.Policy;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights
 @Allow(
     to = {LESSON, REMOTE},
-    options = "--threads --size --seconds --warm-up --csv --file --force --processes")
+    options =
+        "--threads --size --seconds --warm-up --csv --file --force --processes --copies --hedge-after")
 @Command(
     name = "bench",
     headerHeading = "Scripts",
@@ -58,10 +61,12 @@ import sandstore.wire.text.English;
       "",
       "By default, nodes use only the JVM's quick compiler (C1), so that they start fast. To",
       "measure a long-running server, use up --lasting, and a warm-up of some minutes.",
+      "To vary a setting and repeat the measurement, see help experiment.",
       "",
       "  bench puts --size 64MiB --threads 4",
       "  bench creates --threads 16 --seconds 20s",
       "  bench gets --file /photo --threads 1",
+      "  bench puts --size 4KiB --copies 2",
       "  bench mixed --csv figures.csv",
       "  up raft --lasting; bench creates --threads 16 --warm-up 150s",
       "",
@@ -69,12 +74,6 @@ import sandstore.wire.text.English;
     })
 public final class Bench implements LabCommand {
   private static final int MAX_THREADS = 1024;
-
-  /** Recognises a table of {@code --csv}. Released builds added no header to an empty file. */
-  private static final OutputKind TABLE =
-      OutputKind.beginning(
-          "\uFEFF?work,operation,threads,size_bytes,seconds,"
-              + "|(puts|gets|creates|stats|mixed),\\w+,\\d+,\\d+,[\\d.]+,\\d+,\\d+,");
 
   @Parameters(index = "0", paramLabel = "WHAT", description = "puts, gets, creates, stats or mixed")
   private BenchmarkLoad.Work work = BenchmarkLoad.Work.PUTS;
@@ -129,6 +128,15 @@ public final class Bench implements LabCommand {
       description = "for gets: read this stored file, instead of new ones")
   private @Nullable String stored;
 
+  @Option(
+      names = "--copies",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "store each chunk of its files on this many nodes (default: the policy of /)")
+  private @Nullable Integer copies;
+
+  @Mixin private TimingOptions.OfReads reads = new TimingOptions.OfReads();
+
   @Option(names = "--force", description = "let --csv replace an unrelated file")
   private boolean force;
 
@@ -138,15 +146,33 @@ public final class Bench implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext context) throws InterruptedException, IOException {
-    Cluster cluster = context.cluster();
+  public List<ResultFigure> figures() {
+    return BenchmarkResult.FIGURES;
+  }
+
+  @Override
+  public void checkArguments(List<String> typed) {
     if (threads > MAX_THREADS) {
       throw new UsageException("at most " + MAX_THREADS + " threads", "bench stats --threads 64");
     }
     if (time.isZero()) {
       throw new UsageException("--seconds 0 measures nothing", "bench puts --seconds 10s");
     }
-    OutputFile file = csv == null ? null : OutputFile.of(context.local(csv), TABLE.orAnyIf(force));
+    if (copies != null && (stored != null || !work.movesBytes())) {
+      throw new UsageException(
+          "--copies is only for files that the benchmark writes", "bench puts --copies 2");
+    }
+    var unused = reads.chosen();
+  }
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    Cluster cluster = context.cluster();
+    checkArguments(context.typed());
+    Policy policy =
+        copies == null ? Policy.getDefaultInstance() : StorageOptions.ofCopies(copies, cluster);
+    OutputFile file =
+        csv == null ? null : OutputFile.of(context.local(csv), BenchmarkTable.KIND.orAnyIf(force));
     String source = stored == null ? "" : RemoteFiles.path(context.remote(stored));
     if (stored != null) {
       if (work != BenchmarkLoad.Work.GETS) {
@@ -159,7 +185,11 @@ public final class Bench implements LabCommand {
       }
       size = info.getLength();
     }
-    BenchmarkLoad load = new BenchmarkLoad(work, threads, size, time, warmUp);
+    if (copies != null) {
+      cluster.format().require(StoragePolicy.FORMAT);
+    }
+    BenchmarkLoad load =
+        new BenchmarkLoad(work, threads, size, time, warmUp, policy, reads.chosen());
     long lag = cluster.clock().lagNanos();
     BenchmarkResult result =
         new Measurement(cluster, load, source, new ProgressReport(context)).run();
@@ -168,7 +198,7 @@ public final class Bench implements LabCommand {
           "the benchmark has run, but has no result: the clock was stopped or slow meanwhile");
     }
     if (file != null) {
-      append(file, result);
+      BenchmarkTable.append(file, result, BenchmarkTable.settings(cluster, load));
     }
     List<String> text = new ArrayList<>();
     String warmUpSeconds =
@@ -190,17 +220,6 @@ public final class Bench implements LabCommand {
     context.result(result.fields(), text);
   }
 
-  /** Writes the table again with the new rows, so that a failure leaves no part of a row. */
-  private static void append(OutputFile file, BenchmarkResult result) throws IOException {
-    Path path = file.path();
-    boolean continues = file.replacesFile() && TABLE.recognises(path);
-    byte[] before =
-        continues ? Files.readAllBytes(path) : BenchmarkResult.CSV_HEADER.getBytes(UTF_8);
-    String rows =
-        (before[before.length - 1] == '\n' ? "" : "\n") + String.join("\n", result.csv()) + "\n";
-    file.write(out -> out.write(Bytes.concat(before, rows.getBytes(UTF_8))));
-  }
-
   private record ProgressReport(CommandContext context) implements Measurement.Watcher {
     @Override
     public void progress(String task, long seconds, long of, String rates) {
@@ -214,7 +233,7 @@ public final class Bench implements LabCommand {
   }
 
   /** A duration; a number without a unit is in seconds. */
-  static final class Seconds implements ITypeConverter<Duration> {
+  public static final class Seconds implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String value) {
       String duration = value.matches("[0-9]+") ? value + "s" : value;

@@ -10,11 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Job;
+import sandstore.lab.Jobs;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionResult;
 import sandstore.lab.condition.JobState;
+import sandstore.lab.condition.JobStates;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.syntax.UsageException;
@@ -51,6 +53,11 @@ public record ConditionOptions(String condition, Duration timeout, boolean expli
           String.join(" ", typed.subList(0, n - 2)), Quantities.duration(typed.get(n - 1)), true);
     }
     return new ConditionOptions(String.join(" ", typed), defaultTimeout, false);
+  }
+
+  /** Throws {@link UsageException} if the condition is invalid. */
+  void check() {
+    var unused = compiled(condition);
   }
 
   WaitLimit limit() {
@@ -103,10 +110,12 @@ public record ConditionOptions(String condition, Duration timeout, boolean expli
 
   public static ConditionResult evaluate(
       CommandContext context, Condition compiled, ClusterView view) {
-    return compiled.evaluate(
-        view,
-        number ->
-            context.jobs().job((int) number).map(ConditionOptions::state).orElse(JobState.NONE));
+    return compiled.evaluate(view, states(context.jobs()));
+  }
+
+  /** The jobs, as a condition sees them. */
+  public static JobStates states(Jobs jobs) {
+    return number -> jobs.job((int) number).map(ConditionOptions::state).orElse(JobState.NONE);
   }
 
   private static JobState state(Job job) {

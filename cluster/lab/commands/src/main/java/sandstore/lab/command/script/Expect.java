@@ -36,6 +36,11 @@ public final class Expect implements ImmediateCommand {
   }
 
   @Override
+  public void checkArguments(List<String> typed) {
+    ConditionOptions.parse(typed, Duration.ZERO).check();
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     ConditionOptions.parse(context.typed(), Duration.ZERO).await(context, "expect");
   }

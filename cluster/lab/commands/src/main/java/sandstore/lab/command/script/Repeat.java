@@ -8,6 +8,8 @@ import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,11 +37,14 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Scripts",
     description = "Runs a command several times; $i counts the runs, from 1.",
     footer = {
+      "In a repeat inside another one, $i counts the runs of the inner one.",
+      "",
       "  repeat 100 put --text hello /greeting-$i",
       "  repeat --quiet 100 put --text hello /greeting-$i"
     })
 public final class Repeat implements LabCommand {
   private static final int MAX_TIMES = 1_000_000;
+  private static final Pattern INNER = Pattern.compile("repeat (--quiet )?\\S+");
 
   @Option(names = "--quiet", description = "show only the summary, not the output of each run")
   private boolean quiet;
@@ -89,7 +94,7 @@ public final class Repeat implements LabCommand {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      CommandResult result = context.run(line.replace("$i", Integer.toString(i)), replies);
+      CommandResult result = context.run(numbered(line, i), replies);
       String time = " (run " + i + " of " + times + ")";
       context.propagateFailure(result.withMessage(result.stoppedAs("stopped") + time));
       if (changes) {
@@ -102,7 +107,16 @@ public final class Repeat implements LabCommand {
 
   @Override
   public Optional<String> innerLine(List<String> typed) {
-    return Optional.of(command(typed).replace("$i", "1"));
+    return Optional.of(numbered(command(typed), 1));
+  }
+
+  /**
+   * A repeat inside this one counts its own runs, so only its number of runs can use this count.
+   */
+  private static String numbered(String line, int run) {
+    Matcher inner = INNER.matcher(line);
+    int end = inner.lookingAt() ? inner.end() : line.length();
+    return line.substring(0, end).replace("$i", Integer.toString(run)) + line.substring(end);
   }
 
   private static String command(List<String> typed) {

@@ -50,12 +50,24 @@ public final class Wait implements ImmediateCommand {
   }
 
   @Override
+  public void checkArguments(List<String> typed) {
+    ConditionOptions options = ConditionOptions.parse(typed, Duration.ZERO);
+    if (!isForJob()) {
+      options.check();
+    }
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
-    if (words.get(0).equals("job") && words.size() > 1 && words.get(1).matches("[0-9]{1,9}")) {
+    if (isForJob()) {
       awaitJob(context, Integer.parseInt(words.get(1)));
     } else {
       ConditionOptions.parse(context.typed(), Duration.ofSeconds(30)).await(context, "wait");
     }
+  }
+
+  private boolean isForJob() {
+    return words.get(0).equals("job") && words.size() > 1 && words.get(1).matches("[0-9]{1,9}");
   }
 
   private static void awaitJob(CommandContext context, int number) throws InterruptedException {

@@ -14,6 +14,8 @@ import sandstore.wire.LinkEffects;
 /** Reads durations, sizes and percentages as users type them. */
 public final class Quantities {
   private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ms|s|m|h)");
+  private static final Pattern RANGE =
+      Pattern.compile("([0-9.]+?)(ms|s|m|h)?(?:[-\u2013\u2212]|\\.\\.)([0-9.]+)(ms|s|m|h)");
   private static final Pattern SIZE =
       Pattern.compile("([0-9]+)\\s*(B|KB|KiB|K|MB|MiB|M|GB|GiB|G)?", Pattern.CASE_INSENSITIVE);
   private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,5}");
@@ -42,6 +44,29 @@ public final class Quantities {
           default -> 3_600_000;
         };
     return Duration.ofMillis(Math.round(Double.parseDouble(m.group(1)) * unit));
+  }
+
+  /** The ends of a range of times. */
+  public record TimeRange(Duration from, Duration to) {}
+
+  /** Reads {@code 150-300ms} or {@code 500ms-2s}. One duration is a range with equal ends. */
+  public static TimeRange timeRange(String text) {
+    Matcher m = RANGE.matcher(text);
+    if (!m.matches()) {
+      return new TimeRange(duration(text), duration(text));
+    }
+    String unit = m.group(2) == null ? m.group(4) : m.group(2);
+    TimeRange range = new TimeRange(duration(m.group(1) + unit), duration(m.group(3) + m.group(4)));
+    if (range.from().compareTo(range.to()) > 0) {
+      throw new UsageException(
+          "the range " + text + " ends before it begins", "ranges look like 150-300ms");
+    }
+    return range;
+  }
+
+  /** Whether the text has two ends, which may be equal. */
+  public static boolean isTimeRange(String text) {
+    return RANGE.matcher(text).matches();
   }
 
   /** Reads a size, in bytes: {@code 64KiB} is 65536. */

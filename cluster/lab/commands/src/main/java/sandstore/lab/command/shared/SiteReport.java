@@ -139,7 +139,8 @@ public final class SiteReport {
             && !context.spec().manual()
             && view.clock().isNormal()
             && context.await(
-                now -> now.leader().isPresent(), context.spec().electionTimeout().multipliedBy(4));
+                now -> now.leader().isPresent(),
+                context.spec().timing().electionTimeout().multipliedBy(4));
     Optional<ExposedResponse> answer =
         ask(context.cluster(), "/", leads ? Consistency.LINEARIZABLE : Consistency.STALE);
     String down = String.join(" and ", dead) + (dead.size() == 1 ? " is" : " are") + " down";

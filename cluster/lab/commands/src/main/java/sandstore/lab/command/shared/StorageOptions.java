@@ -69,14 +69,7 @@ public final class StorageOptions {
       throw new UsageException("--compress and --no-compress contradict each other");
     }
     if (copies != null) {
-      if (copies > spec.nodes()) {
-        throw new UsageException(
-            "%s copies need %s nodes, and the cluster has %s"
-                .formatted(copies, copies, spec.nodes()),
-            "--copies " + spec.nodes());
-      }
-      sites.require(Redundancy.copies(copies));
-      changes.setData(1).setParity(copies - 1);
+      changes.mergeFrom(ofCopies(copies, cluster));
     }
     if (code != null) {
       Redundancy parsed = code(code, spec, sites);
@@ -93,6 +86,18 @@ public final class StorageOptions {
       changes.setChunkSize(chunkSize.intValue());
     }
     return changes.build();
+  }
+
+  /** The policy of so many copies. Throws a usage error if this cluster cannot have them. */
+  public static Policy ofCopies(int copies, Cluster cluster) {
+    int nodes = cluster.spec().nodes();
+    if (copies > nodes) {
+      throw new UsageException(
+          "%s copies need %s nodes, and the cluster has %s".formatted(copies, copies, nodes),
+          "--copies " + nodes);
+    }
+    new SiteFit(cluster.view().sites()).require(Redundancy.copies(copies));
+    return Policy.newBuilder().setData(1).setParity(copies - 1).build();
   }
 
   private static Redundancy code(String text, ClusterSpec spec, SiteFit sites) {

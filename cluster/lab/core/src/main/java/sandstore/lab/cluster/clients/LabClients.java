@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.client.Listener;
 import sandstore.client.StoreClient;
 import sandstore.client.WriteOrder;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.ClientEvents;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Orders;
@@ -27,6 +28,7 @@ import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.events.RpcReporter;
+import sandstore.wire.settings.Timing;
 
 /**
  * The store clients of this process: the lab's own, whose operations become events, and the
@@ -46,6 +48,7 @@ public final class LabClients implements AutoCloseable {
 
   private final Token token;
   private final Tls tls;
+  private final Timing timing;
   private final ClientEvents events;
   final RpcReporter calls;
   private final Supplier<List<NodeId>> nodes;
@@ -63,7 +66,8 @@ public final class LabClients implements AutoCloseable {
       ClusterClock clock,
       ClientEvents events,
       Supplier<List<NodeId>> nodes,
-      boolean manual) {
+      ClusterSpec spec) {
+    timing = spec.timing();
     this.token = token;
     this.tls = tls;
     this.events = events;
@@ -72,9 +76,10 @@ public final class LabClients implements AutoCloseable {
     gate = new LinkGate(clock);
     channels = new Channels(self, token, gate, calls, tls);
 
-    Duration timeout = manual ? MANUAL_TIMEOUT : StoreClient.ATTEMPT_TIMEOUT;
+    Duration timeout = spec.manual() ? MANUAL_TIMEOUT : StoreClient.ATTEMPT_TIMEOUT;
     own =
         new StoreClient(self.name(), channels, nodes, events, timeout, ORDERS.getUnchecked(token));
+    own.timing(timing);
   }
 
   public void apply(Orders config) {
@@ -130,6 +135,7 @@ public final class LabClients implements AutoCloseable {
             name, connections, nodes.get(), events.newCounter(), unrecorded::remove);
     unrecorded.add(other);
     other.follow(channels.book()); // after it is added, so that it misses no update
+    other.client().timing(timing);
     setSwitches(other.client(), config);
     return other;
   }

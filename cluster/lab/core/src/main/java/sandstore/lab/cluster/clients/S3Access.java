@@ -50,7 +50,7 @@ public final class S3Access {
             clock,
             new ClientEvents(events, new AtomicLong()),
             () -> stateFile.nodeList().nodes(),
-            stateFile.spec().manual());
+            stateFile.spec());
     clients.apply(faults.config());
     objectsAllowed = stateFile.format() >= ObjectKeys.FORMAT;
   }

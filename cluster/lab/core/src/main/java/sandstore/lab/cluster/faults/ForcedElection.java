@@ -32,7 +32,7 @@ public record ForcedElection(
         view ->
             !view.clock().isNormal()
                 || nodes.stream().allMatch(node -> term(view, node) >= view.term()),
-        spec.electionTimeout(),
+        spec.timing().electionTimeout(),
         "a node that is cut off may start an election too");
   }
 
@@ -61,7 +61,7 @@ public record ForcedElection(
         feed.view().heldMessages().rules().stream()
             .anyMatch(rule -> rule.getKind().equals("RequestVote"));
     Duration wait =
-        !spec.manual() ? spec.electionTimeout() : votesHeld ? Duration.ZERO : MANUAL_WAIT;
+        !spec.manual() ? spec.timing().electionTimeout() : votesHeld ? Duration.ZERO : MANUAL_WAIT;
     OptionalWait.await(
         feed,
         view ->

@@ -84,11 +84,11 @@ public final class FirstElection {
       OptionalWait.await(
           feed,
           view -> view.running().stream().allMatch(node -> node.faultVersion() >= addresses),
-          patience(spec.electionTimeout()),
+          patience(spec.timing().electionTimeout()),
           "a majority may know enough addresses");
       int tries = 0;
       while (!Thread.interrupted()) {
-        if (feed.await(view -> !candidates(view).isEmpty(), spec.electionTimeout())) {
+        if (feed.await(view -> !candidates(view).isEmpty(), spec.timing().electionTimeout())) {
           if (tries > 0) {
             resumeTimers();
           }
@@ -131,7 +131,7 @@ public final class FirstElection {
   /** Starts one election, and waits for its result. */
   private void elect(NodeView candidate) throws InterruptedException {
     NodeId id = candidate.id();
-    Duration timeout = patience(spec.electionTimeout().multipliedBy(3));
+    Duration timeout = patience(spec.timing().electionTimeout().multipliedBy(3));
     try {
       ElectResponse answer = calls.faults(id, timeout).elect(ElectRequest.getDefaultInstance());
       LOG.info("{} starts an election: {} {}", id, answer.getCampaigned(), answer.getReason());

@@ -48,6 +48,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.unsynced.PowerFailure;
 
@@ -203,8 +204,9 @@ public final class NodeProcesses implements NodeHosts {
             spec.minReplicas(),
             spec.placement(),
             spec.chunkSize(),
-            spec.manual() ? NodeSettings.NEVER : spec.electionTimeout(),
-            spec.heartbeat(),
+            spec.manual()
+                ? spec.timing().with(Timing.Setting.ELECTION_TIMEOUT, Timing.NEVER)
+                : spec.timing(),
             home.folder(node),
             home.tokenFile(),
             port(node),
@@ -270,6 +272,7 @@ public final class NodeProcesses implements NodeHosts {
           .setCause(process.cause() + (reason.isEmpty() ? "" : ": " + reason));
       if (exited.getByLab()) {
         exited.getReasonBuilder().setKind(process.actOfLab()).setDetail(reason);
+        exited.setSignalNanos(process.signalNanos());
       }
       labEvents.report(Event.newBuilder().setNodeExited(exited));
       child.ended.complete(null);

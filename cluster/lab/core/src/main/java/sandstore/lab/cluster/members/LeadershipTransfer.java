@@ -49,7 +49,7 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
       steps.awaitView(
           "the transfer to " + to + " has not finished", view -> view.leader().isPresent());
       if (view().term() == term) {
-        blocked = blocked.plus(steps.stateFile().spec().electionTimeout());
+        blocked = blocked.plus(steps.stateFile().spec().timing().electionTimeout());
       }
     }
     if (!leads(view())) {
@@ -93,7 +93,7 @@ record LeadershipTransfer(MembershipSteps steps, NodeId to) {
     if (LinkEffects.blocks(linkFromLeader(view)) && view.abilities(to).has(NodeCondition.CUT_OFF)) {
       return Optional.of("the link from the leader to it is cut");
     }
-    long limit = steps.stateFile().spec().electionTimeout().toMillis();
+    long limit = steps.stateFile().spec().timing().electionTimeout().toMillis();
     if (linkFromLeader(view).getDelayMillis() >= limit) {
       return Optional.of("the link from the leader to it is slower than the election timeout");
     }

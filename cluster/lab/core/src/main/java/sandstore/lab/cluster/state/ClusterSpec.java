@@ -7,6 +7,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.member.Voters;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.text.English;
 
@@ -21,6 +22,7 @@ import sandstore.wire.text.English;
  * @param chunkSize bytes, 64 KiB to 64 MiB
  * @param pace {@code fast}, {@code real}, {@code slow}, or in {@code raft} {@code manual}: no
  *     election timeout expires, and Raft messages are held
+ * @param chosen the settings that differ from those of the pace
  */
 public record ClusterSpec(
     TopologyKind topology,
@@ -30,6 +32,7 @@ public record ClusterSpec(
     String placement,
     int chunkSize,
     String pace,
+    Timing chosen,
     SiteLayout sites) {
   public static final int DEFAULT_CHUNK_SIZE = 8 << 20;
 
@@ -38,7 +41,6 @@ public record ClusterSpec(
   /** The default first. */
   public static final List<String> PLACEMENTS = PlacementName.all();
 
-  private static final int MAX_HEARTBEAT_MILLIS = 300;
   private static final int MIN_CHUNK_SIZE = 64 << 10;
   private static final int MAX_CHUNK_SIZE = 64 << 20;
 
@@ -66,11 +68,11 @@ public record ClusterSpec(
           "--pace manual needs the topology raft",
           topology + " supports the paces fast, real and slow");
     }
-    long most = electionTimeout(pace).toMillis() / 4;
+    requireFitting(chosen, topology, pace);
+    long most = timing(chosen, pace).electionTimeout().toMillis() / 4;
     if (sites.settings().getRttMillisList().stream().anyMatch(rtt -> rtt > most)) {
       throw new UsageException(
-          "at pace "
-              + pace
+          (chosen.has(Timing.Setting.ELECTION_TIMEOUT) ? "here" : "at pace " + pace)
               + " a round trip may take at most "
               + most
               + " ms, a quarter of the election timeout",
@@ -87,11 +89,21 @@ public record ClusterSpec(
       String placement,
       int chunkSize,
       String pace) {
-    this(topology, nodes, zones, replicas, placement, chunkSize, pace, SiteLayout.NONE);
+    this(
+        topology,
+        nodes,
+        zones,
+        replicas,
+        placement,
+        chunkSize,
+        pace,
+        Timing.DEFAULT,
+        SiteLayout.NONE);
   }
 
   ClusterSpec with(SiteLayout other) {
-    return new ClusterSpec(topology, nodes, zones, replicas, placement, chunkSize, pace, other);
+    return new ClusterSpec(
+        topology, nodes, zones, replicas, placement, chunkSize, pace, chosen, other);
   }
 
   /** A cluster with default values. {@code nodes} is 0 for the default number. */
@@ -118,6 +130,7 @@ public record ClusterSpec(
         placement,
         chunkSize,
         pace,
+        chosen,
         sites);
   }
 
@@ -140,6 +153,22 @@ public record ClusterSpec(
 
   public boolean isRaft() {
     return topology == TopologyKind.RAFT;
+  }
+
+  private static void requireFitting(Timing chosen, TopologyKind topology, String pace) {
+    if ((chosen.has(Timing.Setting.ELECTION_TIMEOUT) || chosen.has(Timing.Setting.HEARTBEAT))
+        && (topology != TopologyKind.RAFT || pace.equals("manual"))) {
+      throw new UsageException(
+          "--election-timeout and --heartbeat need the topology raft, and a pace with timeouts",
+          topology == TopologyKind.REPLICATED
+              ? "--suspect-after sets when a backup takes over"
+              : "up raft --election-timeout 150-300ms");
+    }
+    try {
+      timing(chosen, pace).check();
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--" + e.getMessage(), "help up gives the limits");
+    }
   }
 
   private static void requireRange(String what, int value, int min, int max) {
@@ -180,25 +209,22 @@ public record ClusterSpec(
   }
 
   /**
-   * The election timeout of the pace. In {@code manual} it never expires, but other times derive
-   * from it.
+   * The chosen settings, and the election timeout of the pace. In {@code manual} it never expires,
+   * but other times derive from it.
    */
-  public Duration electionTimeout() {
-    return electionTimeout(pace);
+  public Timing timing() {
+    return timing(chosen, pace);
   }
 
-  private static Duration electionTimeout(String pace) {
-    return Duration.ofMillis(
-        switch (pace) {
-          case "fast" -> 500;
-          case "slow", "manual" -> 3000;
-          default -> 1000;
-        });
-  }
-
-  /** The interval between heartbeats: a quarter of the election timeout, and at most 300 ms. */
-  public Duration heartbeat() {
-    return Duration.ofMillis(Math.min(MAX_HEARTBEAT_MILLIS, electionTimeout().toMillis() / 4));
+  private static Timing timing(Timing chosen, String pace) {
+    Duration preset =
+        Duration.ofMillis(
+            switch (pace) {
+              case "fast" -> 500;
+              case "slow", "manual" -> 3000;
+              default -> 1000;
+            });
+    return chosen.over(Timing.DEFAULT.with(Timing.Setting.ELECTION_TIMEOUT, preset));
   }
 
   /** Whether this cluster can use the data of the stored one. */
@@ -216,6 +242,7 @@ public record ClusterSpec(
     String size = chunkSize % 1024 == 0 ? chunkSize / 1024 + "KiB" : chunkSize + "B";
     return "up"
         + (pace.equals("real") ? "" : " --pace " + pace)
+        + chosen.options()
         + (chunkSize == DEFAULT_CHUNK_SIZE ? "" : " --chunk-size " + size);
   }
 

@@ -62,6 +62,18 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
     };
   }
 
+  /** Throws a usage error if a word of the target names no node or client in any cluster. */
+  public static void requireNames(String target) {
+    for (String word : Splitter.onPattern("[,\\s]+").omitEmptyStrings().split(target)) {
+      if (!fullName(word)
+          .matches("(node|zone|site)[0-9]+|all|leader|followers?|any|client|s3|and|the")) {
+        throw new UsageException(
+            "there is no node " + Style.sanitize(word),
+            "names look like node1, zone1, leader, follower, followers, any or all");
+      }
+    }
+  }
+
   /** {@code node2} for {@code 2}, {@code n2} and {@code Node2}. Other words stay. */
   public static String fullName(String word) {
     return word.replaceFirst("(?i)^(?:n|node)?([0-9]{1,3})$", "node$1");

@@ -23,6 +23,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.object.ObjectKeys;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
+import sandstore.wire.settings.Timing;
 import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.text.English;
@@ -65,7 +66,7 @@ public record StoredCluster(
             node -> members.put(node.id(), new NodeList.Member(node.zone(), 1, true, true, false)));
     NodeList nodes = new NodeList(members);
     ClusterFile.Settings settings = file.settings();
-    long timeout = settings.electionTimeout().toMillis();
+    long timeout = settings.timing().electionTimeout().toMillis();
     ClusterSpec spec =
         new ClusterSpec(
             TopologyKind.RAFT,
@@ -74,7 +75,9 @@ public record StoredCluster(
             Math.min(settings.replicas(), members.size()),
             settings.placement(),
             settings.chunkSize(),
-            timeout < 1000 ? "fast" : timeout < 3000 ? "real" : "slow");
+            timeout < 1000 ? "fast" : timeout < 3000 ? "real" : "slow",
+            settings.timing(),
+            SiteLayout.NONE);
     return new StoredCluster(file.cluster(), spec, nodes, NEWEST_FORMAT, settings.replicas());
   }
 
@@ -103,6 +106,7 @@ public record StoredCluster(
               p.getProperty("placement", PlacementName.DEFAULT),
               number(p, "chunkSizeBytes"),
               p.getProperty("pace", ""),
+              Timing.read(key -> p.getProperty(key, "")),
               SiteLayout.read(p));
       int copies = p.containsKey("copies") ? number(p, "copies") : spec.replicas();
       if (copies < 1 || copies > Redundancy.MAX_COPIES) {
@@ -170,6 +174,7 @@ public record StoredCluster(
     p.setProperty("placement", spec.placement());
     p.setProperty("chunkSizeBytes", Integer.toString(spec.chunkSize()));
     p.setProperty("pace", spec.pace());
+    spec.chosen().write(p::setProperty);
     nodeList.write(p);
     spec.sites().write(p);
     StringWriter text = new StringWriter();

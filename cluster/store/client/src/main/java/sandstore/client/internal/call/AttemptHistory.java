@@ -10,6 +10,7 @@ import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.settings.Backoff;
 
 /**
  * Decides from the failed attempts of one operation what to do next. Pure: it uses no clock and no
@@ -21,10 +22,10 @@ import sandstore.wire.UnknownOutcome;
  * class never sees it.
  *
  * <p><b>Retries.</b> The number of attempts is not fixed. The caller's timeout ends them, and
- * {@link RetryBudget} limits them over all operations. The backoff doubles from 50 ms to 1 s.
- * During an election it stops at 100 ms, because an election takes about a second and a refusal is
- * cheap. Jitter shortens each backoff by up to half. Three redirects in a row need no backoff. An
- * unexpected failure ({@code INTERNAL}, {@code UNSUPPORTED}) gets three attempts.
+ * {@link RetryBudget} limits them over all operations. By default, the backoff doubles from 50 ms
+ * to 1 s. During an election it stops at 100 ms, because an election takes about a second and a
+ * refusal is cheap. Jitter shortens each backoff by up to half. Three redirects in a row need no
+ * backoff. An unexpected failure ({@code INTERNAL}, {@code UNSUPPORTED}) gets three attempts.
  */
 public final class AttemptHistory {
   private static final int FREE_REDIRECTS = 3;
@@ -119,10 +120,10 @@ public final class AttemptHistory {
    *
    * @param chance uniform in [0, 1)
    */
-  Duration pause(double chance) {
+  Duration pause(Backoff rule, double chance) {
     long longest = electing ? LONGEST_PAUSE_WITHOUT_LEADER_MILLIS : LONGEST_PAUSE_MILLIS;
-    long full = Math.min(longest, FIRST_PAUSE_MILLIS << Math.min(10, Math.max(0, pauses - 1)));
-    return Duration.ofNanos((long) (full * 1e6 * (1 - chance / 2)));
+    return rule.pause(
+        Duration.ofMillis(FIRST_PAUSE_MILLIS), Duration.ofMillis(longest), pauses, chance / 2);
   }
 
   /**
@@ -131,9 +132,9 @@ public final class AttemptHistory {
    *
    * @param remaining the time that the operation has left
    */
-  Duration pauseWhileStepping(double chance, Duration remaining) {
+  Duration pauseWhileStepping(Backoff rule, double chance, Duration remaining) {
     long millis = electing ? Math.min(LONGEST_PAUSE_MILLIS, remaining.toMillis() / 4) : 0;
-    return Comparators.max(pause(chance), Duration.ofMillis(millis));
+    return Comparators.max(pause(rule, chance), Duration.ofMillis(millis));
   }
 
   /** Returns the failure of the operation after {@link Next#STOP}. */

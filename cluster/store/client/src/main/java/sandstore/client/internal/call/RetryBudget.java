@@ -1,6 +1,7 @@
 package sandstore.client.internal.call;
 
 import java.time.Duration;
+import sandstore.wire.settings.Backoff;
 import sandstore.wire.transport.TokenBucket;
 
 /**
@@ -22,6 +23,9 @@ public final class RetryBudget {
 
   /** False: retries wait neither for a token nor for their backoff. */
   public volatile boolean enabled = true;
+
+  /** The rule for the pause before a retry. */
+  public volatile Backoff backoff = Backoff.JITTER;
 
   /**
    * Takes a token, on credit if necessary. Returns how long to wait for it: at most a second,

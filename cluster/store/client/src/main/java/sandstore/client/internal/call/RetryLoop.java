@@ -16,6 +16,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.settings.Backoff;
 
 /** Tries one node after another until one replies, the deadline passes, or a failure is final. */
 public record RetryLoop(
@@ -129,14 +130,15 @@ public record RetryLoop(
   }
 
   private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {
-    if (!budget.enabled) {
+    Backoff rule = budget.backoff;
+    if (!budget.enabled || rule == Backoff.NONE) {
       return;
     }
     double chance = ThreadLocalRandom.current().nextDouble();
     Duration backoff =
         channels.clock().state().messagesWait()
-            ? history.pauseWhileStepping(chance, call.deadline().remaining())
-            : history.pause(chance);
+            ? history.pauseWhileStepping(rule, chance, call.deadline().remaining())
+            : history.pause(rule, chance);
     Duration budgeted = budget.take(channels.clock().nanos());
     try {
       call.deadline().pause(backoff.compareTo(budgeted) > 0 ? backoff : budgeted);

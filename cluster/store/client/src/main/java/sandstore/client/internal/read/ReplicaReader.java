@@ -173,7 +173,7 @@ final class ReplicaReader {
             .toList();
     List<NodeId> order = new ArrayList<>(nearest);
     Map<NodeId, String> conditions = new HashMap<>();
-    boolean avoids = client.hedging().enabled;
+    boolean avoids = client.hedging().isOn();
     moveToEnd(order, node -> avoids && client.latencies().isSlow(node))
         .forEach(node -> conditions.put(node, "slow"));
     moveToEnd(order, failed::contains).forEach(node -> conditions.put(node, "failing"));

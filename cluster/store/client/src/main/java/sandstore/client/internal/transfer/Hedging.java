@@ -3,11 +3,12 @@ package sandstore.client.internal.transfer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import sandstore.wire.settings.Timing;
 
 /**
  * Decides when to send a read to a second replica (Dean and Barroso, "The Tail at Scale", CACM
- * 2013). It hedges after the 95th percentile of recent latencies. It hedges at most one read in
- * twenty, so that a slow cluster does not get twice the load. Thread-safe.
+ * 2013). By default it hedges after the 95th percentile of recent latencies. It hedges at most one
+ * read in twenty, so that a slow cluster does not get twice the load. Thread-safe.
  */
 public final class Hedging {
   /** All reads, those that were hedged, and those in which the hedge replied first. */
@@ -29,6 +30,9 @@ public final class Hedging {
   /** Off only for a comparison. Reads then also do not avoid replicas that were slow. */
   public volatile boolean enabled = true;
 
+  /** Says whether to hedge, and can give a fixed delay. */
+  public volatile Timing timing = Timing.DEFAULT;
+
   private final Deque<Long> recentNanos = new ArrayDeque<>();
   private int saved = READS_PER_HEDGE;
   private long reads;
@@ -39,6 +43,15 @@ public final class Hedging {
   public synchronized Duration begin() {
     reads++;
     saved = Math.min(saved + 1, MAX_BURST * READS_PER_HEDGE);
+    return timing.hedgeAfter().orElseGet(this::usualLatency);
+  }
+
+  /** Whether reads hedge, and avoid replicas that were slow. */
+  public boolean isOn() {
+    return enabled && timing.hedges();
+  }
+
+  private Duration usualLatency() {
     if (recentNanos.size() < MIN_SAMPLES) {
       return DEFAULT_DELAY;
     }
@@ -49,7 +62,7 @@ public final class Hedging {
 
   /** Takes one hedge from the budget. Returns false if none is left. */
   public synchronized boolean take() {
-    if (!enabled || saved < READS_PER_HEDGE) {
+    if (!isOn() || saved < READS_PER_HEDGE) {
       return false;
     }
     saved -= READS_PER_HEDGE;

@@ -16,6 +16,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.GoldenFile;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.settings.Backoff;
 
 /** Traces: attempts go in on the left, what the client does next comes out on the right. */
 class AttemptHistoryTest {
@@ -59,19 +60,20 @@ class AttemptHistoryTest {
     for (int i = 0; i < 7; i++) {
       silent.failed(failure("TIMEOUT"));
       leaderless.failed(failure("NO_LEADER"));
-      pauses.append(silent.pause(0).toMillis()).append('/');
-      pauses.append(leaderless.pause(0).toMillis()).append(' ');
+      pauses.append(silent.pause(Backoff.JITTER, 0).toMillis()).append('/');
+      pauses.append(leaderless.pause(Backoff.JITTER, 0).toMillis()).append(' ');
     }
     assertThat(pauses.toString())
         .isEqualTo("50/50 100/100 200/100 400/100 800/100 1000/100 1000/100 ");
     leaderless.failed(failure("UNREACHABLE"));
-    assertThat(leaderless.pause(0)).isEqualTo(Duration.ofMillis(100));
+    assertThat(leaderless.pause(Backoff.JITTER, 0)).isEqualTo(Duration.ofMillis(100));
     leaderless.failed(failure("NOT_LEADER"));
     leaderless.failed(failure("UNREACHABLE"));
-    assertThat(leaderless.pause(0)).isEqualTo(Duration.ofMillis(100));
+    assertThat(leaderless.pause(Backoff.JITTER, 0)).isEqualTo(Duration.ofMillis(100));
     leaderless.failed(failure("TIMEOUT"));
-    assertThat(leaderless.pause(0)).isEqualTo(Duration.ofSeconds(1));
-    assertThat(silent.pause(0.999)).isBetween(Duration.ofMillis(500), Duration.ofMillis(501));
+    assertThat(leaderless.pause(Backoff.JITTER, 0)).isEqualTo(Duration.ofSeconds(1));
+    assertThat(silent.pause(Backoff.JITTER, 0.999))
+        .isBetween(Duration.ofMillis(500), Duration.ofMillis(501));
   }
 
   /**
@@ -114,9 +116,9 @@ class AttemptHistoryTest {
   void whileSteppingAnElectionGetsFewRetries() {
     AttemptHistory stepped = new AttemptHistory(true, false);
     stepped.failed(new DefiniteFailure(Failure.Code.UNREACHABLE, "not up"));
-    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(10))).hasMillis(50);
+    assertThat(stepped.pauseWhileStepping(Backoff.JITTER, 0, Duration.ofSeconds(10))).hasMillis(50);
     stepped.failed(new DefiniteFailure(Failure.Code.NO_LEADER, "no leader"));
-    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(10))).hasSeconds(1);
-    assertThat(stepped.pauseWhileStepping(0, Duration.ofSeconds(1))).hasMillis(250);
+    assertThat(stepped.pauseWhileStepping(Backoff.JITTER, 0, Duration.ofSeconds(10))).hasSeconds(1);
+    assertThat(stepped.pauseWhileStepping(Backoff.JITTER, 0, Duration.ofSeconds(1))).hasMillis(250);
   }
 }

@@ -236,6 +236,14 @@ public final class NodeInternals {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
   }
 
+  /**
+   * JRaft's options allow only a whole fraction of the election timeout. Applies from the next
+   * term.
+   */
+  public void setHeartbeat(int millis) {
+    ((ReplicatorGroup) get(REPLICATORS)).resetHeartbeatInterval(millis);
+  }
+
   /** Sets whether this node stays the leader, also if no majority answers it. */
   public void suspendStepDownTimer(boolean suspended) {
     int usual = electionMillis / 2;

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.experiment;
+
+import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.Allow;
+import sandstore.lab.ClockUse;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.chart.ChartUnit;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
+import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.text.English;
+
+/** Lists, creates, runs and shows experiments. */
+@AutoService(LabCommand.class)
+@Rights
+@Allow(to = Allow.Caller.LESSON, options = "--trials --seed --again --csv --svg --html --force")
+@Allow(to = Allow.Caller.READ_ONLY, actions = "list show")
+@Allow(to = Allow.Caller.REMOTE, actions = "list")
+@Command(
+    name = "experiment",
+    headerHeading = "Scripts",
+    description =
+        "Varies one or two settings, repeats a trial for each value, and draws the result.",
+    footer = {
+      "An experiment is a script. It runs on clusters of its own, and never touches yours. new",
+      "writes a commented example, or a copy of the lab's experiment with that name. Ctrl-C keeps",
+      "the finished trials, and the same line continues. show repeats the last result.",
+      "",
+      "vary NAME VALUE...      each value in turn replaces $$NAME; one or two such lines",
+      "up raft ...             the lines above trials prepare each new cluster",
+      "trials N                the lines below are one trial; N of them for each variant",
+      "measure NAME: COMMANDS  how long they take, by the times of their events",
+      "measure NAME = VALUE    an expression as in wait, such as term - start.term, or a figure:",
+      ExperimentCommand.FIGURES,
+      "",
+      "The limits are 24 variants, 1000 trials of each, and 8 measures.",
+      "",
+      "  experiment list",
+      "  experiment new mine",
+      "  experiment run mine --csv mine.csv --html mine.html",
+      "  experiment run election-timeouts --trials 30",
+      "  experiment show mine --svg mine.svg",
+      "",
+      "Related words: vary, sweep, trials, homework, plot, chart, curve, paper, reproduce."
+    })
+public final class ExperimentCommand implements LabCommand {
+  static final String FIGURES =
+      "    bench.p50, .p90, .p99, .p999, .max, .perSecond, .bytesPerSecond, .failed, .hedged%n"
+          + "    users.attempts, .ok, .okPerSecond, .time%n"
+          + "    risk.percent, .fatal, .meanChunks, .expectedChunks, .worstChunks";
+
+  /**
+   * The homes of the labs in this process that run an experiment. Two at once would disturb each
+   * other.
+   */
+  private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The experiments that {@code experiment run} finds by name.
+   *
+   * @param own the scripts in the working folder
+   */
+  @ResultKind("experiments")
+  record Listed(List<Shipped> shipped, List<String> own) {}
+
+  record Shipped(String name, String title) {}
+
+  /** {@code experiment new}. */
+  @ResultKind("experiment-script")
+  record Created(Path file) {}
+
+  /** For completion. */
+  static final class Actions implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("list", "new", "run", "show").iterator();
+    }
+  }
+
+  /** For completion. */
+  static final class Names implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return ExperimentScripts.SHIPPED.iterator();
+    }
+  }
+
+  @Parameters(
+      index = "0",
+      paramLabel = "ACTION",
+      arity = "0..1",
+      completionCandidates = Actions.class,
+      description = "list (the default), new, run or show")
+  private String action = "list";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "LOCAL",
+      arity = "0..1",
+      completionCandidates = Names.class,
+      description = "the name of an experiment, or its file")
+  private String name = "";
+
+  @Option(
+      names = "--trials",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "the trials of each variant (default: as in the script)")
+  private @Nullable Integer trials;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "decides the order of the trials, and their random faults (default: 1)")
+  private @Nullable Integer seed;
+
+  @Option(names = "--again", description = "discard the trials of an unfinished run")
+  private boolean again;
+
+  @Mixin private ResultFiles files = new ResultFiles();
+
+  @Override
+  public ClockUse clockUse(CommandContext context) {
+    return ClockUse.IMMEDIATE;
+  }
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    checkArguments(context.typed());
+    switch (action) {
+      case "list" -> list(context);
+      case "new" -> create(context);
+      case "show" -> showLast(context, ExperimentScripts.find(context, name));
+      default -> runAlone(context, ExperimentScripts.find(context, name));
+    }
+  }
+
+  @Override
+  public void checkArguments(List<String> typed) {
+    if (!Iterables.contains(new Actions(), action)) {
+      throw new UsageException(
+          "experiment does not know " + Style.sanitize(action),
+          name.isEmpty()
+              ? "experiment run " + Style.sanitize(action)
+              : "use list, new, run or show");
+    }
+    if (name.isEmpty() != action.equals("list")) {
+      throw new UsageException(
+          "experiment " + action + (name.isEmpty() ? " needs a name" : " takes no name"),
+          "experiment list");
+    }
+    if (!action.equals("run")
+        && (trials != null
+            || seed != null
+            || again
+            || !(files.isEmpty() || action.equals("show")))) {
+      throw new UsageException(
+          "these options do not apply to experiment " + action, "they belong to experiment run");
+    }
+    if (trials != null && trials > Experiment.MAX_TRIALS) {
+      throw new UsageException("a variant has at most " + Experiment.MAX_TRIALS + " trials");
+    }
+  }
+
+  private static void list(CommandContext context) throws IOException {
+    List<Shipped> shipped =
+        ExperimentScripts.SHIPPED.stream()
+            .map(name -> new Shipped(name, ExperimentScripts.shipped(name).title()))
+            .toList();
+    List<String> own = ExperimentScripts.in(context.local("."));
+    List<String> text = new ArrayList<>();
+    shipped.forEach(
+        each -> text.add(Style.STRONG.of(TextTable.pad(each.name(), 19)) + each.title()));
+    if (!own.isEmpty()) {
+      text.add("in this folder: " + Style.sanitize(String.join(", ", own)));
+    }
+    text.add(Style.DIM.of("experiment run NAME runs one; experiment new NAME begins your own"));
+    context.result(new Listed(shipped, own), text);
+  }
+
+  private void create(CommandContext context) throws IOException {
+    Path file = context.local(ExperimentScripts.withExtension(name));
+    if (Files.exists(file)) {
+      throw new UsageException(
+          Style.sanitize(ExperimentScripts.withExtension(name))
+              + " exists already, and was not changed",
+          "give another name");
+    }
+    OutputFile.of(file, OutputKind.NONE)
+        .write(ExperimentScripts.starter(ExperimentScripts.nameOf(file)));
+    context.result(
+        new Created(file),
+        "wrote " + Style.sanitize(file.toString()),
+        Style.DIM.of(
+            "edit it, and then: experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
+  }
+
+  private void showLast(CommandContext context, Experiment experiment) throws IOException {
+    Map<String, ChartUnit> units = ExperimentCheck.run(experiment, context.lab());
+    files.check(context);
+    TrialJournal.Stored last =
+        TrialJournal.latest(home(context), experiment)
+            .orElseThrow(
+                () ->
+                    new UsageException(
+                        "this script has not run in this home, or its lines have changed since",
+                        "experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
+    report(context, new ExperimentResult(experiment, units, last.header(), last.records()));
+  }
+
+  private static Path home(CommandContext context) {
+    return context.lab().lifecycle().home().root();
+  }
+
+  private void runAlone(CommandContext context, Experiment experiment)
+      throws IOException, InterruptedException {
+    Map<String, ChartUnit> units = ExperimentCheck.run(experiment, context.lab());
+    files.check(context);
+    if (!RUNNING.add(context.lab().home())) {
+      throw new UsageException(
+          "another experiment runs, and the two would disturb each other", "jobs lists it");
+    }
+    try {
+      var header =
+          new TrialJournal.Header(
+              trials == null ? experiment.trials() : trials,
+              seed == null ? 1 : seed,
+              MachineText.describe());
+      TrialJournal journal = new TrialJournal(home(context), experiment, header);
+      List<TrialRecord> earlier = again ? List.of() : journal.unfinishedTrials();
+      journal.begin(earlier);
+      runTrials(context, journal, new ExperimentResult(experiment, units, header, earlier));
+    } finally {
+      RUNNING.remove(context.lab().home());
+    }
+  }
+
+  private void runTrials(CommandContext context, TrialJournal journal, ExperimentResult earlier)
+      throws IOException {
+    if (!earlier.trials().isEmpty()) {
+      context.note(
+          "continuing after %s of %s trials; --again would discard them"
+              .formatted(earlier.trials().size(), earlier.planned()));
+    }
+    ExperimentRun run =
+        new ExperimentRun(
+            context.lab().settings(), earlier, new RunProgress(context, journal, earlier));
+    Optional<CommandResult> failure = Optional.empty();
+    try {
+      failure = run.toEnd();
+    } catch (InterruptedException e) {
+      stopped(context, run.result());
+    }
+    if (failure.isPresent()) {
+      journal.discard();
+      context.propagateFailure(
+          new CommandResult(
+              1, "no trial has succeeded: " + failure.get().message(), failure.get().hint()));
+    }
+    journal.finish();
+    report(context, run.result());
+  }
+
+  private void stopped(CommandContext context, ExperimentResult result) throws IOException {
+    var unused = Thread.interrupted(); // the files must still be written
+    if (!result.trials().isEmpty()) {
+      report(context, result);
+    }
+    context.propagateFailure(
+        CommandResult.stopped(
+            "%s after %s of %s trials"
+                .formatted(CommandResult.INTERRUPTED, result.trials().size(), result.planned()),
+            1,
+            "the same line continues the run"));
+  }
+
+  private void report(CommandContext context, ExperimentResult result) throws IOException {
+    files.write(result);
+    List<String> text =
+        new ArrayList<>(
+            context.isInLesson() && context.showsCards()
+                ? ResultText.besideChart(result)
+                : ResultText.lines(result, context.lab().columns()));
+    if (!files.isEmpty()) {
+      text.add(Style.DIM.of("wrote " + Style.sanitize(English.and(files.paths()))));
+    } else if (!context.isInLesson()) {
+      text.add(
+          Style.DIM.of(
+              "to save it: experiment show "
+                  + Style.sanitize(CommandLineParser.quoted(name))
+                  + " --html FILE, or --csv, or --svg"));
+    }
+    context.result(ResultFields.of(result, files.paths()), text);
+  }
+}

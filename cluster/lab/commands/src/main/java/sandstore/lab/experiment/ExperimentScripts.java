@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.experiment;
+
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sandstore.lab.CommandContext;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.text.ResourceText;
+import sandstore.lab.text.TextFile;
+import sandstore.wire.text.English;
+
+/**
+ * Finds the script of an experiment: a file of the user or of a lesson, or else one that comes with
+ * the lab.
+ */
+final class ExperimentScripts {
+  static final List<String> SHIPPED =
+      List.of("election-timeouts", "copysets", "tail", "backoff", "copies");
+
+  private ExperimentScripts() {}
+
+  static Experiment shipped(String name) {
+    return ExperimentParser.parse(name, resource(name));
+  }
+
+  /** The text for a new file: a shipped experiment of that name, or else the commented example. */
+  static String starter(String name) {
+    return resource(SHIPPED.contains(name) ? name : "starter");
+  }
+
+  private static String resource(String name) {
+    return ResourceText.of(ExperimentScripts.class, name + Experiment.EXTENSION);
+  }
+
+  static String withExtension(String typed) {
+    return typed.endsWith(Experiment.EXTENSION) ? typed : typed + Experiment.EXTENSION;
+  }
+
+  /** The name of the experiment in a file. */
+  static String nameOf(Path file) {
+    return String.valueOf(file.getFileName()).replaceFirst("(\\.experiment)?(\\.txt)?$", "");
+  }
+
+  /** Throws {@link UsageException} if there is no such script, or it has a mistake. */
+  static Experiment find(CommandContext context, String typed) throws IOException {
+    Optional<Path> file =
+        Stream.of(withExtension(typed), typed)
+            .filter(name -> !SHIPPED.contains(name))
+            .map(context::local)
+            .filter(Files::isRegularFile)
+            .findFirst();
+    if (file.isPresent()) {
+      if (SHIPPED.contains(typed)) {
+        context.note("this is your file " + withExtension(typed) + ", not the lab's own " + typed);
+      }
+      return ExperimentParser.parse(
+          nameOf(file.get()), TextFile.read(file.get(), Experiment.MAX_BYTES).text());
+    }
+    if (!SHIPPED.contains(typed)) {
+      throw new UsageException(
+          "there is no experiment " + Style.sanitize(typed) + ", and no such local file",
+          "the lab has " + English.and(SHIPPED) + "; experiment new NAME begins your own");
+    }
+    return shipped(typed);
+  }
+
+  /** The names of the scripts in a folder. */
+  static List<String> in(Path folder) throws IOException {
+    return MoreFiles.listFiles(folder).stream()
+        .filter(file -> file.toString().endsWith(Experiment.EXTENSION))
+        .map(ExperimentScripts::nameOf)
+        .sorted()
+        .toList();
+  }
+}

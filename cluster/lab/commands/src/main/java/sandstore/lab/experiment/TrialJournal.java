@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.experiment;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.JsonLines;
+
+/**
+ * The trials of one run, as lines of JSON in the private folder of the home. A file belongs to one
+ * text of the script, one number of trials and one seed. Its name says whether the run has
+ * finished.
+ */
+final class TrialJournal {
+  private static final String FINISHED = ".jsonl";
+  private static final String UNFINISHED = ".part";
+
+  /** The first line. */
+  record Header(int trials, long seed, String machine) {}
+
+  /** What a file holds. */
+  record Stored(Header header, List<TrialRecord> records) {}
+
+  private final Header header;
+  private final Path finished;
+  private final Path unfinished;
+
+  TrialJournal(Path home, Experiment experiment, Header header) {
+    this.header = header;
+    String name = prefix(experiment) + header.trials() + "_" + header.seed();
+    finished = folder(home).resolve(name + FINISHED);
+    unfinished = folder(home).resolve(name + UNFINISHED);
+  }
+
+  private static Path folder(Path home) {
+    return LabHome.privateFile(home, "experiments");
+  }
+
+  /** The title, the explanations and the comments can change without losing the results. */
+  private static String prefix(Experiment experiment) {
+    List<Object> parts =
+        List.of(
+            experiment.variables(),
+            experiment.block(),
+            experiment.setup().size(),
+            experiment
+                .allSteps()
+                .map(step -> List.of(step.kind(), step.measure(), step.text()))
+                .toList());
+    return Hashing.sha256().hashString(parts.toString(), UTF_8).toString().substring(0, 16) + "_";
+  }
+
+  /** The trials of an unfinished run. */
+  List<TrialRecord> unfinishedTrials() throws IOException {
+    return Files.exists(unfinished)
+        ? read(unfinished).map(Stored::records).orElse(List.of())
+        : List.of();
+  }
+
+  /** Begins the file with these trials. */
+  void begin(List<TrialRecord> records) throws IOException {
+    Files.createDirectories(unfinished.getParent());
+    List<String> lines = new ArrayList<>(List.of(JsonLines.MAPPER.writeValueAsString(header)));
+    for (TrialRecord trial : records) {
+      lines.add(JsonLines.MAPPER.writeValueAsString(trial));
+    }
+    OutputFile.replacing(unfinished).write(lines);
+  }
+
+  /** Uses no channel, because Ctrl-C would close it. */
+  void add(TrialRecord trial) throws IOException {
+    try (OutputStream out = new FileOutputStream(unfinished.toFile(), true)) {
+      out.write((JsonLines.MAPPER.writeValueAsString(trial) + "\n").getBytes(UTF_8));
+    }
+  }
+
+  void finish() throws IOException {
+    Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  void discard() throws IOException {
+    Files.deleteIfExists(unfinished);
+  }
+
+  /** The last run of this script that has a trial. */
+  static Optional<Stored> latest(Path home, Experiment experiment) throws IOException {
+    List<Path> files =
+        Files.isDirectory(folder(home)) ? MoreFiles.listFiles(folder(home)) : List.of();
+    var newestFirst =
+        files.stream()
+            .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix(experiment)))
+            .sorted(
+                Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed());
+    for (Path file : newestFirst.toList()) {
+      Optional<Stored> stored = read(file).filter(run -> !run.records().isEmpty());
+      if (stored.isPresent()) {
+        return stored;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Ends at a line that a crash has left incomplete. */
+  private static Optional<Stored> read(Path file) throws IOException {
+    Optional<Stored> stored = Optional.empty();
+    try {
+      for (String line : new String(Files.readAllBytes(file), UTF_8).lines().toList()) {
+        if (stored.isEmpty()) {
+          stored =
+              Optional.of(
+                  new Stored(JsonLines.MAPPER.readValue(line, Header.class), new ArrayList<>()));
+        } else {
+          stored.get().records().add(JsonLines.MAPPER.readValue(line, TrialRecord.class));
+        }
+      }
+      return stored;
+    } catch (JsonProcessingException incomplete) {
+      return stored;
+    }
+  }
+}
