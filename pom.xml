@@ -94,7 +94,7 @@
     <ecj.version>3.47.0</ecj.version>
     <!-- The newest that run on Java 17. -->
     <error-prone.version>2.42.0</error-prone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <jib.version>0.28.1</jib.version>
     <junit.version>5.14.5</junit.version>
     <!-- Newer ones need Maven 3.9. -->

@@ -64,13 +64,11 @@ record CommandInput(ProgramCall call, LabSession lab, ScriptShutdown shutdown) {
               CommandResult outcome =
                   lab.run(
                       line,
-                      replies.andThen(
-                          reply -> {
-                            if (reply instanceof Reply.Result result
-                                && result.kind().equals("serve")) {
-                              afterCommand.run();
-                            }
-                          }));
+                      replies.andThen(reply -> {
+                        if (reply instanceof Reply.Result result && result.kind().equals("serve")) {
+                          afterCommand.run();
+                        }
+                      }));
               call.output().endCommand();
               afterCommand.run();
               return outcome;

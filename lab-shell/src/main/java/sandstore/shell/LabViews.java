@@ -144,10 +144,8 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
     ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
     if (!lessonLine.isEmpty()) {
       remember(false, host);
-      lab.columns(
-          () ->
-              Math.max(
-                  Frame.LEAST_WIDTH - 1, new CardLayout(sizeOf(terminal), true).replyColumns()));
+      lab.columns(() ->
+          Math.max(Frame.LEAST_WIDTH - 1, new CardLayout(sizeOf(terminal), true).replyColumns()));
       bar.playLesson(lessonLine, terminal.getSize().getColumns());
     }
     AutoCloseable announcements = lab.addReplyListener(bar.announcer());

@@ -46,10 +46,9 @@ interface MachineMode {
     if (!parser.isUsageHelpRequested()) {
       return Optional.of(mode);
     }
-    return Optional.of(
-        call -> {
-          call.out().println(parser.getUsageMessage());
-          return 0;
-        });
+    return Optional.of(call -> {
+      call.out().println(parser.getUsageMessage());
+      return 0;
+    });
   }
 }

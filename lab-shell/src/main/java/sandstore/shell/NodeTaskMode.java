@@ -94,12 +94,11 @@ final class NodeTaskMode implements MachineMode {
         launch.check();
         launch
             .setOldDataAside()
-            .ifPresent(
-                old ->
-                    call.out()
-                        .println(
-                            "the node joins as a new member; its data from before its removal is in "
-                                + old));
+            .ifPresent(old ->
+                call.out()
+                    .println(
+                        "the node joins as a new member; its data from before its removal is in "
+                            + old));
         launch.write(call.settings(whole), managed);
       }
       case "powerloss" -> call.out().println(DiskTask.losePower(whole.resolve("data")));

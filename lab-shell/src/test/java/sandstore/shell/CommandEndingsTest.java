@@ -109,18 +109,16 @@ final class CommandEndingsTest {
       new AttachServer(lab).open();
       try (AttachedLab attached = AttachedLab.connect(lab.home(), folder)) {
         for (LabSession session : List.of(lab, attached)) {
-          statuses.forEach(
-              (text, status) -> {
-                var out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
-                String job = String.valueOf(lab.jobs().list().size() + 1);
-                Script script =
-                    new Script(
-                            session::run, new PlainPrinter(out, out, false, false, () -> 0), false)
-                        .run(text.replace("N", job))
-                        .awaitJobs(() -> lab.view().clock().isStopped());
-                assertThat(script.status()).as(text).isEqualTo(status);
-                lab.runOrThrow("clock run; wait job(" + job + ").done");
-              });
+          statuses.forEach((text, status) -> {
+            var out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+            String job = String.valueOf(lab.jobs().list().size() + 1);
+            Script script =
+                new Script(session::run, new PlainPrinter(out, out, false, false, () -> 0), false)
+                    .run(text.replace("N", job))
+                    .awaitJobs(() -> lab.view().clock().isStopped());
+            assertThat(script.status()).as(text).isEqualTo(status);
+            lab.runOrThrow("clock run; wait job(" + job + ").done");
+          });
         }
       }
     }

@@ -153,14 +153,13 @@ class EveryCommandTest {
             && new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor() == 0,
         "needs Linux");
     Thread writer =
-        new Thread(
-            () -> {
-              try {
-                Files.writeString(pipe, "through a pipe", StandardOpenOption.WRITE);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            Files.writeString(pipe, "through a pipe", StandardOpenOption.WRITE);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     writer.start();
     ok("put pipe /piped");
     writer.join();

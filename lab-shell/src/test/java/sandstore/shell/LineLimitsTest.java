@@ -75,37 +75,33 @@ final class LineLimitsTest {
         Map<String, Entrance> entrances =
             Map.of(
                 "prompt",
-                    printing(
-                        (line, out) ->
-                            new EnteredText(
-                                    text -> lab.run(text, out),
-                                    () -> false,
-                                    text -> false,
-                                    out,
-                                    text -> {})
-                                .run(line)),
+                    printing((line, out) ->
+                        new EnteredText(
+                                text -> lab.run(text, out),
+                                () -> false,
+                                text -> false,
+                                out,
+                                text -> {})
+                            .run(line)),
                 "-c", printing((line, out) -> new Script(lab::run, out, false).run(line)),
                 "file",
-                    printing(
-                        (line, out) ->
-                            new Script(lab::run, out, false)
-                                .run(TextFile.of("a.lab", ("jobs\n" + line).getBytes(UTF_8)))),
+                    printing((line, out) ->
+                        new Script(lab::run, out, false)
+                            .run(TextFile.of("a.lab", ("jobs\n" + line).getBytes(UTF_8)))),
                 "pipe",
-                    printing(
-                        (line, out) ->
-                            new Script(lab::run, out, false)
-                                .run(
-                                    new TextLines(
-                                        "pipe", new ByteArrayInputStream(line.getBytes(UTF_8))))),
+                    printing((line, out) ->
+                        new Script(lab::run, out, false)
+                            .run(
+                                new TextLines(
+                                    "pipe", new ByteArrayInputStream(line.getBytes(UTF_8))))),
                 "attach", printing((line, out) -> out.ended(attached.run(line, out))),
                 "session of MCP", printing((line, out) -> out.ended(mcp.run(line, false, out))),
                 "lesson",
-                    printing(
-                        (line, out) ->
-                            out.ended(
-                                lab.runFrom(
-                                    new CommandSource(folder, CommandSource.Access.CONFINED, out),
-                                    line))),
+                    printing((line, out) ->
+                        out.ended(
+                            lab.runFrom(
+                                new CommandSource(folder, CommandSource.Access.CONFINED, out),
+                                line))),
                 "page", line -> post(web.acting, line));
         for (var entrance : entrances.entrySet()) {
           for (String line : lines(0).keySet()) {

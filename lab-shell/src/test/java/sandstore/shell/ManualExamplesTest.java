@@ -109,9 +109,8 @@ class ManualExamplesTest {
   private static List<String> shapes(List<String> lines) {
     return lines.stream()
         .map(line -> Style.strip(line).strip())
-        .map(
-            line ->
-                line.replaceAll("node\\d+((,| and)? node\\d+)*", "NODES").replaceAll("\\d+", "N"))
+        .map(line ->
+            line.replaceAll("node\\d+((,| and)? node\\d+)*", "NODES").replaceAll("\\d+", "N"))
         .toList();
   }
 }

@@ -82,11 +82,10 @@ final class SteppedElectionTest {
       screen.types(key);
       await()
           .pollInterval(Duration.ofMillis(20))
-          .until(
-              () ->
-                  events
-                      .available()
-                      .anyMatch(at -> at.order() > before && at.event().hasClockStepped()));
+          .until(() ->
+              events
+                  .available()
+                  .anyMatch(at -> at.order() > before && at.event().hasClockStepped()));
       String sentence = view().clock().sentence();
       screen.sees(sentence.substring(0, Math.min(20, sentence.length())));
     }
@@ -120,10 +119,9 @@ final class SteppedElectionTest {
           && NextSteps.of(view, System.nanoTime()).messages().stream()
               .limit(1)
               .map(held -> held.message().getDetail())
-              .anyMatch(
-                  detail ->
-                      detail.getEntries() > 0
-                          && detail.getPreviousIndex() + detail.getEntries() >= index);
+              .anyMatch(detail ->
+                  detail.getEntries() > 0
+                      && detail.getPreviousIndex() + detail.getEntries() >= index);
     }
   }
 }

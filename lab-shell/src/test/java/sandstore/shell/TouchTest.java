@@ -152,15 +152,14 @@ final class TouchTest {
     hand.act("s scrub", "scrub now node1");
     lab.runOrThrow("wait underReplicated == 0 within 60s");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        lab.timeline()
-                            .orElseThrow()
-                            .available()
-                            .filter(at -> at.event().hasReplicaCorrupt())
-                            .map(at -> EventSentence.of(at.event())))
-                    .anyMatch(text -> text.startsWith("node1's copy of chunk 0 of /file1")));
+        .untilAsserted(() ->
+            assertThat(
+                    lab.timeline()
+                        .orElseThrow()
+                        .available()
+                        .filter(at -> at.event().hasReplicaCorrupt())
+                        .map(at -> EventSentence.of(at.event())))
+                .anyMatch(text -> text.startsWith("node1's copy of chunk 0 of /file1")));
     hand.screen.sees("3 copies, repaired");
   }
 

@@ -55,14 +55,13 @@ class WatchTest {
             home,
             new LabViews(lab, home));
     prompt =
-        new Thread(
-            () -> {
-              try {
-                shown.run(Optional.empty(), true);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            shown.run(Optional.empty(), true);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     prompt.setDaemon(true);
     prompt.start();
     sees("lab >");
@@ -108,11 +107,10 @@ class WatchTest {
   private void exits() throws IOException {
     types("exit\r");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(prompt.isAlive())
-                    .as(() -> screen() + Arrays.toString(prompt.getStackTrace()))
-                    .isFalse());
+        .untilAsserted(() ->
+            assertThat(prompt.isAlive())
+                .as(() -> screen() + Arrays.toString(prompt.getStackTrace()))
+                .isFalse());
   }
 
   @Test

@@ -72,13 +72,11 @@ class ReleasedLessonsTest {
   void eachEditionOfTheSecondReleaseIsStillGraded() throws IOException {
     assertThat(Files.readAllLines(RELEASED.resolve("editions-56c78128.txt")))
         .hasSize(22)
-        .allMatch(
-            line ->
-                LessonCatalog.lessons().stream()
-                    .anyMatch(
-                        lesson ->
-                            line.startsWith(lesson.id() + " ")
-                                && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
+        .allMatch(line ->
+            LessonCatalog.lessons().stream()
+                .anyMatch(lesson ->
+                    line.startsWith(lesson.id() + " ")
+                        && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
   }
 
   @Test
@@ -113,14 +111,13 @@ class ReleasedLessonsTest {
   @Test
   void eachPageAndCardOfTheSiteKeepsItsAddress() throws IOException {
     assertThat(LessonCatalog.lessons())
-        .map(
-            lesson ->
-                lesson.id()
-                    + " "
-                    + lesson.screens().stream()
-                        .limit(lesson.guidedScreens())
-                        .map(screen -> screen.cards().size())
-                        .toList())
+        .map(lesson ->
+            lesson.id()
+                + " "
+                + lesson.screens().stream()
+                    .limit(lesson.guidedScreens())
+                    .map(screen -> screen.cards().size())
+                    .toList())
         .containsAll(Files.readAllLines(RELEASED.resolve("d3c3d761/cards.txt")));
   }
 
@@ -129,12 +126,10 @@ class ReleasedLessonsTest {
   void eachEditionOfALaterReleaseIsStillGraded(String release, int count) throws IOException {
     assertThat(Files.readAllLines(RELEASED.resolve("editions-" + release + ".txt")))
         .hasSize(count)
-        .allMatch(
-            line ->
-                LessonCatalog.graded().stream()
-                    .anyMatch(
-                        lesson ->
-                            line.startsWith(lesson.id() + " ")
-                                && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
+        .allMatch(line ->
+            LessonCatalog.graded().stream()
+                .anyMatch(lesson ->
+                    line.startsWith(lesson.id() + " ")
+                        && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
   }
 }

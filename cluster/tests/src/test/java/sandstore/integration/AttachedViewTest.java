@@ -64,12 +64,11 @@ final class AttachedViewTest {
 
   private static void same(Seen here, Seen there, long last) {
     await().until(() -> there.views.containsKey(last) && here.views.containsKey(last));
-    there.views.forEach(
-        (order, view) -> {
-          if (order <= last) {
-            assertThat(view).as("after event %d", order).isEqualTo(here.views.get(order));
-          }
-        });
+    there.views.forEach((order, view) -> {
+      if (order <= last) {
+        assertThat(view).as("after event %d", order).isEqualTo(here.views.get(order));
+      }
+    });
     assertThat(there.views.size()).isGreaterThan(20);
   }
 }

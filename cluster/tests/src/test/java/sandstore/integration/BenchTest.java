@@ -31,12 +31,11 @@ final class BenchTest {
       assertThat(fields.get("operations"))
           .asInstanceOf(InstanceOfAssertFactories.LIST)
           .hasSize(3)
-          .allSatisfy(
-              kind ->
-                  assertThat(kind)
-                      .asInstanceOf(InstanceOfAssertFactories.MAP)
-                      .extractingByKey("count", InstanceOfAssertFactories.LONG)
-                      .isPositive());
+          .allSatisfy(kind ->
+              assertThat(kind)
+                  .asInstanceOf(InstanceOfAssertFactories.MAP)
+                  .extractingByKey("count", InstanceOfAssertFactories.LONG)
+                  .isPositive());
       assertThat(fields.get("cpuSeconds"))
           .asInstanceOf(InstanceOfAssertFactories.MAP)
           .containsOnlyKeys("node1", "client and lab");

@@ -29,10 +29,9 @@ class BreakpointsTest {
       lab.ok("up basic; mkdir /a; clock until commit; mkdir /b &");
       assertThat(awaitHit(lab)).startsWith("node1 committed entry ");
       await()
-          .until(
-              () ->
-                  lab.view().heldMessages().held().stream()
-                      .anyMatch(held -> held.message().getReply()));
+          .until(() ->
+              lab.view().heldMessages().held().stream()
+                  .anyMatch(held -> held.message().getReply()));
 
       lab.ok("restart node1; down; up; ls /b");
       assertThat(lab.cluster().clock().state().isNormal()).isTrue();

@@ -61,11 +61,10 @@ final class ChunkRewriteTest {
         Manifest stored = client.manifest(path, CALL).getManifest();
         assertThat(stored.getInfo().getPolicy()).isEqualTo(upload.commit().getPolicy());
         assertThat(stored.getChunksList())
-            .allSatisfy(
-                chunk ->
-                    assertThat(ChunkRefs.nodes(chunk))
-                        .hasSize(path.startsWith("/coded") ? 3 : 2)
-                        .doesNotContain(gone));
+            .allSatisfy(chunk ->
+                assertThat(ChunkRefs.nodes(chunk))
+                    .hasSize(path.startsWith("/coded") ? 3 : 2)
+                    .doesNotContain(gone));
       }
     }
   }

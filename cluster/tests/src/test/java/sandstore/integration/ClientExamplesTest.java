@@ -181,11 +181,10 @@ final class ClientExamplesTest {
       lab.ok("up raft --nodes 1; put --text a /a; loglevel all debug entries");
       Path log = lab.path("home").resolve("node1/logs/node1.log");
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(log)
-                      .content(StandardCharsets.UTF_8)
-                      .contains("elections: ", "files: /a version 1"));
+          .untilAsserted(() ->
+              assertThat(log)
+                  .content(StandardCharsets.UTF_8)
+                  .contains("elections: ", "files: /a version 1"));
     }
   }
 

@@ -111,11 +111,8 @@ final class ClockStopsTest {
             () -> {
               // The chunks are stored, but no committed entry refers to them yet.
               while (events()
-                  .noneMatch(
-                      e ->
-                          e.getEntriesAppended()
-                              .getOperationsList()
-                              .contains("CommitFile /file1"))) {
+                  .noneMatch(e ->
+                      e.getEntriesAppended().getOperationsList().contains("CommitFile /file1"))) {
                 lab.ok("clock next");
               }
               remainStopped(Duration.ofSeconds(Long.getLong("seconds", 900)));
@@ -151,13 +148,12 @@ final class ClockStopsTest {
                     work,
                     traces,
                     events()
-                        .filter(
-                            e ->
-                                e.hasEntriesAppended()
-                                    || e.hasRoleChanged()
-                                    || e.hasNodeStalled()
-                                    || e.hasPeerSuspected()
-                                    || e.hasClockChanged())
+                        .filter(e ->
+                            e.hasEntriesAppended()
+                                || e.hasRoleChanged()
+                                || e.hasNodeStalled()
+                                || e.hasPeerSuspected()
+                                || e.hasClockChanged())
                         .map(EventSentence::of)
                         .distinct()
                         .collect(Collectors.joining("\n"))));
@@ -208,11 +204,10 @@ final class ClockStopsTest {
     return events()
         .filter(e -> e.getNode().equals(after.id().name()))
         .map(Event::getEntriesAppended)
-        .flatMapToLong(
-            added ->
-                IntStream.range(0, added.getOperationsCount())
-                    .filter(i -> added.getOperations(i).equals("RegisterNode"))
-                    .mapToLong(i -> added.getFirst() + i))
+        .flatMapToLong(added ->
+            IntStream.range(0, added.getOperationsCount())
+                .filter(i -> added.getOperations(i).equals("RegisterNode"))
+                .mapToLong(i -> added.getFirst() + i))
         .filter(index -> before.lastIndex() < index && index <= after.lastIndex())
         .count();
   }
@@ -253,15 +248,13 @@ final class ClockStopsTest {
 
   private boolean isDone(Work work) {
     return events()
-        .anyMatch(
-            e ->
-                switch (work) {
-                  case PUT ->
-                      e.hasOperationOk() || e.hasOperationFailed() || e.hasOperationUnknown();
-                  case ELECTION ->
-                      e.hasLeaderElected() && !e.getLeaderElected().getLeader().equals(e.getNode());
-                  case REPAIR -> e.hasRepairDone();
-                });
+        .anyMatch(e ->
+            switch (work) {
+              case PUT -> e.hasOperationOk() || e.hasOperationFailed() || e.hasOperationUnknown();
+              case ELECTION ->
+                  e.hasLeaderElected() && !e.getLeaderElected().getLeader().equals(e.getNode());
+              case REPAIR -> e.hasRepairDone();
+            });
   }
 
   /** Suspicions between an isolated node and the others are justified. */

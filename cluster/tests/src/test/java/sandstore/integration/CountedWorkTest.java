@@ -214,17 +214,15 @@ final class CountedWorkTest {
       long beforeRestart = lab.cluster().events().last();
       lab.ok("restart node3"); // the limit begins again, so the old report is void
       await()
-          .until(
-              () ->
-                  lab.cluster()
-                      .events()
-                      .snapshot()
-                      .available()
-                      .anyMatch(
-                          at ->
-                              at.order() > beforeRestart
-                                  && at.event().hasDiskSpaceChanged()
-                                  && at.event().getNode().equals("node3")));
+          .until(() ->
+              lab.cluster()
+                  .events()
+                  .snapshot()
+                  .available()
+                  .anyMatch(at ->
+                      at.order() > beforeRestart
+                          && at.event().hasDiskSpaceChanged()
+                          && at.event().getNode().equals("node3")));
     }
   }
 }

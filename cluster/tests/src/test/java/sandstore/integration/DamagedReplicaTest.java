@@ -58,12 +58,11 @@ final class DamagedReplicaTest {
       lab.ok(
           "kill node2; wait leader == 'node1' within 60s; corrupt node1 log; wipe node2; start node2");
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(Problems.of(lab.view()))
-                      .first()
-                      .extracting(Problem::remedy)
-                      .isEqualTo(List.of("get -r / saved", "restart node1")));
+          .untilAsserted(() ->
+              assertThat(Problems.of(lab.view()))
+                  .first()
+                  .extracting(Problem::remedy)
+                  .isEqualTo(List.of("get -r / saved", "restart node1")));
       lab.ok("get -r / saved");
       assertThat(lab.path("saved/a")).hasContent("kept");
     }

@@ -35,10 +35,9 @@ final class DrainTest {
       lab.ok("drain node2 --off");
       await("what is too many goes")
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () ->
-                  assertThat(Copies.of(lab, List.of("/before")))
-                      .allSatisfy(c -> assertThat(c).hasSize(3)));
+          .untilAsserted(() ->
+              assertThat(Copies.of(lab, List.of("/before")))
+                  .allSatisfy(c -> assertThat(c).hasSize(3)));
       lab.ok("rebalance now");
       assertThat(lab.awaitQuiet().nodes().values())
           .allSatisfy(n -> assertThat(n.chunks()).isPositive());

@@ -118,25 +118,24 @@ final class ErasureCodingTest {
 
   private static void awaitAllFragments(TestLab lab) {
     await("each listed node has its fragment")
-        .untilAsserted(
-            () -> {
-              for (ChunkRef chunk : chunks(lab)) {
-                assertThat(ChunkRefs.nodes(chunk)).hasSize(chunk.getData() + chunk.getParity());
-                for (String node : chunk.getReplicasList()) {
-                  var request =
-                      StatChunksRequest.newBuilder().addIds(ChunkRefs.idOn(chunk, node)).build();
-                  assertThat(
-                          ChunkRefs.isSound(
-                              chunk,
-                              lab.cluster()
-                                  .calls()
-                                  .chunks(new NodeId(node))
-                                  .stat(request)
-                                  .getStates(0)))
-                      .isTrue();
-                }
-              }
-            });
+        .untilAsserted(() -> {
+          for (ChunkRef chunk : chunks(lab)) {
+            assertThat(ChunkRefs.nodes(chunk)).hasSize(chunk.getData() + chunk.getParity());
+            for (String node : chunk.getReplicasList()) {
+              var request =
+                  StatChunksRequest.newBuilder().addIds(ChunkRefs.idOn(chunk, node)).build();
+              assertThat(
+                      ChunkRefs.isSound(
+                          chunk,
+                          lab.cluster()
+                              .calls()
+                              .chunks(new NodeId(node))
+                              .stat(request)
+                              .getStates(0)))
+                  .isTrue();
+            }
+          }
+        });
   }
 
   private static List<ChunkRef> chunks(TestLab lab) throws InterruptedException {

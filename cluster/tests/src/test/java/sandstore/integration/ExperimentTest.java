@@ -58,14 +58,14 @@ final class ExperimentTest {
           run(
               lab,
               """
-          vary delay 1ms 50ms
-          up basic
-          ! stat /kept
-          trials 6
-            slow client -> all $delay
-            measure write: mkdir /$delay-$trial
-            measure operations = operations.ok - start.operations.ok
-          """,
+              vary delay 1ms 50ms
+              up basic
+              ! stat /kept
+              trials 6
+                slow client -> all $delay
+                measure write: mkdir /$delay-$trial
+                measure operations = operations.ok - start.operations.ok
+              """,
               "--csv a.csv --svg a.svg --html a.html");
       assertThat(samples(result, 0, 1)).hasSize(6).allMatch(millis -> millis >= 50);
       assertThat(samples(result, 1, 0)).containsOnly(1.0);
@@ -89,13 +89,13 @@ final class ExperimentTest {
           run(
               lab,
               """
-          up raft --election-timeout 2500-2600ms --heartbeat 100ms
-          heal
-          trials 1
-            measure downtime: kill leader; wait leader != '' within 60s
-            measure terms = term - start.term
-            start all; wait healthy within 60s
-          """,
+              up raft --election-timeout 2500-2600ms --heartbeat 100ms
+              heal
+              trials 1
+                measure downtime: kill leader; wait leader != '' within 60s
+                measure terms = term - start.term
+                start all; wait healthy within 60s
+              """,
               "");
       assertThat(samples(result, 0, 0))
           .singleElement()

@@ -373,13 +373,12 @@ final class FailoverModel {
           write -> state.addTermsBuilder().setFirst(write.index()).setTerm(write.view()));
       replicas.stream()
           .filter(other -> other.side != node.side)
-          .forEach(
-              other ->
-                  picture
-                      .addFaultsBuilder()
-                      .setFrom(node.id.name())
-                      .setTo(other.id.name())
-                      .setCut(true));
+          .forEach(other ->
+              picture
+                  .addFaultsBuilder()
+                  .setFrom(node.id.name())
+                  .setTo(other.id.name())
+                  .setCut(true));
     }
     if (held) {
       picture.getGateBuilder().addRulesBuilder().setKind("Replicate");

@@ -83,10 +83,8 @@ final class FailoverReplayTest {
       List<String> moves =
           model.moves().stream()
               .filter(line -> !line.matches(".*[;,].*|hold.*"))
-              .filter(
-                  line ->
-                      model.outcomesOf(line).stream().map(FailoverModel::key).distinct().count()
-                          == 1)
+              .filter(line ->
+                  model.outcomesOf(line).stream().map(FailoverModel::key).distinct().count() == 1)
               .toList();
       type(moves.get(random.nextInt(moves.size())));
       model.moves().stream()
@@ -140,26 +138,23 @@ final class FailoverReplayTest {
       Map<?, Health> health = real.node(node.id).orElseThrow().health();
       assertThat(model.replicas)
           .as("%s has noticed the line", node.id)
-          .allMatch(
-              peer ->
-                  peer.id.equals(node.id)
-                      || (health.get(peer.id) == Health.ALIVE)
-                          == model.groupOf(node).contains(peer));
+          .allMatch(peer ->
+              peer.id.equals(node.id)
+                  || (health.get(peer.id) == Health.ALIVE) == model.groupOf(node).contains(peer));
     }
   }
 
   private static List<String> states(ClusterView view) {
     return view.nodes().values().stream()
         .filter(node -> node.term() > 0)
-        .map(
-            node ->
-                "%s %s %s %s %s"
-                    .formatted(
-                        node.id(),
-                        node.role(),
-                        Math.min(node.term(), FailoverModel.SKIPPED),
-                        node.sync().getConfirmed(),
-                        node.sync().getReplicas().getInSyncList()))
+        .map(node ->
+            "%s %s %s %s %s"
+                .formatted(
+                    node.id(),
+                    node.role(),
+                    Math.min(node.term(), FailoverModel.SKIPPED),
+                    node.sync().getConfirmed(),
+                    node.sync().getReplicas().getInSyncList()))
         .toList();
   }
 

@@ -104,38 +104,31 @@ class FileStoryTest {
       Set<String> onDisks = chunkFiles(lab);
       assertThat(onDisks).hasSizeGreaterThan(60);
       await()
-          .untilAsserted(
-              () -> {
-                List<Event> events = new ArrayList<>();
-                chunks.forEach(
-                    (path, count) ->
-                        IntStream.range(0, count)
-                            .forEach(
-                                chunk ->
-                                    events.addAll(
-                                        cited(
-                                            why(
-                                                lab,
-                                                path.replace("/plain", "/moved"),
-                                                Integer.toString(chunk))))));
-                List<Event> stored = events.stream().filter(Event::hasChunkStored).toList();
-                assertThat(
-                        stored.stream()
-                            .map(
-                                event ->
-                                    event.getNode()
-                                        + "/"
-                                        + ChunkKey.of(event.getChunkStored().getId())))
-                    .containsAll(onDisks);
-                stored.forEach(event -> requireReason(event, events));
-                assertThat(
-                        stored.stream()
-                            .map(Event::getChunkStored)
-                            .filter(ChunkStored::hasReason)
-                            .map(chunk -> chunk.getReason().getTask()))
-                    .contains(
-                        CopyReason.Task.REPAIR, CopyReason.Task.DRAIN, CopyReason.Task.REBALANCE);
-              });
+          .untilAsserted(() -> {
+            List<Event> events = new ArrayList<>();
+            chunks.forEach((path, count) ->
+                IntStream.range(0, count)
+                    .forEach(chunk ->
+                        events.addAll(
+                            cited(
+                                why(
+                                    lab,
+                                    path.replace("/plain", "/moved"),
+                                    Integer.toString(chunk))))));
+            List<Event> stored = events.stream().filter(Event::hasChunkStored).toList();
+            assertThat(
+                    stored.stream()
+                        .map(event ->
+                            event.getNode() + "/" + ChunkKey.of(event.getChunkStored().getId())))
+                .containsAll(onDisks);
+            stored.forEach(event -> requireReason(event, events));
+            assertThat(
+                    stored.stream()
+                        .map(Event::getChunkStored)
+                        .filter(ChunkStored::hasReason)
+                        .map(chunk -> chunk.getReason().getTask()))
+                .contains(CopyReason.Task.REPAIR, CopyReason.Task.DRAIN, CopyReason.Task.REBALANCE);
+          });
       assertThat(why(lab, "/coded/0").says()).startsWith("/coded/0 was removed by entry");
       assertThat(why(lab, "/plain/0").says()).startsWith("/plain/0 was renamed to /moved/0");
     }
@@ -229,12 +222,11 @@ class FileStoryTest {
       lab.ok(
           "hold reply ReadChunk " + lab.view().operations().chain().get(0) + " -> client; cat /b");
       assertThat(why(lab, "/b").chain())
-          .anyMatch(
-              citation ->
-                  citation
-                      .says()
-                      .matches(
-                          ".*(first in the chunk's list\\) was too late; .*hedged request|passed over).*"));
+          .anyMatch(citation ->
+              citation
+                  .says()
+                  .matches(
+                      ".*(first in the chunk's list\\) was too late; .*hedged request|passed over).*"));
     }
   }
 
@@ -335,9 +327,8 @@ class FileStoryTest {
                   .snapshot()
                   .available()
                   .map(at -> at.event().getEntriesAppended()))
-          .anyMatch(
-              added ->
-                  added.getLast() == index && added.getOperationsList().contains("MakeFolder /a"));
+          .anyMatch(added ->
+              added.getLast() == index && added.getOperationsList().contains("MakeFolder /a"));
     }
   }
 }

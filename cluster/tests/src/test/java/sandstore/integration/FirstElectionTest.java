@@ -25,12 +25,11 @@ class FirstElectionTest {
     try (TestLab lab = TestLab.withoutElections(folder);
         AutoCloseable subscription =
             lab.lab()
-                .listen(
-                    (event, view) -> {
-                      if (event.event().hasElectionStarted()) {
-                        runningAtElections.add(view.running().size());
-                      }
-                    })) {
+                .listen((event, view) -> {
+                  if (event.event().hasElectionStarted()) {
+                    runningAtElections.add(view.running().size());
+                  }
+                })) {
       lab.ok("up raft --nodes 7; expect term == 1");
       // A leader that shuts down gracefully sends TimeoutNow, which can start one more election.
       lab.ok("kill leader; down");
@@ -75,9 +74,8 @@ class FirstElectionTest {
       lab.cluster().faults().setStarting(false);
       lab.cluster().faults().endStartupGrace();
       await()
-          .until(
-              () ->
-                  lab.view().hasNode(new NodeId(candidate), node -> node.role() == Role.FOLLOWER));
+          .until(() ->
+              lab.view().hasNode(new NodeId(candidate), node -> node.role() == Role.FOLLOWER));
       lab.ok("expect leader != '' && term > " + term + " within 60s");
     }
   }

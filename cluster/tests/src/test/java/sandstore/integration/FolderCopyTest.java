@@ -97,16 +97,15 @@ final class FolderCopyTest {
       StoreClient client = lab.cluster().client();
       Call inline = new Call(Optional.empty(), Duration.ofSeconds(3), false).withInline();
       lab.ok("cut node1 -> client");
-      assertThatThrownBy(
-              () ->
-                  client.putRepeatable(
-                      () -> new ByteArrayInputStream(new byte[1]),
-                      1,
-                      "/two/f",
-                      null,
-                      Policy.getDefaultInstance(),
-                      inline,
-                      Progress.NONE))
+      assertThatThrownBy(() ->
+              client.putRepeatable(
+                  () -> new ByteArrayInputStream(new byte[1]),
+                  1,
+                  "/two/f",
+                  null,
+                  Policy.getDefaultInstance(),
+                  inline,
+                  Progress.NONE))
           .isInstanceOf(UnknownOutcome.class);
 
       lab.ok("heal; settle");

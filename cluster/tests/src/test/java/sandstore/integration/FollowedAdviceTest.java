@@ -49,15 +49,14 @@ final class FollowedAdviceTest {
     try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up raft; wait leader == 'node1' within 30s; " + faults);
       await()
-          .until(
-              () -> {
-                String answer = text(lab, "why");
-                Matcher advice = ADVICE.matcher(answer);
-                if (advice.find()) {
-                  lab.ok(advice.group(1));
-                }
-                return answer.contains("nothing wrong");
-              });
+          .until(() -> {
+            String answer = text(lab, "why");
+            Matcher advice = ADVICE.matcher(answer);
+            if (advice.find()) {
+              lab.ok(advice.group(1));
+            }
+            return answer.contains("nothing wrong");
+          });
       lab.ok("mkdir /works");
     }
   }
@@ -139,10 +138,9 @@ final class FollowedAdviceTest {
       lab.awaitQuiet();
       lab.ok("disk node2,node3 fsync");
       await()
-          .until(
-              () ->
-                  lab.run("put --text a /a --timeout 2s").status() != 0
-                      && lab.view().nodeIds(NodeView::fsyncFailed).size() == 2);
+          .until(() ->
+              lab.run("put --text a /a --timeout 2s").status() != 0
+                  && lab.view().nodeIds(NodeView::fsyncFailed).size() == 2);
       lab.ok("heal");
       for (String command : List.of("why", "status", "chunks")) {
         assertThat(text(lab, command))
@@ -222,10 +220,9 @@ final class FollowedAdviceTest {
           "kill node3; wipe node3; disk node3 full; isolate node2; wait node('node2').role == 'primary' within 60s");
       lab.ok("repeat 9 mkdir /lost$i --at node1; start node3");
       await()
-          .until(
-              () ->
-                  lab.view().repairState().works().values().stream()
-                      .anyMatch(work -> work.problem().contains("no room")));
+          .until(() ->
+              lab.view().repairState().works().values().stream()
+                  .anyMatch(work -> work.problem().contains("no room")));
       lab.ok("heal node2; wait nodes.all(n, n.lastIndex < 9) within 60s");
       lab.ok("heal; wait node('node3').chunks == 1 within 30s");
     }

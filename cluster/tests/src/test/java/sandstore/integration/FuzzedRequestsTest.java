@@ -142,11 +142,10 @@ final class FuzzedRequestsTest {
   /** All services of a node, except those that only the lab calls. */
   private static List<MethodDescriptor<?, ?>> methods() throws Exception {
     List<MethodDescriptor<?, ?>> methods = new ArrayList<>(GeneratedServices.methods());
-    methods.removeIf(
-        m ->
-            LabServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
-                || StandaloneServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
-                || BackupServiceGrpc.SERVICE_NAME.equals(m.getServiceName()));
+    methods.removeIf(m ->
+        LabServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
+            || StandaloneServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
+            || BackupServiceGrpc.SERVICE_NAME.equals(m.getServiceName()));
     return methods;
   }
 

@@ -201,12 +201,11 @@ class HeldMessagesTest {
             Map.entry("step", "help hold shows how"),
             Map.entry("why me", "ask why"),
             Map.entry("why leader node9", "status lists"));
-    mistakes.forEach(
-        (line, hint) -> {
-          CommandResult ending = lab.run(line);
-          assertThat(ending.status()).as("%s: %s", line, ending.message()).isEqualTo(2);
-          assertThat(ending.hint()).as(line).contains(hint);
-        });
+    mistakes.forEach((line, hint) -> {
+      CommandResult ending = lab.run(line);
+      assertThat(ending.status()).as("%s: %s", line, ending.message()).isEqualTo(2);
+      assertThat(ending.hint()).as(line).contains(hint);
+    });
     assertThat(lab.view().heldMessages().rules()).isEmpty();
     lab.ok("held");
     assertThat(lab.result("held").text().get(0)).isEqualTo("no message is held");

@@ -70,9 +70,8 @@ final class IdleClusterTest {
             !Objects.equals(files.get(history), Files.exists(history) ? changedAt(history) : null);
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(
-            () ->
-                !idle.getAsBoolean() || saved.getAsBoolean() || rounds(events.get()) >= HEARTBEATS);
+        .until(() ->
+            !idle.getAsBoolean() || saved.getAsBoolean() || rounds(events.get()) >= HEARTBEATS);
     double wakeUps = ProcessMeter.threadSwitches(leader.pid()) - switches;
     Map<Path, FileTime> filesAfter = durableFiles(leader);
     lab.cluster().settle();

@@ -63,15 +63,12 @@ final class IdleShutdownTest {
           IdleShutdown guard = new IdleShutdown(lab.lab(), Duration.ofMillis(500))) {
         await().until(() -> lab.lab().cluster().isEmpty());
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(heard)
-                        .anySatisfy(
-                            r ->
-                                assertThat(((Reply.Note) r).text())
-                                    .contains("500 ms: the nodes are down")
-                                    .endsWith(
-                                        "start it again: up --pace fast --chunk-size 64KiB")));
+            .untilAsserted(() ->
+                assertThat(heard)
+                    .anySatisfy(r ->
+                        assertThat(((Reply.Note) r).text())
+                            .contains("500 ms: the nodes are down")
+                            .endsWith("start it again: up --pace fast --chunk-size 64KiB")));
       }
       lab.ok("up --pace fast --chunk-size 64KiB; get /kept COPY");
       assertThat(Files.readString(lab.path("COPY"))).isEqualTo("kept");

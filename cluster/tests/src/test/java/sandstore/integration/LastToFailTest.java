@@ -30,12 +30,11 @@ final class LastToFailTest {
       lab.ok("start node1");
       await("node1 says whom it waits for")
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () -> {
-                CommandResult refused = lab.run("mkdir /alone --at node1");
-                assertThat(refused.status()).as(refused.message()).isEqualTo(1);
-                assertThat(refused.message()).contains("node3], which may have acknowledged more");
-              });
+          .untilAsserted(() -> {
+            CommandResult refused = lab.run("mkdir /alone --at node1");
+            assertThat(refused.status()).as(refused.message()).isEqualTo(1);
+            assertThat(refused.message()).contains("node3], which may have acknowledged more");
+          });
 
       lab.ok("start node2,node3; wait leader != '' within 30s");
       lab.ok("get /without-node1 COPY");

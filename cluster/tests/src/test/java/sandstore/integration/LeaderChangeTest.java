@@ -29,9 +29,8 @@ class LeaderChangeTest {
       Manifest stored = lab.cluster().client().manifest("/f", Call.DEFAULT).getManifest();
       assertThat(stored.getChunksList())
           .hasSize(2)
-          .allSatisfy(
-              chunk ->
-                  assertThat(chunk.getReplicasList()).containsExactlyInAnyOrder("node2", "node3"));
+          .allSatisfy(chunk ->
+              assertThat(chunk.getReplicasList()).containsExactlyInAnyOrder("node2", "node3"));
       lab.ok("expect node('node2').chunks == 2 && node('node3').chunks == 2"); // none sent again
       lab.ok("get /f copy");
       assertThat(lab.path("copy")).hasSameBinaryContentAs(file);

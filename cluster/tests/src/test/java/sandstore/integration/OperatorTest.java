@@ -64,10 +64,9 @@ final class OperatorTest {
       lab.ok("copies 3; wait underReplicated == 0 && nodes.all(n, n.chunks >= 1) within 60s");
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(Copies.of(lab, List.of("/f")))
-                      .allSatisfy(nodes -> assertThat(nodes).hasSize(3)));
+          .untilAsserted(() ->
+              assertThat(Copies.of(lab, List.of("/f")))
+                  .allSatisfy(nodes -> assertThat(nodes).hasSize(3)));
 
       for (String line : List.of("cp /one/f /f", "cp /one/f /", "mv --replace /one/f /f")) {
         CommandResult refused = lab.run(line);

@@ -74,15 +74,9 @@ final class PagingTest {
       for (int i = 0; i < FILES; i++) {
         String path = "/many/" + name(i);
         done.add(
-            people.submit(
-                () ->
-                    client.put(
-                        InputStream.nullInputStream(),
-                        0,
-                        path,
-                        null,
-                        Call.DEFAULT,
-                        Progress.NONE)));
+            people.submit(() ->
+                client.put(
+                    InputStream.nullInputStream(), 0, path, null, Call.DEFAULT, Progress.NONE)));
       }
       for (Future<?> one : done) {
         one.get();

@@ -67,13 +67,12 @@ final class PartitionTest {
       lab.ok("get /during DURING");
       assertThat(Files.readString(lab.path("DURING"))).isEqualTo("during");
       assertThat(List.copyOf(events))
-          .anySatisfy(
-              e -> {
-                assertThat(e.event().hasEntriesTruncated()).isTrue();
-                assertThat(e.event().getNode()).isEqualTo("node1");
-                assertThat(e.event().getEntriesTruncated().getOperationsList())
-                    .contains("MakeFolder /tail");
-              });
+          .anySatisfy(e -> {
+            assertThat(e.event().hasEntriesTruncated()).isTrue();
+            assertThat(e.event().getNode()).isEqualTo("node1");
+            assertThat(e.event().getEntriesTruncated().getOperationsList())
+                .contains("MakeFolder /tail");
+          });
       ViewIsTrue.at("healed", lab);
       listening.close();
     }

@@ -87,25 +87,23 @@ final class PromisesTest {
       assertThat(lab.path("copy")).hasContent("kept");
       await()
           .atMost(BOUND)
-          .untilAsserted(
-              () -> {
-                lab.ok("status");
-                assertThat(text(lab, "status"))
-                    .contains("cannot repair 24 chunks", "give its checksum", "chunks are lost");
-              });
+          .untilAsserted(() -> {
+            lab.ok("status");
+            assertThat(text(lab, "status"))
+                .contains("cannot repair 24 chunks", "give its checksum", "chunks are lost");
+          });
       lab.ok("chunks /hopeless");
       assertThat(text(lab, "chunks")).contains("unreadable");
 
       lab.ok("rm /hopeless");
       await()
           .atMost(BOUND)
-          .untilAsserted(
-              () -> {
-                lab.ok("status");
-                assertThat(text(lab, "status"))
-                    .contains("all data survives")
-                    .doesNotContain("cannot repair");
-              });
+          .untilAsserted(() -> {
+            lab.ok("status");
+            assertThat(text(lab, "status"))
+                .contains("all data survives")
+                .doesNotContain("cannot repair");
+          });
     }
   }
 
@@ -132,11 +130,10 @@ final class PromisesTest {
   private static void awaitStatus(TestLab lab, Runnable check) {
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () -> {
-              lab.ok("wait underReplicated == 0 within 60s; status");
-              check.run();
-            });
+        .untilAsserted(() -> {
+          lab.ok("wait underReplicated == 0 within 60s; status");
+          check.run();
+        });
   }
 
   private static String promise(TestLab lab, String command) {

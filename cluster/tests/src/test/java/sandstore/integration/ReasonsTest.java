@@ -32,13 +32,11 @@ final class ReasonsTest {
 
   private static void awaitRule(TestLab lab, RaftRule rule, String words) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Decisions.after(lab.cluster().events(), 0))
-                    .anyMatch(
-                        at ->
-                            Decisions.applies(at.event(), rule)
-                                && EventSentence.of(at.event()).contains(words)));
+        .untilAsserted(() ->
+            assertThat(Decisions.after(lab.cluster().events(), 0))
+                .anyMatch(at ->
+                    Decisions.applies(at.event(), rule)
+                        && EventSentence.of(at.event()).contains(words)));
   }
 
   @Test
@@ -59,10 +57,9 @@ final class ReasonsTest {
       assertThat(text(lab, "why leader node3", "why")).contains(refusal);
       awaitRule(lab, RaftRule.HIGHER_TERM, "node1 steps down");
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(text(lab, "why term node2", "why"))
-                      .contains("node3 deposed node1, the leader of term 1"));
+          .untilAsserted(() ->
+              assertThat(text(lab, "why term node2", "why"))
+                  .contains("node3 deposed node1, the leader of term 1"));
       lab.ok("heal holds; elect node2; wait leader == 'node2' within 30s");
       assertThat(text(lab, "why leader", "why"))
           .contains("node3 could not have won then: its log ended at entry 2 of term 1")
@@ -121,11 +118,10 @@ final class ReasonsTest {
         .until(
             () ->
                 lab.view().heldMessages().held().stream()
-                    .filter(
-                        held ->
-                            held.from().equals(NodeId.of(from))
-                                && held.to().equals(NodeId.of(to))
-                                && held.message().getKind().equals("AppendEntries"))
+                    .filter(held ->
+                        held.from().equals(NodeId.of(from))
+                            && held.to().equals(NodeId.of(to))
+                            && held.message().getKind().equals("AppendEntries"))
                     .map(HeldMessagesView.Held::id)
                     .toList(),
             names -> names.size() >= count);

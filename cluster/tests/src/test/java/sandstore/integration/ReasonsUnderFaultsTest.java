@@ -74,10 +74,8 @@ final class ReasonsUnderFaultsTest {
               request.getDetail().getTerm()));
     } else if (RpcKinds.RAFT.contains(reply.getKind())) {
       Optional.ofNullable(sent.remove(event.getNode() + " " + reply.getId()))
-          .ifPresent(
-              call ->
-                  replies.put(
-                      call, reply.getDetail().getGranted() || reply.getDetail().getSuccess()));
+          .ifPresent(call ->
+              replies.put(call, reply.getDetail().getGranted() || reply.getDetail().getSuccess()));
     }
   }
 
@@ -96,23 +94,19 @@ final class ReasonsUnderFaultsTest {
       await()
           .atMost(Duration.ofMinutes(25))
           .pollInterval(Duration.ofMillis(100))
-          .until(
-              () -> {
-                campaign(lab, NodeId.of(random.nextInt(1, 6)));
-                return replies.keySet().stream().filter(this::isExplained).count() >= DECISIONS;
-              });
+          .until(() -> {
+            campaign(lab, NodeId.of(random.nextInt(1, 6)));
+            return replies.keySet().stream().filter(this::isExplained).count() >= DECISIONS;
+          });
       lab.ok("nemesis stop; workload stop");
       listening.close();
     }
     List<CallId> explained = replies.keySet().stream().filter(this::isExplained).toList();
     assertThat(explained)
-        .allSatisfy(
-            call ->
-                assertThat(decisions.get(call))
-                    .matches(
-                        decision ->
-                            replies.get(call)
-                                != REFUSAL.matcher(decision.getSentence()).matches()));
+        .allSatisfy(call ->
+            assertThat(decisions.get(call))
+                .matches(decision ->
+                    replies.get(call) != REFUSAL.matcher(decision.getSentence()).matches()));
     List<CallId> votesAndRefusals =
         replies.keySet().stream()
             .filter(call -> call.kind().endsWith("Vote") || !replies.get(call))

@@ -56,11 +56,10 @@ final class RefusingNodesTest {
       assertThat(lab.run("drain node3").message()).contains("all writes would fail");
       lab.ok("drain node3 --force");
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(lab.run("put --text two /g").message())
-                      .contains(
-                          "only node1 accepts chunks (node2 needs a restart after a failed fsync; node3 is draining)"));
+          .untilAsserted(() ->
+              assertThat(lab.run("put --text two /g").message())
+                  .contains(
+                      "only node1 accepts chunks (node2 needs a restart after a failed fsync; node3 is draining)"));
 
       lab.ok("restart node2");
       await().untilAsserted(() -> lab.ok("put --text two /g"));

@@ -46,11 +46,10 @@ final class RepairTest {
       lab.ok("start " + victim);
       await("the copies on " + victim + " are too many")
           .atMost(BOUND)
-          .untilAsserted(
-              () ->
-                  assertThat(Copies.anywhere(lab, paths))
-                      .hasSize(35)
-                      .allSatisfy(c -> assertThat(c).hasSize(3)));
+          .untilAsserted(() ->
+              assertThat(Copies.anywhere(lab, paths))
+                  .hasSize(35)
+                  .allSatisfy(c -> assertThat(c).hasSize(3)));
       assertThat(Copies.of(lab, paths)).allSatisfy(c -> assertThat(c).hasSize(3));
       ViewIsTrue.at("copies were made and dropped", lab);
     }
@@ -115,11 +114,10 @@ final class RepairTest {
       lab.ok("kill " + away);
       lab.ok("wait '" + away + "' in awaited within 60s; status");
       assertThat(lab.result("status").text())
-          .anySatisfy(
-              line ->
-                  assertThat(line)
-                      .containsPattern(
-                          "repair waits for " + away + " for \\d+ s more; then it copies"));
+          .anySatisfy(line ->
+              assertThat(line)
+                  .containsPattern(
+                      "repair waits for " + away + " for \\d+ s more; then it copies"));
       lab.ok("start " + away);
       lab.ok("wait underReplicated == 0 && size(awaited) == 0 within 60s");
 

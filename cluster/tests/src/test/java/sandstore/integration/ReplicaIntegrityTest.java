@@ -97,20 +97,18 @@ final class ReplicaIntegrityTest {
 
     await("the upload has been silent for long enough")
         .atMost(BOUND)
-        .until(
-            () -> {
-              lab.ok("gc now --older 1ms");
-              return condition(lab, orphan) == ChunkState.Condition.TRASHED;
-            });
+        .until(() -> {
+          lab.ok("gc now --older 1ms");
+          return condition(lab, orphan) == ChunkState.Condition.TRASHED;
+        });
 
     // A collection may mark a chunk again, so only the order counts.
     await("the node's events came to the lab")
         .atMost(BOUND)
-        .untilAsserted(
-            () ->
-                assertThat(garbageEvents(lab))
-                    .startsWith(Event.KindCase.GARBAGE_MARKED)
-                    .contains(Event.KindCase.CHUNK_TRASHED));
+        .untilAsserted(() ->
+            assertThat(garbageEvents(lab))
+                .startsWith(Event.KindCase.GARBAGE_MARKED)
+                .contains(Event.KindCase.CHUNK_TRASHED));
   }
 
   private static List<Event.KindCase> garbageEvents(TestLab lab) {

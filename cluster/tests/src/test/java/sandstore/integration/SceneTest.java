@@ -35,12 +35,11 @@ class SceneTest {
 
   private static void mistakesChangeNothing(TestLab lab) {
     Map.of("scene fig9", "fig7, fig8", "scene fig8 z", "it has a, b, c, d, e")
-        .forEach(
-            (line, hint) -> {
-              CommandResult ending = lab.run(line);
-              assertThat(ending.status()).as(line).isEqualTo(2);
-              assertThat(ending.hint()).as(line).contains(hint);
-            });
+        .forEach((line, hint) -> {
+          CommandResult ending = lab.run(line);
+          assertThat(ending.status()).as(line).isEqualTo(2);
+          assertThat(ending.hint()).as(line).contains(hint);
+        });
     assertThat(lab.view().leader()).isPresent();
   }
 

@@ -96,17 +96,16 @@ final class SitesTest {
             lab.ok("policy /late --no-async");
           }
         };
-    assertThatThrownBy(
-            () ->
-                lab.cluster()
-                    .client()
-                    .put(
-                        new ByteArrayInputStream(new byte[9]),
-                        9,
-                        "/late/f",
-                        null,
-                        Call.DEFAULT,
-                        switching))
+    assertThatThrownBy(() ->
+            lab.cluster()
+                .client()
+                .put(
+                    new ByteArrayInputStream(new byte[9]),
+                    9,
+                    "/late/f",
+                    null,
+                    Call.DEFAULT,
+                    switching))
         .isInstanceOf(DefiniteFailure.class)
         .hasMessageContaining("would not survive the loss of a site");
   }

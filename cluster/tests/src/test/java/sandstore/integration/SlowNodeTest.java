@@ -55,11 +55,10 @@ final class SlowNodeTest {
       assertThat(lab.cluster().await(v -> !v.slow(slow), BOUND)).isTrue();
       await()
           .atMost(BOUND)
-          .untilAsserted(
-              () -> {
-                lab.ok("put --text all /quick");
-                assertThat(replicas(lab)).hasSize(3);
-              });
+          .untilAsserted(() -> {
+            lab.ok("put --text all /quick");
+            assertThat(replicas(lab)).hasSize(3);
+          });
     }
   }
 

@@ -106,15 +106,10 @@ final class SplitBrainTest {
             primary, BeginRequest.newBuilder().setDraining(drain.setOn(false)).build());
     Call there = new Call(Optional.of(primary), Duration.ofSeconds(30), false);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        lab.cluster()
-                            .client()
-                            .manifest("/moved", there)
-                            .getManifest()
-                            .getChunksList())
-                    .allMatch(chunk -> chunk.getReplicasCount() == 1));
+        .untilAsserted(() ->
+            assertThat(
+                    lab.cluster().client().manifest("/moved", there).getManifest().getChunksList())
+                .allMatch(chunk -> chunk.getReplicasCount() == 1));
     unused =
         calls.startRepair(
             primary,
@@ -123,17 +118,15 @@ final class SplitBrainTest {
 
   private static void requireNode2ToKeepItsReplicas(TestLab lab) {
     await()
-        .untilAsserted(
-            () -> {
-              var node = lab.view().node(NodeId.of(2)).orElseThrow();
-              var repair =
-                  RepairServiceGrpc.newBlockingStub(
-                      lab.cluster().calls().chunks(node.id()).getChannel());
-              var fence = Fence.newBuilder().setTerm(node.term()).setIndex(node.appliedIndex());
-              assertThatThrownBy(
-                      () -> repair.drop(DropRequest.newBuilder().setFence(fence).build()))
-                  .hasMessageContaining("node2 keeps its replicas");
-            });
+        .untilAsserted(() -> {
+          var node = lab.view().node(NodeId.of(2)).orElseThrow();
+          var repair =
+              RepairServiceGrpc.newBlockingStub(
+                  lab.cluster().calls().chunks(node.id()).getChannel());
+          var fence = Fence.newBuilder().setTerm(node.term()).setIndex(node.appliedIndex());
+          assertThatThrownBy(() -> repair.drop(DropRequest.newBuilder().setFence(fence).build()))
+              .hasMessageContaining("node2 keeps its replicas");
+        });
   }
 
   private static void requireOldBytes(TestLab lab, List<String> paths) {

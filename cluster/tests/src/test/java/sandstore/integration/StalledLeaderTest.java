@@ -33,12 +33,11 @@ final class StalledLeaderTest {
 
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () -> {
-                lab.ok("why leader");
-                assertThat(String.join(" ", lab.result("why").text()))
-                    .contains(" did not run for ", "the machine was busy");
-              });
+          .untilAsserted(() -> {
+            lab.ok("why leader");
+            assertThat(String.join(" ", lab.result("why").text()))
+                .contains(" did not run for ", "the machine was busy");
+          });
     }
   }
 

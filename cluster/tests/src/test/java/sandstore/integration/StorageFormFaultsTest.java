@@ -85,13 +85,12 @@ final class StorageFormFaultsTest {
     AtomicInteger fragments = new AtomicInteger();
     AutoCloseable listening =
         lab.lab()
-            .listen(
-                (e, view) -> {
-                  if (e.event().getNode().equals("node1")
-                      && e.event().getChunkStored().getId().getFragment() > 0) {
-                    fragments.incrementAndGet();
-                  }
-                });
+            .listen((e, view) -> {
+              if (e.event().getNode().equals("node1")
+                  && e.event().getChunkStored().getId().getFragment() > 0) {
+                fragments.incrementAndGet();
+              }
+            });
     try (listening) {
       assertThat(failToConvert()).contains("1 file is not converted", "no room");
       collectLateFragments("node('node1').chunks == 8");

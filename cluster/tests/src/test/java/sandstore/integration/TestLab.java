@@ -74,11 +74,10 @@ final class TestLab implements AutoCloseable {
    */
   ClusterView awaitQuiet() {
     Awaitility.await("the cluster is quiet")
-        .until(
-            () -> {
-              cluster().settle();
-              return isQuiet(view());
-            });
+        .until(() -> {
+          cluster().settle();
+          return isQuiet(view());
+        });
     return view();
   }
 

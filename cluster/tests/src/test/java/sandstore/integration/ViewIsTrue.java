@@ -61,16 +61,15 @@ final class ViewIsTrue {
     await(occasion)
         .atMost(BOUND)
         .pollInterval(Duration.ofMillis(50))
-        .untilAsserted(
-            () -> {
-              last.clear();
-              for (NodeView node : cluster.view().nodes().values()) {
-                if (node.process() == NodeView.Process.RUNNING) {
-                  last.addAll(differences(node.id()));
-                }
-              }
-              assertThat(last).as("%s: the view and the nodes", occasion).isEmpty();
-            });
+        .untilAsserted(() -> {
+          last.clear();
+          for (NodeView node : cluster.view().nodes().values()) {
+            if (node.process() == NodeView.Process.RUNNING) {
+              last.addAll(differences(node.id()));
+            }
+          }
+          assertThat(last).as("%s: the view and the nodes", occasion).isEmpty();
+        });
   }
 
   private List<String> differences(NodeId id) throws InterruptedException {
@@ -92,12 +91,11 @@ final class ViewIsTrue {
     Map<String, String> is = facts(first);
     Map<String, String> said = facts(shown, first.getAppliedIndex());
     List<String> wrong = new ArrayList<>();
-    is.forEach(
-        (field, value) -> {
-          if (!value.equals(said.get(field))) {
-            wrong.add(id + "." + field + " is " + value + ", the view says " + said.get(field));
-          }
-        });
+    is.forEach((field, value) -> {
+      if (!value.equals(said.get(field))) {
+        wrong.add(id + "." + field + " is " + value + ", the view says " + said.get(field));
+      }
+    });
     if (disk.chunks() != first.getChunks()
         || disk.bytes() != first.getChunkBytes()
         || disk.quarantined() != first.getCorruptChunks()) {

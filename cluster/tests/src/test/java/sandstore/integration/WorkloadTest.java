@@ -42,13 +42,12 @@ final class WorkloadTest {
       lab.ok("nemesis replay kills.json");
       // The node may run again before a wait for its state begins, so this waits for the event.
       await()
-          .until(
-              () ->
-                  lab.cluster()
-                      .events()
-                      .snapshot()
-                      .available()
-                      .anyMatch(at -> at.order() > before && at.event().hasNodeExited()));
+          .until(() ->
+              lab.cluster()
+                  .events()
+                  .snapshot()
+                  .available()
+                  .anyMatch(at -> at.order() > before && at.event().hasNodeExited()));
       lab.ok("nemesis stop; expect nodes.all(n, n.alive) within 30s");
 
       lab.ok("workload stop registers");

@@ -112,14 +112,12 @@ final class ZoneDiesTest {
     try {
       List<Future<?>> done = new ArrayList<>();
       IntStream.range(0, files)
-          .forEach(
-              i ->
-                  done.add(
-                      people.submit(
-                          () -> {
-                            deed.to("f" + i, "what file " + i + " holds");
-                            return i;
-                          })));
+          .forEach(i ->
+              done.add(
+                  people.submit(() -> {
+                    deed.to("f" + i, "what file " + i + " holds");
+                    return i;
+                  })));
       for (Future<?> one : done) {
         one.get(Duration.ofSeconds(60).toSeconds(), java.util.concurrent.TimeUnit.SECONDS);
       }

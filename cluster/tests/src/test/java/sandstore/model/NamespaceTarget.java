@@ -123,17 +123,14 @@ final class NamespaceTarget implements ModelTarget {
 
   /** Copies each lagging chunk to a second site, as repair does. */
   void catchUp() {
-    namespace.forEachChunk(
-        chunk -> {
-          if (chunk.list().lags(sites) && namespace.isReferenced(chunk.name().toProto())) {
-            apply(
-                Operation.newBuilder()
-                    .setReplaceReplicas(
-                        ReplaceReplicas.newBuilder()
-                            .setId(chunk.name().toProto())
-                            .addAdd("node2")));
-          }
-        });
+    namespace.forEachChunk(chunk -> {
+      if (chunk.list().lags(sites) && namespace.isReferenced(chunk.name().toProto())) {
+        apply(
+            Operation.newBuilder()
+                .setReplaceReplicas(
+                    ReplaceReplicas.newBuilder().setId(chunk.name().toProto()).addAdd("node2")));
+      }
+    });
   }
 
   /** Goes on from a snapshot. */

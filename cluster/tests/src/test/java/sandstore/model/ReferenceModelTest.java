@@ -52,9 +52,8 @@ final class ReferenceModelTest {
       }
     }
     assertThat(ModelStep.Kind.values())
-        .allSatisfy(
-            kind ->
-                assertThat(accepted.count(kind)).as("%s", kind).isGreaterThan(operations / 1000));
+        .allSatisfy(kind ->
+            assertThat(accepted.count(kind)).as("%s", kind).isGreaterThan(operations / 1000));
   }
 
   /** The generator never draws this step, but shrinking can turn a file into a folder. */

@@ -92,19 +92,17 @@ final class MemoryClient {
       boolean converted =
           !PolicyClient.differs(file, policy)
               || (survives(path, rule()).nodes() >= 0
-                  && tryCommit(
-                      () ->
-                          upload(path, length, policy.toProto().toBuilder().setAsync(false).build())
-                              .setConvert(true)
-                              .setIfEtag(file.getEtag())));
+                  && tryCommit(() ->
+                      upload(path, length, policy.toProto().toBuilder().setAsync(false).build())
+                          .setConvert(true)
+                          .setIfEtag(file.getEtag())));
       if (converted && policy.dedup()) {
         // The leader refuses if no equal file is sound. The file then keeps its own chunks.
         var unused =
-            tryCommit(
-                () ->
-                    hashOnly(path, length, policy.withoutVersions().toProto())
-                        .setConvert(true)
-                        .setIfEtag(file.getEtag()));
+            tryCommit(() ->
+                hashOnly(path, length, policy.withoutVersions().toProto())
+                    .setConvert(true)
+                    .setIfEtag(file.getEtag()));
       }
       all &= converted;
     }
@@ -238,11 +236,10 @@ final class MemoryClient {
 
   private FaultTolerance survives(String path, SafetyRule rule) {
     return chunks(path).stream()
-        .map(
-            chunk ->
-                rule.survives(
-                    ReplicaList.of(chunk),
-                    node -> !nodes.soundReplicas(node, 0, List.of(chunk), false).join().isEmpty()))
+        .map(chunk ->
+            rule.survives(
+                ReplicaList.of(chunk),
+                node -> !nodes.soundReplicas(node, 0, List.of(chunk), false).join().isEmpty()))
         .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
   }
 }

@@ -104,12 +104,11 @@ final class MemoryNodes implements RepairPeers {
     Namespace namespace = journal.namespace();
     ReportRequest.Builder report = ReportRequest.newBuilder().setNode(node.name());
     host.disk.keySet().removeIf(key -> namespace.chunk(key.toProto()) == null);
-    namespace.forEachChunk(
-        chunk -> {
-          if (chunk.replicas().contains(node) && !host.has(chunk.keyOn(node))) {
-            report.addFaulty(chunk.keyOn(node).toProto());
-          }
-        });
+    namespace.forEachChunk(chunk -> {
+      if (chunk.replicas().contains(node) && !host.has(chunk.keyOn(node))) {
+        report.addFaulty(chunk.keyOn(node).toProto());
+      }
+    });
     host.disk.keySet().stream()
         .filter(key -> host.has(key) && !namespace.chunk(key.toProto()).lists(node, key))
         .forEach(key -> report.addUnlisted(key.toProto()));

@@ -115,25 +115,24 @@ final class MemoryTarget implements OperatorTarget {
   /** Those that the log has not retired. */
   private List<Member> members() {
     List<Member> members = new ArrayList<>();
-    nodes.hosts.forEach(
-        (node, host) -> {
-          if (!journal.namespace().members().removed(node)) {
-            members.add(
-                Member.newBuilder()
-                    .setNode(node.name())
-                    .setZone(home.zones().get(node))
-                    .setHealth(host.alive ? Health.ALIVE : Health.DEAD)
-                    .setRefusal(
-                        ChunkRefusal.newBuilder()
-                            .setQuarantined(host.quarantined)
-                            .setFsyncFailed(host.fsyncFailed))
-                    .setFreeBytes(
-                        host.full
-                            ? 0
-                            : (100L << 30) - (long) host.disk.size() * OperatorPlan.CHUNK_BYTES)
-                    .build());
-          }
-        });
+    nodes.hosts.forEach((node, host) -> {
+      if (!journal.namespace().members().removed(node)) {
+        members.add(
+            Member.newBuilder()
+                .setNode(node.name())
+                .setZone(home.zones().get(node))
+                .setHealth(host.alive ? Health.ALIVE : Health.DEAD)
+                .setRefusal(
+                    ChunkRefusal.newBuilder()
+                        .setQuarantined(host.quarantined)
+                        .setFsyncFailed(host.fsyncFailed))
+                .setFreeBytes(
+                    host.full
+                        ? 0
+                        : (100L << 30) - (long) host.disk.size() * OperatorPlan.CHUNK_BYTES)
+                .build());
+      }
+    });
     return members;
   }
 
@@ -179,10 +178,8 @@ final class MemoryTarget implements OperatorTarget {
   private Result perform(OperatorStep step) {
     List<NodeId> named =
         nodes.hosts.keySet().stream()
-            .filter(
-                node ->
-                    step.target().equals(node.name())
-                        || step.target().equals(home.zones().get(node)))
+            .filter(node ->
+                step.target().equals(node.name()) || step.target().equals(home.zones().get(node)))
             .toList();
     switch (step.kind()) {
       case KILL -> named.forEach(node -> nodes.hosts.get(node).alive = false);
@@ -198,11 +195,10 @@ final class MemoryTarget implements OperatorTarget {
           named.stream()
               .map(node -> nodes.hosts.get(node))
               .filter(host -> !host.alive)
-              .forEach(
-                  host -> {
-                    host.wiped = true;
-                    host.disk.clear();
-                  });
+              .forEach(host -> {
+                host.wiped = true;
+                host.disk.clear();
+              });
       case FILL_DISK, FREE_DISK ->
           named.forEach(node -> nodes.hosts.get(node).full = step.kind() == Kind.FILL_DISK);
       case SCRUB ->
@@ -244,20 +240,18 @@ final class MemoryTarget implements OperatorTarget {
           named.forEach(node -> remove(node, step.kind() == Kind.FORCE_REMOVE));
       case REBALANCE -> leader.rebalance();
       case CORRUPT ->
-          named.forEach(
-              node ->
-                  client
-                      .chunks(step.path())
-                      .forEach(
-                          chunk ->
-                              nodes
-                                  .hosts
-                                  .get(node)
-                                  .disk
-                                  .replace(
-                                      ChunkKey.of(ChunkRefs.idOn(chunk, node.name())),
-                                      Condition.SOUND,
-                                      Condition.ROTTEN)));
+          named.forEach(node ->
+              client
+                  .chunks(step.path())
+                  .forEach(chunk ->
+                      nodes
+                          .hosts
+                          .get(node)
+                          .disk
+                          .replace(
+                              ChunkKey.of(ChunkRefs.idOn(chunk, node.name())),
+                              Condition.SOUND,
+                              Condition.ROTTEN)));
       default -> throw new AssertionError(step);
     }
     return Result.DONE;
@@ -342,15 +336,14 @@ final class MemoryTarget implements OperatorTarget {
   /** The nodes that do not run are lost. They can only return as new generations. */
   private void recover() {
     require(leads == null && nodes.hosts.keySet().stream().anyMatch(nodes::takesPart));
-    nodes.hosts.forEach(
-        (node, host) -> {
-          home.setVote(node, host.alive);
-          if (!host.alive) {
-            retire(node);
-            host.wiped = true;
-            host.disk.clear();
-          }
-        });
+    nodes.hosts.forEach((node, host) -> {
+      home.setVote(node, host.alive);
+      if (!host.alive) {
+        retire(node);
+        host.wiped = true;
+        host.disk.clear();
+      }
+    });
   }
 
   /**
@@ -413,12 +406,11 @@ final class MemoryTarget implements OperatorTarget {
       ReportRequest unsent =
           host.quarantined ? nodes.report(node) : ReportRequest.getDefaultInstance();
       hidden |= unsent.getFaultyCount() + unsent.getUnlistedCount() > 0;
-      host.disk.forEach(
-          (key, condition) -> {
-            if (condition == Condition.SOUND && chunks.containsKey(key.whole())) {
-              chunks.get(key.whole()).sound().put(node.name(), key.fragment());
-            }
-          });
+      host.disk.forEach((key, condition) -> {
+        if (condition == Condition.SOUND && chunks.containsKey(key.whole())) {
+          chunks.get(key.whole()).sound().put(node.name(), key.fragment());
+        }
+      });
     }
     leader.drained().removeIf(node -> !namespace.draining().contains(new NodeId(node)));
     return Optional.of(

@@ -261,13 +261,12 @@ final class ArchitectureTest {
   static void theBenchmarksShareNoPackageWithTheProduct(JavaClasses all) {
     assertThat(
             all.stream()
-                .filter(
-                    type ->
-                        type.getSource()
-                            .orElseThrow()
-                            .getUri()
-                            .toString()
-                            .matches(".*(lab-shell/benchmarks/target|sandstore-benchmarks).*")))
+                .filter(type ->
+                    type.getSource()
+                        .orElseThrow()
+                        .getUri()
+                        .toString()
+                        .matches(".*(lab-shell/benchmarks/target|sandstore-benchmarks).*")))
         .isNotEmpty()
         .allMatch(type -> type.getPackageName().startsWith("sandstore.benchmarks."));
   }

@@ -62,13 +62,12 @@ final class ProgramStarts {
   /** A node starts the program that its {@link OwnRaftSettings} name. */
   private static boolean startsProgram(JavaCodeUnit method) {
     return method.getAccessesFromSelf().stream()
-        .anyMatch(
-            access ->
-                (access.getName().equals("<init>")
-                        && (access.getTargetOwner().isEquivalentTo(ProcessBuilder.class)
-                            || access.getTargetOwner().isEquivalentTo(OwnRaftSettings.class)))
-                    || (access.getName().equals("exec")
-                        && access.getTargetOwner().isEquivalentTo(Runtime.class)));
+        .anyMatch(access ->
+            (access.getName().equals("<init>")
+                    && (access.getTargetOwner().isEquivalentTo(ProcessBuilder.class)
+                        || access.getTargetOwner().isEquivalentTo(OwnRaftSettings.class)))
+                || (access.getName().equals("exec")
+                    && access.getTargetOwner().isEquivalentTo(Runtime.class)));
   }
 
   /** A chain of calls from this method up to a command; empty if the method is guarded. */

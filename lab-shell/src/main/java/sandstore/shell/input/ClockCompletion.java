@@ -24,9 +24,8 @@ final class ClockCompletion {
           Stream.of("1", "1/3", "1/10", "1/30", "1/100").map(CompletionOffer::of).toList();
       case "next" ->
           view.heldMessages().held().stream()
-              .map(
-                  held ->
-                      CompletionOffer.of(held.id(), HeldMessageSentences.message(held.message())))
+              .map(held ->
+                  CompletionOffer.of(held.id(), HeldMessageSentences.message(held.message())))
               .toList();
       case "until" ->
           Stream.concat(Stream.of(Breakpoint.values()).map(ClockControl::word), Stream.of("off"))

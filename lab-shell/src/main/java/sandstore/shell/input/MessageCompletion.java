@@ -73,10 +73,8 @@ final class MessageCompletion {
       String link = h.from() + " -> " + h.to();
       offers.add(CompletionOffer.of(h.id(), h.message().getKind() + " " + link));
     }
-    all.forEach(
-        h ->
-            offers.add(
-                CompletionOffer.of(h.message().getKind(), "all held messages of this kind")));
+    all.forEach(h ->
+        offers.add(CompletionOffer.of(h.message().getKind(), "all held messages of this kind")));
     offers.addAll(way);
     offers.add(CompletionOffer.of("first", "the oldest"));
     offers.add(CompletionOffer.of("all"));

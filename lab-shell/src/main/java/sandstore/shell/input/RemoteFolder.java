@@ -28,10 +28,9 @@ public record RemoteFolder(LabSession lab) implements FolderListing {
     List<Reply> replies = new CopyOnWriteArrayList<>();
     var unused = lab.run("pwd", replies::add);
     return replies.stream()
-            .anyMatch(
-                r ->
-                    ScreenResult.of(r) instanceof ScreenResult.CurrentPath pwd
-                        && !pwd.path().equals("/"))
+            .anyMatch(r ->
+                ScreenResult.of(r) instanceof ScreenResult.CurrentPath pwd
+                    && !pwd.path().equals("/"))
         ? ""
         : "/";
   }

@@ -271,14 +271,13 @@ final class LabReader extends LineReaderImpl {
 
   @Override
   protected void redisplay(boolean flush) {
-    locked(
-        () -> {
-          if (!(display instanceof Rows)) { // JLine makes one for each line
-            display = new Rows(terminal);
-            display.resize(size);
-          }
-          super.redisplay(flush);
-        });
+    locked(() -> {
+      if (!(display instanceof Rows)) { // JLine makes one for each line
+        display = new Rows(terminal);
+        display.resize(size);
+      }
+      super.redisplay(flush);
+    });
   }
 
   /** JLine's copy of the drawn text, which knows the cursor's row. */

@@ -305,11 +305,10 @@ public final class Prompt {
   /** Reads lines from the keyboard. Ctrl-C between two lines stops the next command. */
   private TypedLines typedLines(RunningCommand running) {
     running.handleInterrupts();
-    reader.onBegin(
-        () -> {
-          running.clearInterrupts();
-          output.begin();
-        });
+    reader.onBegin(() -> {
+      running.clearInterrupts();
+      output.begin();
+    });
     return new TypedLines(
         reader,
         output,
@@ -400,12 +399,11 @@ public final class Prompt {
 
   /** The lab has ended, so a line could not run any more. */
   private void stopReading(Thread reading) {
-    reader.locked(
-        () -> {
-          if (reader.typing()) {
-            reading.interrupt();
-          }
-        });
+    reader.locked(() -> {
+      if (reader.typing()) {
+        reading.interrupt();
+      }
+    });
   }
 
   /**

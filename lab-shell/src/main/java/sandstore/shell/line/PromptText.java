@@ -72,11 +72,10 @@ final class PromptText {
     long terms = view.leaders().stream().mapToLong(NodeView::term).distinct().count();
     return terms < view.leaders().size()
         || Problems.of(view).stream()
-            .anyMatch(
-                problem ->
-                    problem.severity() == ProblemKind.Severity.DATA_LOSS
-                        || problem.kind() == ProblemKind.QUARANTINED
-                        || problem.kind() == ProblemKind.DAMAGED_COPIES);
+            .anyMatch(problem ->
+                problem.severity() == ProblemKind.Severity.DATA_LOSS
+                    || problem.kind() == ProblemKind.QUARANTINED
+                    || problem.kind() == ProblemKind.DAMAGED_COPIES);
   }
 
   /**

@@ -82,10 +82,9 @@ final class StatusText {
     // The symbols show the nodes that are down, and the invariants have their own field.
     List<Problem> problems =
         Problems.of(view).stream()
-            .filter(
-                problem ->
-                    problem.kind() != ProblemKind.NODE_DOWN
-                        && problem.kind() != ProblemKind.BROKEN_INVARIANT)
+            .filter(problem ->
+                problem.kind() != ProblemKind.NODE_DOWN
+                    && problem.kind() != ProblemKind.BROKEN_INVARIANT)
             .toList();
     long commit = view.nodes().values().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
     String numbers =

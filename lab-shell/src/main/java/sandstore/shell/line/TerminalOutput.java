@@ -105,12 +105,9 @@ final class TerminalOutput {
 
   /** The next command may page, if it prints a text to read. */
   void allowPaging() {
-    reader.locked(
-        () ->
-            pager.begin(
-                redraws && fits(terminal.getSize())
-                    ? terminal.getSize().getRows() - PROMPT_ROWS
-                    : 0));
+    reader.locked(() ->
+        pager.begin(
+            redraws && fits(terminal.getSize()) ? terminal.getSize().getRows() - PROMPT_ROWS : 0));
   }
 
   /** A text to read begins; see {@link Pager}. */
@@ -154,14 +151,13 @@ final class TerminalOutput {
 
   /** Clears the screen, unless a view or a typed line is on it. */
   void clearScreen() {
-    reader.locked(
-        () -> {
-          if (redraws && !viewOpen && !reader.typing()) {
-            clear();
-            terminal.writer().print("\033[H\033[2J");
-            draw();
-          }
-        });
+    reader.locked(() -> {
+      if (redraws && !viewOpen && !reader.typing()) {
+        clear();
+        terminal.writer().print("\033[H\033[2J");
+        draw();
+      }
+    });
   }
 
   /** Removes the bar and the status line. */
@@ -221,23 +217,21 @@ final class TerminalOutput {
   /** Gives the whole terminal to a view while that runs. */
   void showView(Runnable view) {
     turnPage(true);
-    reader.locked(
-        () -> {
-          noBar();
-          clear();
-          viewOpen = true;
-          viewNotes.clear();
-          terminal.flush();
-        });
+    reader.locked(() -> {
+      noBar();
+      clear();
+      viewOpen = true;
+      viewNotes.clear();
+      terminal.flush();
+    });
     try {
       view.run();
     } finally {
-      reader.locked(
-          () -> {
-            viewOpen = false;
-            print(List.copyOf(waitingLines));
-            waitingLines.clear();
-          });
+      reader.locked(() -> {
+        viewOpen = false;
+        print(List.copyOf(waitingLines));
+        waitingLines.clear();
+      });
     }
   }
 
@@ -249,17 +243,16 @@ final class TerminalOutput {
   /** The same below a chart. */
   void bar(List<String> chart, String text) {
     if (redraws) {
-      reader.locked(
-          () -> {
-            bar =
-                reader.typing() || viewOpen || text.isEmpty()
-                    ? List.of()
-                    : Stream.concat(chart.stream(), Stream.of(text))
-                        .map(row -> colours ? row : Style.strip(row))
-                        .toList();
-            clear();
-            draw();
-          });
+      reader.locked(() -> {
+        bar =
+            reader.typing() || viewOpen || text.isEmpty()
+                ? List.of()
+                : Stream.concat(chart.stream(), Stream.of(text))
+                    .map(row -> colours ? row : Style.strip(row))
+                    .toList();
+        clear();
+        draw();
+      });
     }
   }
 
@@ -277,29 +270,27 @@ final class TerminalOutput {
 
   /** While the terminal shows typed keys itself, nothing is redrawn. */
   void setEcho(boolean now) {
-    reader.locked(
-        () -> {
-          begin();
-          echoing = now;
-          terminal.flush();
-        });
+    reader.locked(() -> {
+      begin();
+      echoing = now;
+      terminal.flush();
+    });
   }
 
   /** Updates the prompt and the status line. An empty status line is removed. */
   void state(String prompt, AttributedString line) {
     reader.refreshSuggestion();
-    reader.locked(
-        () -> {
-          if (viewOpen) {
-            return;
-          }
-          status = colours ? line : new AttributedString(line.toString());
-          reader.state(colours ? prompt : Style.strip(prompt), status());
-          if (redraws && !reader.typing()) {
-            clear();
-            draw();
-          }
-        });
+    reader.locked(() -> {
+      if (viewOpen) {
+        return;
+      }
+      status = colours ? line : new AttributedString(line.toString());
+      reader.state(colours ? prompt : Style.strip(prompt), status());
+      if (redraws && !reader.typing()) {
+        clear();
+        draw();
+      }
+    });
   }
 
   /**
@@ -311,25 +302,22 @@ final class TerminalOutput {
     if (viewOpen || now.equals(size)) {
       return false;
     }
-    reader.locked(
-        () -> {
-          size = now;
-          if (redraws && !reportedTooSmall && !fits(now)) {
-            reportedTooSmall = true;
-            printAbove(
-                TOO_SMALL.formatted(now.getColumns(), now.getRows(), LEAST_COLUMNS, LEAST_ROWS));
-          }
-        });
+    reader.locked(() -> {
+      size = now;
+      if (redraws && !reportedTooSmall && !fits(now)) {
+        reportedTooSmall = true;
+        printAbove(TOO_SMALL.formatted(now.getColumns(), now.getRows(), LEAST_COLUMNS, LEAST_ROWS));
+      }
+    });
     return true;
   }
 
   /** Removes all redrawn rows. */
   void close() {
-    reader.locked(
-        () -> {
-          status = AttributedString.EMPTY;
-          begin();
-          terminal.flush();
-        });
+    reader.locked(() -> {
+      status = AttributedString.EMPTY;
+      begin();
+      terminal.flush();
+    });
   }
 }

@@ -31,16 +31,15 @@ public record ScriptPosition(String file, int line, int number, String command) 
     }
     return result
         .as(CommandResult.Failed.class)
-        .map(
-            f ->
-                new CommandResult.Failed(
-                    f.status(),
-                    f.outcome(),
-                    f.message(),
-                    f.hint(),
-                    Strings.emptyToNull(file),
-                    line,
-                    command))
+        .map(f ->
+            new CommandResult.Failed(
+                f.status(),
+                f.outcome(),
+                f.message(),
+                f.hint(),
+                Strings.emptyToNull(file),
+                line,
+                command))
         .map(placed -> new Reply.Result(placed, result.text(), result.json()))
         .orElse(result);
   }

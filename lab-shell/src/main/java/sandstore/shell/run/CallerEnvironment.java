@@ -46,12 +46,11 @@ final class CallerEnvironment {
   void restore(Map<String, String> environment) {
     if (!original.isEmpty()) {
       environment.keySet().retainAll(original.keySet());
-      original.forEach(
-          (name, value) -> {
-            if (!value.equals(environment.get(name))) {
-              environment.put(name, value);
-            }
-          });
+      original.forEach((name, value) -> {
+        if (!value.equals(environment.get(name))) {
+          environment.put(name, value);
+        }
+      });
     }
   }
 }

@@ -23,18 +23,17 @@ final class StopSignals {
 
   /** Replaces the handlers of this process. */
   StopSignals() {
-    NUMBERS.forEach(
-        (name, number) ->
-            Signals.register(
-                name,
-                () -> {
-                  if (number == INTERRUPT) {
-                    interrupts.incrementAndGet();
-                  } else {
-                    terminated = true;
-                  }
-                  first.complete(number);
-                }));
+    NUMBERS.forEach((name, number) ->
+        Signals.register(
+            name,
+            () -> {
+              if (number == INTERRUPT) {
+                interrupts.incrementAndGet();
+              } else {
+                terminated = true;
+              }
+              first.complete(number);
+            }));
   }
 
   /** How often Ctrl-C was pressed. */

@@ -53,12 +53,11 @@ public final class FaultSummary {
         nodesByFault.computeIfAbsent(fault, key -> new ArrayList<>()).add(rule.getNode());
       }
     }
-    nodesByFault.forEach(
-        (fault, nodes) ->
-            words.add(
-                nodes.size() == 1
-                    ? nodes.get(0) + " " + fault
-                    : fault + " on " + nodes.size() + " nodes"));
+    nodesByFault.forEach((fault, nodes) ->
+        words.add(
+            nodes.size() == 1
+                ? nodes.get(0) + " " + fault
+                : fault + " on " + nodes.size() + " nodes"));
   }
 
   /** The cuts that no partition explains. A single one is named. */

@@ -79,9 +79,8 @@ public final class PartitionSides {
   public static List<NodeId> order(ClusterView view) {
     Map<NodeId, String> places = places(view);
     return of(view).stream()
-        .flatMap(
-            side ->
-                side.stream().sorted(Comparator.comparing(node -> places.getOrDefault(node, ""))))
+        .flatMap(side ->
+            side.stream().sorted(Comparator.comparing(node -> places.getOrDefault(node, ""))))
         .toList();
   }
 

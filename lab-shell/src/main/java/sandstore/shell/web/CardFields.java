@@ -113,9 +113,8 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
     List<Card.Votes> rows = new ArrayList<>();
     poll.orElseThrow()
         .choices()
-        .forEach(
-            (letter, text) ->
-                rows.add(new Card.Votes(letter, text, counts.getOrDefault(letter, 0), false)));
+        .forEach((letter, text) ->
+            rows.add(new Card.Votes(letter, text, counts.getOrDefault(letter, 0), false)));
     return rows;
   }
 

@@ -92,15 +92,14 @@ final class ClockSection implements PageSection {
     var timers =
         next.timers().stream()
             .limit(MAX_TIMERS)
-            .map(
-                timer ->
-                    Map.of(
-                        "text",
-                        timer.text(),
-                        "due",
-                        state.exactMillis(timer.dueNanos()),
-                        "routine",
-                        timer.routine()));
+            .map(timer ->
+                Map.of(
+                    "text",
+                    timer.text(),
+                    "due",
+                    state.exactMillis(timer.dueNanos()),
+                    "routine",
+                    timer.routine()));
     return Map.of(
         "messages",
         listed,

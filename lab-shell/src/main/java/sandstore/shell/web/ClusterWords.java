@@ -42,14 +42,13 @@ record ClusterWords(Map<String, List<String>> groups, List<HeldName> held) {
     return new ClusterWords(
         groups,
         view.heldMessages().held().stream()
-            .map(
-                held ->
-                    new HeldName(
-                        held.id(),
-                        held.from().name(),
-                        held.to().name(),
-                        held.message().getKind(),
-                        held.message().getReply()))
+            .map(held ->
+                new HeldName(
+                    held.id(),
+                    held.from().name(),
+                    held.to().name(),
+                    held.message().getKind(),
+                    held.message().getReply()))
             .toList());
   }
 }

@@ -103,10 +103,9 @@ public final class EventRedactor {
   synchronized String withoutSecrets(String text) {
     return secrets
         .matcher(paths.removeFrom(text))
-        .replaceAll(
-            found ->
-                "(removed "
-                    + numbers.computeIfAbsent(found.group(), secret -> numbers.size() + 1)
-                    + ")");
+        .replaceAll(found ->
+            "(removed "
+                + numbers.computeIfAbsent(found.group(), secret -> numbers.size() + 1)
+                + ")");
   }
 }

@@ -52,10 +52,8 @@ final class FailoverFilm implements PageSection {
       scenes.clear();
       oldLeader =
           view.leader()
-              .filter(
-                  leader ->
-                      isUndisturbed(view)
-                          && view.nodes().values().stream().allMatch(NodeView::alive));
+              .filter(leader ->
+                  isUndisturbed(view) && view.nodes().values().stream().allMatch(NodeView::alive));
       oldLeader.ifPresent(leader -> add(state));
     }
   }

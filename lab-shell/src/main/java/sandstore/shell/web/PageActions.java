@@ -74,15 +74,9 @@ record PageActions(LabActions actions, Supplier<List<ChunkRow>> chunks) {
             .filter(other -> !other.equals(node))
             .flatMap(other -> actions.onLink(node, other).stream())
             .filter(action -> action.enabled() && !action.id().equals("slow"))
-            .map(
-                action ->
-                    new LabAction(
-                        action.line(),
-                        NO_KEY,
-                        action.label(),
-                        action.line(),
-                        "",
-                        action.destroys()));
+            .map(action ->
+                new LabAction(
+                    action.line(), NO_KEY, action.label(), action.line(), "", action.destroys()));
     return Stream.concat(actions.onNode(node).stream(), onLinks).toList();
   }
 

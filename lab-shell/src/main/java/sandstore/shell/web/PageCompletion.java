@@ -59,11 +59,10 @@ final class PageCompletion {
     String letters = line.substring(CharMatcher.inRange('a', 'z').negate().lastIndexIn(line) + 1);
     return lab.commands().stream()
         .filter(name -> name.contains(letters))
-        .filter(
-            name ->
-                lab.spec(name)
-                    .filter(spec -> Permissions.allows(CommandSource.Access.PAGE, spec))
-                    .isPresent())
+        .filter(name ->
+            lab.spec(name)
+                .filter(spec -> Permissions.allows(CommandSource.Access.PAGE, spec))
+                .isPresent())
         .toList();
   }
 }

@@ -99,11 +99,10 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     for (long order = writer.order() + 1; order <= last; order++) {
       timeline
           .event(order)
-          .filter(
-              e ->
-                  e.event().hasNoteAdded()
-                      && pinnedAt(writer, e) >= begin
-                      && pinnedAt(writer, e) <= end)
+          .filter(e ->
+              e.event().hasNoteAdded()
+                  && pinnedAt(writer, e) >= begin
+                  && pinnedAt(writer, e) <= end)
           .ifPresent(e -> writer.marks.add(redactor.redact(e).event(), pinnedAt(writer, e)));
     }
   }

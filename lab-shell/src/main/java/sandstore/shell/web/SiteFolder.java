@@ -58,15 +58,13 @@ public final class SiteFolder implements LessonSite {
     try {
       List<Callable<Void>> jobs = new ArrayList<>();
       for (Lesson lesson : lessons) {
-        jobs.add(
-            () -> {
-              Optional<SiteLesson.Recording> recording =
-                  record(trial, lesson, folder.paths(), each);
-              if (recording.isPresent()) {
-                add(lesson, recording.get(), index, folder);
-              }
-              return null;
-            });
+        jobs.add(() -> {
+          Optional<SiteLesson.Recording> recording = record(trial, lesson, folder.paths(), each);
+          if (recording.isPresent()) {
+            add(lesson, recording.get(), index, folder);
+          }
+          return null;
+        });
       }
       for (Future<Void> job : players.invokeAll(jobs)) {
         job.get();

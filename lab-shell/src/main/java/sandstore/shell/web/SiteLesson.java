@@ -79,12 +79,11 @@ final class SiteLesson {
             new ArrayList<>(List.of(move(path, stops.subList(i, next), "")));
         recording
             .wrongPaths()
-            .forEach(
-                (way, wrong) -> {
-                  if (way.of().equals(stop.part())) {
-                    moves.add(move(wrong, wrong.stops(), whyNot(way)));
-                  }
-                });
+            .forEach((way, wrong) -> {
+              if (way.of().equals(stop.part())) {
+                moves.add(move(wrong, wrong.stops(), whyNot(way)));
+              }
+            });
         fields.put("moves", moves);
       }
       cards.add(fields);
@@ -135,11 +134,10 @@ final class SiteLesson {
     }
     card.verdict()
         .flatMap(Card.Judgement::answers)
-        .ifPresent(
-            answers -> {
-              fields.put("question", answers.question());
-              fields.put("verdicts", Maps.transformValues(answers.verdicts(), CardFields::verdict));
-            });
+        .ifPresent(answers -> {
+          fields.put("question", answers.question());
+          fields.put("verdicts", Maps.transformValues(answers.verdicts(), CardFields::verdict));
+        });
     return fields;
   }
 
@@ -166,7 +164,8 @@ final class SiteLesson {
 
         This was a recorded run. In Sandstore Lab, you can try any move on a cluster of your own%s. This line starts the lesson there:
 
-        `lesson start %s`"""
+        `lesson start %s`\
+        """
             .formatted(
                 String.join(", ", lesson.concepts()),
                 String.join(", ", lesson.sources()),

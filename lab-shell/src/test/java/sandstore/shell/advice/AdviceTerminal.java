@@ -32,18 +32,17 @@ final class AdviceTerminal {
     AtomicInteger replies = new AtomicInteger();
     CompletableFuture<CommandResult> ended = new CompletableFuture<>();
     Thread typing =
-        new Thread(
-            () -> {
-              Thread self = Thread.currentThread();
-              ended.complete(
-                  lab.run(
-                      line,
-                      reply -> {
-                        if (replies.incrementAndGet() == interruptAt) {
-                          self.interrupt();
-                        }
-                      }));
-            });
+        new Thread(() -> {
+          Thread self = Thread.currentThread();
+          ended.complete(
+              lab.run(
+                  line,
+                  reply -> {
+                    if (replies.incrementAndGet() == interruptAt) {
+                      self.interrupt();
+                    }
+                  }));
+        });
     typing.start();
     Uninterruptibles.joinUninterruptibly(typing, patience);
     typing.interrupt();

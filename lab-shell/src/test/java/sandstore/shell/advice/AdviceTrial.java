@@ -116,9 +116,8 @@ final class AdviceTrial {
   private void setUp() throws IOException {
     terminal.require("up " + plan.options() + "; repair --grace 2s");
     plan.policies()
-        .forEach(
-            (folder, policy) ->
-                terminal.require("mkdir " + folder + "; policy " + folder + " " + policy));
+        .forEach((folder, policy) ->
+            terminal.require("mkdir " + folder + "; policy " + folder + " " + policy));
     for (String folder : folders) {
       await().pollInSameThread().until(() -> put(folder + "/first", true, "30s"));
     }
@@ -250,11 +249,8 @@ final class AdviceTrial {
     await()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .until(
-            () ->
-                !before.isFinal()
-                    || !ask().kinds().contains("site_lag")
-                    || !answer.remedy().isEmpty());
+        .until(() ->
+            !before.isFinal() || !ask().kinds().contains("site_lag") || !answer.remedy().isEmpty());
     AdviceAnswer after = ask();
     assertThat(after.remedy())
         .as("the remedy after the puts and the get")

@@ -118,9 +118,8 @@ final class OwedFiles {
   /** Checks a local copy of the whole store that may be out of date. */
   void requireWrittenBytes(Path copy) throws IOException {
     hashes(copy)
-        .forEach(
-            (file, hash) ->
-                verify(states(file).all.contains(hash), "no write gave %s its bytes", file));
+        .forEach((file, hash) ->
+            verify(states(file).all.contains(hash), "no write gave %s its bytes", file));
   }
 
   /** Checks a local copy of the whole, healthy store. */

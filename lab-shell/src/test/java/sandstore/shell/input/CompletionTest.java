@@ -153,11 +153,8 @@ class CompletionTest {
         new Completion(
             List::of, CommandCatalog.load()::spec, Views::five, remote, remote, Optional::empty);
     Map.of("clock s", "stop", "clock until tr", "truncation", "clock run 1/100", "1/100")
-        .forEach(
-            (typed, word) ->
-                assertThat(completion.offers(typed))
-                    .map(CompletionOffer::value)
-                    .containsExactly(word));
+        .forEach((typed, word) ->
+            assertThat(completion.offers(typed)).map(CompletionOffer::value).containsExactly(word));
     assertThat(completion.offers("clock stop ")).isEmpty();
     assertThat(completion.offers(" ".repeat(LineLimits.MAX_LENGTH) + "clock s")).isEmpty();
   }

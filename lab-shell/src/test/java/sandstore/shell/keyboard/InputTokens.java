@@ -39,9 +39,8 @@ public final class InputTokens {
     }
     return codes.stream()
         .map(code -> "\033" + code)
-        .filter(
-            code ->
-                TerminalKey.of(code).filter(key -> key.inView != KeyPress.Key.NOTHING).isEmpty())
+        .filter(code ->
+            TerminalKey.of(code).filter(key -> key.inView != KeyPress.Key.NOTHING).isEmpty())
         .toList();
   }
 }

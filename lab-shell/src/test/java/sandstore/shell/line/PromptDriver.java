@@ -45,14 +45,13 @@ public final class PromptDriver implements AutoCloseable {
         new Prompt(lab, terminal, new TerminalAbilities(true, true, false), home, home, views);
     invitation.ifPresent(prompt::invite);
     thread =
-        new Thread(
-            () -> {
-              try {
-                prompt.run(Optional.empty(), true);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            prompt.run(Optional.empty(), true);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }
@@ -109,11 +108,10 @@ public final class PromptDriver implements AutoCloseable {
   public void close() throws IOException {
     await()
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              types("\025\177\004"); // removes one typed line, then Ctrl-D
-              return !thread.isAlive();
-            });
+        .until(() -> {
+          types("\025\177\004"); // removes one typed line, then Ctrl-D
+          return !thread.isAlive();
+        });
     terminal.close();
   }
 }

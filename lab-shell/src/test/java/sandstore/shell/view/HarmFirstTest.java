@@ -118,11 +118,10 @@ final class HarmFirstTest {
             .reports("lab", "node_wiped { node: 'node3' kept_chunks: " + kept + " }");
     assertThat(ChunkRows.at(scene.now()))
         .singleElement()
-        .satisfies(
-            row -> {
-              assertThat(row.cell(NodeId.of(3)).state()).isEqualTo(state);
-              assertThat(row.summary()).isEqualTo("2 of 3 copies, 1 wiped");
-            });
+        .satisfies(row -> {
+          assertThat(row.cell(NodeId.of(3)).state()).isEqualTo(state);
+          assertThat(row.summary()).isEqualTo("2 of 3 copies, 1 wiped");
+        });
   }
 
   @Test

@@ -83,14 +83,13 @@ final class LinkFaultScreensTest {
       others = other.equals(effect) || hidesTheRest ? others : with(others, other, 11);
     }
     for (LinkRule base : List.of(HEALTHY, others)) {
-      DETAILED.forEach(
-          (name, screen) -> {
-            String shown = screen.apply(with(base, effect, 37)).toString();
-            assertThat(shown).as(name).isNotEqualTo(screen.apply(base).toString());
-            if (effect.getJavaType() != FieldDescriptor.JavaType.BOOLEAN) {
-              assertThat(shown).as(name).contains("37");
-            }
-          });
+      DETAILED.forEach((name, screen) -> {
+        String shown = screen.apply(with(base, effect, 37)).toString();
+        assertThat(shown).as(name).isNotEqualTo(screen.apply(base).toString());
+        if (effect.getJavaType() != FieldDescriptor.JavaType.BOOLEAN) {
+          assertThat(shown).as(name).contains("37");
+        }
+      });
     }
     assertThat(COUNTING)
         .noneMatch(screen -> screen.apply(with(HEALTHY, effect, 37)).equals(screen.apply(HEALTHY)));

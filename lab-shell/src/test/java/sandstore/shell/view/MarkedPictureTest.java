@@ -148,11 +148,9 @@ final class MarkedPictureTest {
   void looksAsItDid() throws IOException {
     String drawn =
         settings().stream()
-            .map(
-                one ->
-                    "# show [%s] mark [%s]\n%s\n"
-                        .formatted(
-                            one.parts, one.marks, text(draw(one.scene, one.card(), 80, ROWS))))
+            .map(one ->
+                "# show [%s] mark [%s]\n%s\n"
+                    .formatted(one.parts, one.marks, text(draw(one.scene, one.card(), 80, ROWS))))
             .collect(Collectors.joining("\n"));
     if ("write".equals(System.getProperty("golden"))) {
       Files.writeString(GOLDEN, drawn);

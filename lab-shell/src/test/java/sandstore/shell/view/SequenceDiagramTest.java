@@ -48,11 +48,10 @@ final class SequenceDiagramTest {
         + (row.repeats() > 1 ? " x" + row.repeats() : "")
         + row.hops().stream()
             .filter(hop -> !hop.from().equals("lab"))
-            .map(
-                hop ->
-                    hop.isNote()
-                        ? " @" + hop.to()
-                        : " %s>%s %s".formatted(hop.from(), hop.to(), hop.fate()))
+            .map(hop ->
+                hop.isNote()
+                    ? " @" + hop.to()
+                    : " %s>%s %s".formatted(hop.from(), hop.to(), hop.fate()))
             .collect(Collectors.joining());
   }
 

@@ -118,26 +118,25 @@ final class ViewTruthTest {
     lab.runOrThrow(
         "wait underReplicated == 0 && nodes.all(n, n.appliedIndex == node(leader).lastIndex) within 60s");
     await()
-        .untilAsserted(
-            () -> {
-              Moment moment = Moment.live(lab);
-              Canvas all = draw(moment, "all");
-              Canvas chunks = draw(moment, "chunks");
-              for (NodeId node : moment.view().nodes().keySet()) {
-                Map<String, String> disk = onDisk(lab.home().resolve(node.name()));
-                assertThat(shownCopies(all, node)).as("all, %s", node).isEqualTo(disk);
-                assertThat(shownCopies(chunks, node)).as("chunks, %s", node).isEqualTo(disk);
-                compareLog(
-                    moment,
-                    all,
-                    node,
-                    lab.cluster()
-                        .orElseThrow()
-                        .calls()
-                        .observe(node)
-                        .log(LogRequest.getDefaultInstance()));
-              }
-            });
+        .untilAsserted(() -> {
+          Moment moment = Moment.live(lab);
+          Canvas all = draw(moment, "all");
+          Canvas chunks = draw(moment, "chunks");
+          for (NodeId node : moment.view().nodes().keySet()) {
+            Map<String, String> disk = onDisk(lab.home().resolve(node.name()));
+            assertThat(shownCopies(all, node)).as("all, %s", node).isEqualTo(disk);
+            assertThat(shownCopies(chunks, node)).as("chunks, %s", node).isEqualTo(disk);
+            compareLog(
+                moment,
+                all,
+                node,
+                lab.cluster()
+                    .orElseThrow()
+                    .calls()
+                    .observe(node)
+                    .log(LogRequest.getDefaultInstance()));
+          }
+        });
   }
 
   private static Canvas draw(Moment moment, String view) {
@@ -189,18 +188,16 @@ final class ViewTruthTest {
       assertThat(EntryRows.at(moment))
           .filteredOn(row -> row.has(new Selection.OfEntry(item.getIndex(), item.getTerm())))
           .singleElement()
-          .satisfies(
-              row -> {
-                assertThat(row.cells()).containsEntry(node, EntryState.COMMITTED);
-                assertThat(all.lines())
-                    .anyMatch(
-                        line ->
-                            line.startsWith(" " + row.indexes() + " " + row.label(false))
-                                && line.matches(".*[ ▐]t" + item.getTerm() + "[ ▌].*"));
-                assertThat(row.label(false).toString())
-                    .endsWith(item.getOperation().getCommitFile().getPath())
-                    .isNotEqualTo("(no details)");
-              });
+          .satisfies(row -> {
+            assertThat(row.cells()).containsEntry(node, EntryState.COMMITTED);
+            assertThat(all.lines())
+                .anyMatch(line ->
+                    line.startsWith(" " + row.indexes() + " " + row.label(false))
+                        && line.matches(".*[ ▐]t" + item.getTerm() + "[ ▌].*"));
+            assertThat(row.label(false).toString())
+                .endsWith(item.getOperation().getCommitFile().getPath())
+                .isNotEqualTo("(no details)");
+          });
     }
     String blocks =
         log.getItemsList().stream()
@@ -209,15 +206,11 @@ final class ViewTruthTest {
     assertThat(draw(moment, "log").lines())
         .anyMatch(line -> line.contains(node.name()) && line.contains(" " + blocks + "  ·"));
     assertThat(draw(moment, "overview").lines())
-        .anyMatch(
-            line ->
-                line.matches(
-                    ".*%s +\\w+ +\\d+ +%s +%s +%s .*"
-                        .formatted(
-                            node,
-                            log.getLastIndex(),
-                            log.getCommitIndex(),
-                            log.getAppliedIndex())));
+        .anyMatch(line ->
+            line.matches(
+                ".*%s +\\w+ +\\d+ +%s +%s +%s .*"
+                    .formatted(
+                        node, log.getLastIndex(), log.getCommitIndex(), log.getAppliedIndex())));
     assertThat(draw(moment, "metrics").lines())
         .anyMatch(line -> line.matches(".*" + node + " +0 +0 +0 .*"));
     if (moment.view().hasNode(node, NodeView::leads)) {

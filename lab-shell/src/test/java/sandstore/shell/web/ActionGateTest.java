@@ -23,7 +23,8 @@ final class ActionGateTest {
       (window.sent = [], (send => source.fetch = (path, options) => {
         if (path === 'run') sent.push(JSON.parse(options.body).line);
         return send(path, options);
-      })(source.fetch.bind(source)), 0)""";
+      })(source.fetch.bind(source)), 0)\
+      """;
 
   private static final String AWAIT_HEALTH =
       "wait leader != '' && nodes.all(n, n.alive && n.leader == leader) within 60s";
@@ -157,11 +158,10 @@ final class ActionGateTest {
     web.ok("serve stop");
     browser.awaitText("#problem", "not live", "serve web");
     action.input().accept(browser);
-    eventually(
-        () ->
-            assertThat(browser.text("#output"))
-                .as(action.name())
-                .containsPattern("Nothing ran|no connection"));
+    eventually(() ->
+        assertThat(browser.text("#output"))
+            .as(action.name())
+            .containsPattern("Nothing ran|no connection"));
     assertThat(browser.values("sent")).as(action.name()).isEmpty();
     web.ok("serve web");
   }

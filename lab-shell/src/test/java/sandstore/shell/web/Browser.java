@@ -235,11 +235,10 @@ public final class Browser implements AutoCloseable {
   /** Waits until the whole element is in the window. */
   void awaitInSight(String selector) {
     String box = "document.querySelector('" + selector + "').getBoundingClientRect()";
-    eventually(
-        () ->
-            assertThat(value("(box => box.top >= 0 && box.bottom <= innerHeight)(" + box + ")"))
-                .as(selector + " is in sight")
-                .isEqualTo("true"));
+    eventually(() ->
+        assertThat(value("(box => box.top >= 0 && box.bottom <= innerHeight)(" + box + ")"))
+            .as(selector + " is in sight")
+            .isEqualTo("true"));
   }
 
   void setOffline(boolean offline) {

@@ -118,10 +118,9 @@ final class BrowserTest {
     new ClusterSection().update(fresh, view, 0);
     json.readTree(PageJson.line(fresh.whole()))
         .properties()
-        .forEach(
-            section ->
-                assertThat((Object) moment.path("view").path(section.getKey()))
-                    .isEqualTo(section.getValue()));
+        .forEach(section ->
+            assertThat((Object) moment.path("view").path(section.getKey()))
+                .isEqualTo(section.getValue()));
     for (NodeView node : view.nodes().values()) {
       JsonNode shown = moment.at("/view/nodes/" + node.id());
       assertThat(
@@ -151,11 +150,10 @@ final class BrowserTest {
     assertSameAsTerminal(browser, web);
     assertFitsSmallWindows(browser);
     Map.of("Logs", "put /", "Links", "all links work", "Metrics", "Operations done")
-        .forEach(
-            (view, text) -> {
-              browser.click(view);
-              browser.awaitText("#picture", text);
-            });
+        .forEach((view, text) -> {
+          browser.click(view);
+          browser.awaitText("#picture", text);
+        });
     browser.click("Messages");
     browser.awaitText("#messages", "vote for me?");
     browser.click("Play");

@@ -47,7 +47,8 @@ return JSON.parse(cards).flatMap(card => {
   const fits = body.scrollHeight <= body.clientHeight && body.scrollWidth <= body.clientWidth
     && box.height > 0 && box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;
   return fits && font >= smallestFont ? [] : [`${font} px: ${body.textContent}`];
-}).join('\\n');""";
+}).join('\\n');\
+""";
 
   @TempDir private Path folder;
 

@@ -74,11 +74,10 @@ final class CardMarksTest {
   void theTerminal() throws IOException {
     assertThat(cases())
         .isNotEmpty()
-        .allSatisfy(
-            one ->
-                assertThat(String.join(", ", TerminalMarks.of(scene.now(), one.card, one.selected)))
-                    .as(one.line)
-                    .isEqualTo(one.marked));
+        .allSatisfy(one ->
+            assertThat(String.join(", ", TerminalMarks.of(scene.now(), one.card, one.selected)))
+                .as(one.line)
+                .isEqualTo(one.marked));
   }
 
   @Test

@@ -37,11 +37,10 @@ class FailoverFilmTest {
       writer.add(writer.next(events).orElseThrow());
     }
     return film.scenes().stream()
-        .map(
-            scene ->
-                scene.get("nodes").values().stream()
-                    .map(node -> (String) ((Map<?, ?>) node).get("sign"))
-                    .collect(Collectors.joining()))
+        .map(scene ->
+            scene.get("nodes").values().stream()
+                .map(node -> (String) ((Map<?, ?>) node).get("sign"))
+                .collect(Collectors.joining()))
         .toList();
   }
 }

@@ -134,18 +134,17 @@ final class LessonPageTest {
     await()
         .atMost(Duration.ofSeconds(90))
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              Card card = web.lab.card();
-              String offer =
-                  card.asks() ? "a)" : card.onward().isEmpty() ? card.suggestion() : "Continue";
-              if (offer.isEmpty() && web.lab.view().clock().isStopped()) {
-                offer = "Release";
-              }
-              assertThat(offer).as("%s", card).isNotEmpty();
-              assertThat(browser.text("#card .heading span")).startsWith(card.number() + " of");
-              browser.click(offer);
-            });
+        .untilAsserted(() -> {
+          Card card = web.lab.card();
+          String offer =
+              card.asks() ? "a)" : card.onward().isEmpty() ? card.suggestion() : "Continue";
+          if (offer.isEmpty() && web.lab.view().clock().isStopped()) {
+            offer = "Release";
+          }
+          assertThat(offer).as("%s", card).isNotEmpty();
+          assertThat(browser.text("#card .heading span")).startsWith(card.number() + " of");
+          browser.click(offer);
+        });
     browser.awaitReplies();
   }
 

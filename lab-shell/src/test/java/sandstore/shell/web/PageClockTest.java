@@ -34,13 +34,11 @@ final class PageClockTest {
       browser.open(web.acting);
       // The client's session and the registrations are log entries too, so they come first.
       web.ok("up raft; put --text first /first");
-      eventually(
-          () ->
-              assertThat(
-                      Moment.live(web.lab)
-                          .newest(100, 100_000, at -> at.event().hasMemberRegistered()))
-                  .extracting(at -> at.event().getMemberRegistered().getNode())
-                  .contains("node1", "node2", "node3"));
+      eventually(() ->
+          assertThat(
+                  Moment.live(web.lab).newest(100, 100_000, at -> at.event().hasMemberRegistered()))
+              .extracting(at -> at.event().getMemberRegistered().getNode())
+              .contains("node1", "node2", "node3"));
       web.ok(
           "wait underReplicated == 0 && nodes.all(n, n.commitIndex == node(leader).lastIndex) within 60s");
       browser.find("#do-toggle:enabled");
@@ -69,10 +67,9 @@ final class PageClockTest {
 
     select(browser, Keys.ARROW_DOWN, "AppendEntries " + leader.id() + " → " + follower);
     act(browser, web, "d", "clock step " + leader.id());
-    eventually(
-        () ->
-            assertThat(web.lab.view().nodeIds(node -> node.lastIndex() == entry))
-                .containsExactlyInAnyOrder(leader.id(), follower));
+    eventually(() ->
+        assertThat(web.lab.view().nodeIds(node -> node.lastIndex() == entry))
+            .containsExactlyInAnyOrder(leader.id(), follower));
 
     select(browser, Keys.ARROW_RIGHT, "★");
     act(browser, web, "k", "kill " + leader.id());
@@ -101,13 +98,12 @@ final class PageClockTest {
     browser.value(
         "(performance.clearResourceTimings(), $('line').value = '', [...'jobs'].forEach(key => document.execCommand('insertText', false, key)), $('run').click())");
     browser.awaitText("#output", "› jobs");
-    eventually(
-        () ->
-            assertThat(
-                    browser.value(
-                        "performance.getEntriesByType('resource').map(request => request.name)"))
-                .contains("/web/run")
-                .doesNotContain("complete?line=j"));
+    eventually(() ->
+        assertThat(
+                browser.value(
+                    "performance.getEntriesByType('resource').map(request => request.name)"))
+            .contains("/web/run")
+            .doesNotContain("complete?line=j"));
     assertThat(browser.text("#output")).doesNotContain("/file2");
     browser.press(Keys.ESCAPE);
   }
@@ -129,15 +125,14 @@ final class PageClockTest {
     browser.awaitText("#signs", "clock at 1/30");
     // On a busy machine, a message can arrive before the clock stops. The next heartbeat is another
     // chance.
-    eventually(
-        () -> {
-          browser.value("(menu.close(), runner.run('clock run 1/30'))");
-          browser.awaitText("#signs", "clock at 1/30");
-          browser.find(".hop[data-message]");
-          browser.value(
-              "document.querySelector('.hop[data-message]')?.dispatchEvent(new PointerEvent('pointerdown'))");
-          assertThat(browser.value("menu.open && actions.selected()")).contains("drop ");
-        });
+    eventually(() -> {
+      browser.value("(menu.close(), runner.run('clock run 1/30'))");
+      browser.awaitText("#signs", "clock at 1/30");
+      browser.find(".hop[data-message]");
+      browser.value(
+          "document.querySelector('.hop[data-message]')?.dispatchEvent(new PointerEvent('pointerdown'))");
+      assertThat(browser.value("menu.open && actions.selected()")).contains("drop ");
+    });
     browser.awaitText("#signs", "clock stopped");
     browser.click("drop ");
     browser.awaitText("#output", "dropped");
@@ -164,11 +159,10 @@ final class PageClockTest {
   }
 
   private static void select(Browser browser, Keys arrow, String text) {
-    eventually(
-        () -> {
-          browser.press(arrow);
-          assertThat(browser.text(":focus")).contains(text);
-        });
+    eventually(() -> {
+      browser.press(arrow);
+      assertThat(browser.text(":focus")).contains(text);
+    });
   }
 
   private static void act(Browser browser, WebLab web, String key, String line) {
@@ -187,16 +181,14 @@ final class PageClockTest {
   }
 
   private static void awaitDrawn(Browser browser, WebLab web) {
-    eventually(
-        () ->
-            assertThat(
-                    browser.value(
-                        "actions.pending > 0 || $('output').textContent.endsWith('running …')"))
-                .isEqualTo("false"));
+    eventually(() ->
+        assertThat(
+                browser.value(
+                    "actions.pending > 0 || $('output').textContent.endsWith('running …')"))
+            .isEqualTo("false"));
     long order = web.lab.timeline().orElseThrow().last();
-    eventually(
-        () ->
-            assertThat(Long.parseLong(browser.value("document.body.dataset.event")))
-                .isGreaterThanOrEqualTo(order));
+    eventually(() ->
+        assertThat(Long.parseLong(browser.value("document.body.dataset.event")))
+            .isGreaterThanOrEqualTo(order));
   }
 }

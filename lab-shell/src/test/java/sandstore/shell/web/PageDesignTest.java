@@ -28,14 +28,13 @@ class PageDesignTest {
     for (Theme theme : PageDesign.THEMES) {
       Map<String, Integer> colours = PageDesign.colours(theme);
       for (Ink ink : Ink.withMeaning()) {
-        colours.forEach(
-            (name, background) -> {
-              if (ink != Ink.FRAME && name.matches("card|page|(?!plain).*-tint")) {
-                assertThat(Palette.contrast(colours.get(ink.label()), background))
-                    .as("%s on %s in %s", ink, name, theme)
-                    .isGreaterThan(4.5);
-              }
-            });
+        colours.forEach((name, background) -> {
+          if (ink != Ink.FRAME && name.matches("card|page|(?!plain).*-tint")) {
+            assertThat(Palette.contrast(colours.get(ink.label()), background))
+                .as("%s on %s in %s", ink, name, theme)
+                .isGreaterThan(4.5);
+          }
+        });
       }
     }
   }

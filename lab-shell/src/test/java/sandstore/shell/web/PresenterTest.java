@@ -68,7 +68,8 @@ kill node1
 [...document.querySelectorAll('#chunks .marked')].some(row => {
   const {x, y, height} = row.getBoundingClientRect();
   return row.contains(document.elementFromPoint(x + 9, y + height / 2));
-})""";
+})\
+""";
 
   @TempDir private Path folder;
 

@@ -143,11 +143,10 @@ final class SequenceRulesTest {
             ClusterView.EMPTY.clock());
     assertThat(
             cases.stream()
-                .map(
-                    cells ->
-                        selects(cells)
-                            ? related(sequence.rows(), cells.get(1))
-                            : marked(sequence, cells)))
+                .map(cells ->
+                    selects(cells)
+                        ? related(sequence.rows(), cells.get(1))
+                        : marked(sequence, cells)))
         .containsExactlyElementsOf(expected());
   }
 

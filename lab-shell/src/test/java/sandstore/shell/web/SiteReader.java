@@ -29,7 +29,8 @@ final class SiteReader {
         const wait = () => typeof runner === 'object' && source.newest.view.lesson && !runner.isLoading
           ? (draw(), requestAnimationFrame(() => done())) : setTimeout(wait, 5);
         setTimeout(wait);
-      });""";
+      });\
+      """;
 
   static final Path CHECK = Path.of("src/test/resources/sandstore/shell/web/card-check.js");
 
@@ -151,7 +152,8 @@ final class SiteReader {
             """
             (({card, question}) => card.choices.findIndex(({letter}) => source.lesson.cards
               .find(later => later.verdicts && later.question === question).verdicts[letter].ruling === '%s'))
-              (source.lesson.cards[source.newest.view.lesson.card.number - 1])"""
+              (source.lesson.cards[source.newest.view.lesson.card.number - 1])\
+            """
                 .formatted(right ? "right" : "wrong")));
   }
 
@@ -195,7 +197,8 @@ final class SiteReader {
         browser.run(
             """
             return axe.run({iframes: false}).then(({violations}) => violations.filter(one => /serious|critical/.test(one.impact))
-              .map(one => `${one.id}: ${one.nodes[0].html.slice(0, 160)}`));""");
+              .map(one => `${one.id}: ${one.nodes[0].html.slice(0, 160)}`));\
+            """);
     ((List<?>) Objects.requireNonNull(found))
         .forEach(finding -> problems.add(place + " " + kind + ": " + finding));
   }

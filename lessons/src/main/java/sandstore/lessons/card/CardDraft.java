@@ -61,9 +61,8 @@ public final class CardDraft {
     reached = part;
     span.marks().stream()
         .flatMap(mark -> mark.inputs().stream())
-        .forEach(
-            expression ->
-                value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
+        .forEach(expression ->
+            value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
   }
 
   /** The picture during a task: a mark that has had no value appears as soon as it gets one. */
@@ -71,9 +70,8 @@ public final class CardDraft {
     span.marks().stream()
         .flatMap(mark -> mark.inputs().stream())
         .filter(expression -> !markValues.containsKey(expression))
-        .forEach(
-            expression ->
-                value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
+        .forEach(expression ->
+            value.apply(expression).ifPresent(now -> markValues.put(expression, now)));
     return picture();
   }
 
@@ -103,13 +101,12 @@ public final class CardDraft {
     CardPicture picture = picture();
     List<ScreenPart> parts = parts(end);
     return CardSplitter.split(parts, span.practice()).stream()
-        .map(
-            card ->
-                card.toBuilder()
-                    .title(screen.title())
-                    .picture(picture)
-                    .text(CardSplitter.isSilent(parts) ? WAITING : card.text())
-                    .build())
+        .map(card ->
+            card.toBuilder()
+                .title(screen.title())
+                .picture(picture)
+                .text(CardSplitter.isSilent(parts) ? WAITING : card.text())
+                .build())
         .toList();
   }
 

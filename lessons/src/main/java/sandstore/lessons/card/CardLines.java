@@ -23,12 +23,11 @@ public final class CardLines {
   public static List<Row> of(Card card, int columns) {
     List<Row> rows = new ArrayList<>();
     card.verdict()
-        .ifPresent(
-            verdict -> {
-              add(rows, sign(verdict.ruling()) + " ", verdict.headline(), "", columns);
-              add(rows, Style.DIM.of("Seen:") + " ", verdict.evidence(), "", columns);
-              rows.removeIf(row -> row.styled().isBlank());
-            });
+        .ifPresent(verdict -> {
+          add(rows, sign(verdict.ruling()) + " ", verdict.headline(), "", columns);
+          add(rows, Style.DIM.of("Seen:") + " ", verdict.evidence(), "", columns);
+          rows.removeIf(row -> row.styled().isBlank());
+        });
     add(rows, "", card.text(), "", columns);
     for (Card.Option choice : card.choices()) {
       String letter = Style.STRONG.of(Style.sanitize(choice.letter()));

@@ -133,11 +133,10 @@ public final class CardSplitter {
   private static String typed(List<ScreenPart> parts) {
     String lines =
         parts.stream()
-            .flatMap(
-                part ->
-                    part instanceof ScreenPart.Typing typing
-                        ? typing.lines().stream()
-                        : Stream.<TypedLine>empty())
+            .flatMap(part ->
+                part instanceof ScreenPart.Typing typing
+                    ? typing.lines().stream()
+                    : Stream.<TypedLine>empty())
             .filter(TypedLine::isShown)
             .map(line -> "`" + line.text() + "`")
             .collect(Collectors.joining(", "));

@@ -57,10 +57,9 @@ public final class VerdictCards {
                 question.choice(answer) + "\n\n",
                 question.choice(answer).replaceFirst("(?<![.!?])$", ".") + " ",
                 answer + ". ")
-            .map(
-                choice ->
-                    new Card.Judgement(
-                        Card.Ruling.WRONG, "**Not quite.** " + said + choice + was, evidence))
+            .map(choice ->
+                new Card.Judgement(
+                    Card.Ruling.WRONG, "**Not quite.** " + said + choice + was, evidence))
             .toList();
     return forms.stream()
         .filter(form -> CardLines.fits(card(question, form)))
@@ -92,13 +91,12 @@ public final class VerdictCards {
     int all = votes.values().stream().mapToInt(Integer::intValue).sum();
     List<Card.Votes> bars =
         question.choices().entrySet().stream()
-            .map(
-                choice ->
-                    new Card.Votes(
-                        choice.getKey(),
-                        choice.getValue(),
-                        votes.getOrDefault(choice.getKey(), 0),
-                        choice.getKey().equals(right)))
+            .map(choice ->
+                new Card.Votes(
+                    choice.getKey(),
+                    choice.getValue(),
+                    votes.getOrDefault(choice.getKey(), 0),
+                    choice.getKey().equals(right)))
             .toList();
     return card(
         question,

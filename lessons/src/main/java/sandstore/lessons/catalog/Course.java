@@ -134,18 +134,17 @@ public final class Course {
   public static List<LessonFields> fields(List<Lesson> all, LearnerProgress progress) {
     String next = next(all, progress).map(Lesson::id).orElse("");
     return all.stream()
-        .map(
-            l ->
-                new LessonFields(
-                    progress.hasBegun(l.id()),
-                    progress.done(l.id()),
-                    l.id(),
-                    l.minutes(),
-                    l.id().equals(next),
-                    unlocks(l, all, progress),
-                    pathOf(l, all),
-                    l.prerequisites(),
-                    l.title()))
+        .map(l ->
+            new LessonFields(
+                progress.hasBegun(l.id()),
+                progress.done(l.id()),
+                l.id(),
+                l.minutes(),
+                l.id().equals(next),
+                unlocks(l, all, progress),
+                pathOf(l, all),
+                l.prerequisites(),
+                l.title()))
         .toList();
   }
 

@@ -40,18 +40,16 @@ public final class PuzzleText {
     List<TypedLine> lines =
         puzzle
             .solutionOf(goal.id())
-            .orElseThrow(
-                () ->
-                    new UsageException("this puzzle was packed without its solution", "hint helps"))
+            .orElseThrow(() ->
+                new UsageException("this puzzle was packed without its solution", "hint helps"))
             .lines();
     return IntStream.range(0, lines.size())
-        .mapToObj(
-            i ->
-                (i + 1)
-                    + ". `"
-                    + withValues.apply(lines.get(i)).text()
-                    + "`"
-                    + (lines.get(i).fails() ? " (it gets no OK)" : ""))
+        .mapToObj(i ->
+            (i + 1)
+                + ". `"
+                + withValues.apply(lines.get(i)).text()
+                + "`"
+                + (lines.get(i).fails() ? " (it gets no OK)" : ""))
         .collect(
             Collectors.joining(
                 "\n", "If you have changed the cluster, type `retry` first.\n\n", ""));

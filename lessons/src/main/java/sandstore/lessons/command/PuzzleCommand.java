@@ -206,10 +206,8 @@ public final class PuzzleCommand implements ImmediateCommand {
 
   private static String next(LessonCatalog catalog, LearnerProgress progress) {
     return PuzzleText.next(catalog.all(), progress)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "all puzzles are solved", "name one to play it with another seed"))
+        .orElseThrow(() ->
+            new UsageException("all puzzles are solved", "name one to play it with another seed"))
         .id();
   }
 

@@ -79,10 +79,9 @@ final class CourseMapReader {
             .filter(lesson -> progress.lastPlayed().filter(lesson.id()::equals).isPresent())
             .findFirst();
     return last.filter(lesson -> progress.hasBegun(lesson.id()))
-        .or(
-            () ->
-                last.filter(Lesson::isPuzzle)
-                    .flatMap(solved -> PuzzleText.next(LessonCatalog.puzzles().all(), progress)))
+        .or(() ->
+            last.filter(Lesson::isPuzzle)
+                .flatMap(solved -> PuzzleText.next(LessonCatalog.puzzles().all(), progress)))
         .or(() -> Course.next(LessonCatalog.lessons(), progress));
   }
 

@@ -143,11 +143,10 @@ public final class DrillCommand implements ImmediateCommand {
         Situations.RULES.stream()
             .filter(known -> known.id().equalsIgnoreCase(id))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "the drill has no rule " + CommandSearch.shortened(id),
-                        "the rules are " + String.join(", ", new RuleIds())));
+            .orElseThrow(() ->
+                new UsageException(
+                    "the drill has no rule " + CommandSearch.shortened(id),
+                    "the rules are " + String.join(", ", new RuleIds())));
     return Stream.concat(
             Stream.of(named, named),
             Situations.GROUPS.stream().filter(group -> group.contains(named)).flatMap(List::stream))

@@ -36,13 +36,12 @@ final class HeldMessageQuiz extends Quiz {
     Held oldest =
         context.cluster().view().heldMessages().held().stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "no message is held",
-                        context.view().heldMessages().rules().isEmpty()
-                            ? "hold raft holds the messages of Raft; drill asks without a cluster"
-                            : "elect follower, or a write that ends with &, makes the nodes send some"));
+            .orElseThrow(() ->
+                new UsageException(
+                    "no message is held",
+                    context.view().heldMessages().rules().isEmpty()
+                        ? "hold raft holds the messages of Raft; drill asks without a cluster"
+                        : "elect follower, or a write that ends with &, makes the nodes send some"));
     new HeldMessageQuiz(
             context.lab(),
             presented,

@@ -85,12 +85,11 @@ record ObservedQuestion(EventTimeline events, Held held) {
             Stream.of(held.to().name()),
             ofReceiver()
                 .map(Event::getRuleApplied)
-                .filter(
-                    decision ->
-                        decision.getReply()
-                            && decision.getAccepted()
-                            && decision.getTerm() == term
-                            && decision.getKind().equals(held.message().getKind()))
+                .filter(decision ->
+                    decision.getReply()
+                        && decision.getAccepted()
+                        && decision.getTerm() == term
+                        && decision.getKind().equals(held.message().getKind()))
                 .map(RuleApplied::getPeer))
         .collect(Collectors.toSet());
   }

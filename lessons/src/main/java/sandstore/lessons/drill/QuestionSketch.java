@@ -80,12 +80,11 @@ record QuestionSketch(PeerState node, String description) {
     matches.values().stream()
         .distinct()
         .sorted(Comparator.reverseOrder())
-        .forEach(
-            match ->
-                strips.add(
-                    ownLog(
-                        names(Maps.filterValues(matches, match::equals).keySet()) + " confirmed",
-                        match)));
+        .forEach(match ->
+            strips.add(
+                ownLog(
+                    names(Maps.filterValues(matches, match::equals).keySet()) + " confirmed",
+                    match)));
     strips.add(entries("sent to " + reply.sender(), reply.request()));
     return ofReply(reply, "commit index " + node.commitIndex(), strips);
   }

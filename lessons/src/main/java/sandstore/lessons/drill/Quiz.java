@@ -253,11 +253,10 @@ public abstract class Quiz implements CardSequence {
     for (ClassPoll poll : closed) {
       Map<String, Integer> counts = poll.result().orElseThrow();
       poll.choices()
-          .forEach(
-              (letter, text) ->
-                  votes.add(
-                      new Card.Votes(
-                          letter, text, counts.getOrDefault(letter, 0), key.accepts(letter))));
+          .forEach((letter, text) ->
+              votes.add(
+                  new Card.Votes(
+                      letter, text, counts.getOrDefault(letter, 0), key.accepts(letter))));
     }
     return votes;
   }

@@ -30,16 +30,16 @@ public final class AckExercise extends Exercise {
     return new Scenario(
         backup + " misses a write, and takes over",
         """
-            up replicated --pace slow
-            put --text blue /flag
-            wait nodes.all(n, n.files == 1) within 20s
-            hold Replicate node1 -> %1$s where entries >= 1
-            ? put --text red /flag --at node1 --timeout 3s
-            kill %2$s
-            wait leader == '%1$s' within 30s
-            cat /flag
-            put --text green /flag
-            """
+        up replicated --pace slow
+        put --text blue /flag
+        wait nodes.all(n, n.files == 1) within 20s
+        hold Replicate node1 -> %1$s where entries >= 1
+        ? put --text red /flag --at node1 --timeout 3s
+        kill %2$s
+        wait leader == '%1$s' within 30s
+        cat /flag
+        put --text green /flag
+        """
             .formatted(backup, dead));
   }
 

@@ -198,14 +198,13 @@ public final class ExerciseCommand implements ImmediateCommand {
   private static void list(CommandContext context) {
     List<Exercise> all = Exercise.CATALOG.all();
     List<String> text = new ArrayList<>(List.of("Fix one rule of the real node, in Java:"));
-    all.forEach(
-        e ->
-            text.add(
-                TextTable.row(
-                    "%-9s%-30s%s",
-                    Style.STRONG.of(e.name()),
-                    e.description(),
-                    Style.DIM.of("after the lesson " + e.lesson()))));
+    all.forEach(e ->
+        text.add(
+            TextTable.row(
+                "%-9s%-30s%s",
+                Style.STRONG.of(e.name()),
+                e.description(),
+                Style.DIM.of("after the lesson " + e.lesson()))));
     text.addAll(List.of("", "Break a Raft that lacks one rule, without code:"));
     for (MissingRule rule : MissingRule.values()) {
       text.add(TextTable.row("%-25s%s", Style.STRONG.of(rule), rule.subject()));
@@ -251,10 +250,8 @@ public final class ExerciseCommand implements ImmediateCommand {
     return Exercise.CATALOG.all().stream()
         .filter(e -> Files.exists(file(context, e)))
         .max(Comparator.comparingLong(e -> savedAt(file(context, e))))
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "this folder has no file of an exercise", "exercise start read"));
+        .orElseThrow(() ->
+            new UsageException("this folder has no file of an exercise", "exercise start read"));
   }
 
   private void test(CommandContext context, Exercise exercise)

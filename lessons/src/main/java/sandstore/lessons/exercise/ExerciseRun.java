@@ -85,10 +85,9 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
       picture.forEach(context::reply);
       return Optional.of("with this rule, a client got an impossible answer");
     }
-    return stopped.or(
-        () ->
-            Optional.of("the checker gave no verdict: " + verdict.message())
-                .filter(text -> verdict.status() != 0));
+    return stopped.or(() ->
+        Optional.of("the checker gave no verdict: " + verdict.message())
+            .filter(text -> verdict.status() != 0));
   }
 
   private Optional<String> type(Lab lab, List<String> lines) throws InterruptedException {
@@ -105,9 +104,8 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
         };
     return player
         .play(MarkedLine.all(lines))
-        .map(
-            stop ->
-                "the store must also stay available, but `%s` did not succeed: %s"
-                    .formatted(stop.line().text(), stop.result().message()));
+        .map(stop ->
+            "the store must also stay available, but `%s` did not succeed: %s"
+                .formatted(stop.line().text(), stop.result().message()));
   }
 }

@@ -84,10 +84,9 @@ public final class ClassReport {
   /** Number of submissions with remarks other than warnings. */
   public long withRemarks() {
     return all.stream()
-        .filter(
-            g ->
-                remarks(g).stream()
-                    .anyMatch(remark -> !remark.startsWith(ProgramSubmissions.Grade.WARNING)))
+        .filter(g ->
+            remarks(g).stream()
+                .anyMatch(remark -> !remark.startsWith(ProgramSubmissions.Grade.WARNING)))
         .count();
   }
 
@@ -95,10 +94,9 @@ public final class ClassReport {
   public Grades fields() {
     return new Grades(
         missed().stream()
-            .map(
-                m ->
-                    new Mistake(
-                        m.answered(), m.wrong(), m.most(), m.lesson() + "/" + m.question().id()))
+            .map(m ->
+                new Mistake(
+                    m.answered(), m.wrong(), m.most(), m.lesson() + "/" + m.question().id()))
             .toList(),
         all.stream().map(this::grade).toList());
   }
@@ -136,14 +134,11 @@ public final class ClassReport {
     }
     if (all.stream().anyMatch(g -> !remarks(g).isEmpty())) {
       page.append("\n## Remarks\n\n");
-      all.forEach(
-          g ->
-              remarks(g)
-                  .forEach(
-                      r ->
-                          page.append(
-                              "- %s: %s\n"
-                                  .formatted(Markup.markdown(g.who()), Markup.markdown(r)))));
+      all.forEach(g ->
+          remarks(g)
+              .forEach(r ->
+                  page.append(
+                      "- %s: %s\n".formatted(Markup.markdown(g.who()), Markup.markdown(r)))));
     }
     List<Missed> missed = missed();
     if (!missed.isEmpty()) {
@@ -197,19 +192,15 @@ public final class ClassReport {
   /** They count apart, so that editions with and without them give the same grades. */
   private long unaidedTasks(GradedSubmission g) {
     return lessons.stream()
-        .mapToLong(
-            lesson ->
-                lesson
-                    .tasks()
-                    .filter(
-                        task ->
-                            task.guidance().unaided()
-                                && g.outcomes().stream()
-                                    .anyMatch(
-                                        o ->
-                                            o.lesson().equals(lesson.id())
-                                                && o.done().contains(task.id())))
-                    .count())
+        .mapToLong(lesson ->
+            lesson
+                .tasks()
+                .filter(task ->
+                    task.guidance().unaided()
+                        && g.outcomes().stream()
+                            .anyMatch(o ->
+                                o.lesson().equals(lesson.id()) && o.done().contains(task.id())))
+                .count())
         .sum();
   }
 

@@ -157,10 +157,9 @@ final class EventReplay {
 
   private ScreenPart part(String id) {
     return screen.parts().stream()
-        .filter(
-            p ->
-                p instanceof ScreenPart.Task task && task.id().equals(id)
-                    || p instanceof ScreenPart.Question question && question.id().equals(id))
+        .filter(p ->
+            p instanceof ScreenPart.Task task && task.id().equals(id)
+                || p instanceof ScreenPart.Question question && question.id().equals(id))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("this screen has no " + id));
   }

@@ -138,11 +138,10 @@ public final class ProgramSubmissions {
     List<String> names =
         folders.values().stream()
             .flatMap(List::stream)
-            .filter(
-                name ->
-                    ProgramLanguage.ofFile(name).isPresent()
-                        || name.endsWith(".js")
-                        || name.endsWith("go.mod"))
+            .filter(name ->
+                ProgramLanguage.ofFile(name).isPresent()
+                    || name.endsWith(".js")
+                    || name.endsWith("go.mod"))
             .toList();
     if (names.size() < 2) {
       return Optional.empty();
@@ -164,9 +163,8 @@ public final class ProgramSubmissions {
       }
     }
     return SubmittedProgram.ofFolder(files)
-        .map(
-            program ->
-                problems.isEmpty() ? new Found(program, "") : new Found(null, problems.get(0)));
+        .map(program ->
+            problems.isEmpty() ? new Found(program, "") : new Found(null, problems.get(0)));
   }
 
   private static Found read(FileTree tree, String name, ProgramLanguage language) {

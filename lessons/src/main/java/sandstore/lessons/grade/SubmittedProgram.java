@@ -44,10 +44,9 @@ public record SubmittedProgram(String command, Map<String, String> files) {
   static Optional<SubmittedProgram> ofFolder(SortedMap<String, String> files) {
     long others =
         files.entrySet().stream()
-            .filter(
-                file ->
-                    !SAME_AUTHOR.matcher(file.getKey()).matches()
-                        && READS_INPUT.matcher(file.getValue()).find())
+            .filter(file ->
+                !SAME_AUTHOR.matcher(file.getKey()).matches()
+                    && READS_INPUT.matcher(file.getValue()).find())
             .count();
     for (String stem : List.of("main", "raft")) {
       for (ProgramLanguage language : ProgramLanguage.values()) {

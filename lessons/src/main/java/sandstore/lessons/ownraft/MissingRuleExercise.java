@@ -52,16 +52,15 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
       game =
           RaftMove.parse(move)
               .flatMap(before::after)
-              .orElseThrow(
-                  () ->
-                      new UsageException(
-                          "move "
-                              + (before.moves().size() + 1)
-                              + " is not possible: "
-                              + Style.sanitize(move),
-                          before.choices().isEmpty()
-                              ? "the puzzle has ended before it"
-                              : choices(before)));
+              .orElseThrow(() ->
+                  new UsageException(
+                      "move "
+                          + (before.moves().size() + 1)
+                          + " is not possible: "
+                          + Style.sanitize(move),
+                      before.choices().isEmpty()
+                          ? "the puzzle has ended before it"
+                          : choices(before)));
     }
     List<String> lines =
         new ArrayList<>(

@@ -65,18 +65,16 @@ public record RaftFolder(Path path) {
         .language()
         .or(this::newest)
         .filter(language -> Files.isRegularFile(file(language)))
-        .map(
-            language ->
-                hasSeveralFiles(language) ? language.commandForSeveralFiles() : language.command())
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "this folder has no "
-                        + options
-                            .language()
-                            .map(ProgramLanguage::fileName)
-                            .orElse("raft.py, Raft.java, raft.mjs or raft.go"),
-                    "exercise start raft writes a skeleton; --rules COMMAND names another program"));
+        .map(language ->
+            hasSeveralFiles(language) ? language.commandForSeveralFiles() : language.command())
+        .orElseThrow(() ->
+            new UsageException(
+                "this folder has no "
+                    + options
+                        .language()
+                        .map(ProgramLanguage::fileName)
+                        .orElse("raft.py, Raft.java, raft.mjs or raft.go"),
+                "exercise start raft writes a skeleton; --rules COMMAND names another program"));
   }
 
   /** The files of the other exercises are Java too, and do not count. */

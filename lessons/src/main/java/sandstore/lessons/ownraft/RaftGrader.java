@@ -87,11 +87,10 @@ record RaftGrader(CommandContext context, RaftOptions options) {
         RaftSearch.Outcome outcome = options.search(search, stage, steps -> {});
         outcome
             .warnings()
-            .forEach(
-                warning ->
-                    warnings.putIfAbsent(
-                        warning.difference().rule(),
-                        ProgramSubmissions.Grade.WARNING + warning.difference()));
+            .forEach(warning ->
+                warnings.putIfAbsent(
+                    warning.difference().rule(),
+                    ProgramSubmissions.Grade.WARNING + warning.difference()));
         Optional<FailedRun> failure = outcome.failure();
         if (failure.isPresent()) {
           return new ProgramSubmissions.Grade(

@@ -112,30 +112,26 @@ public final class RaftOptions {
 
   Optional<ProgramLanguage> language() {
     return Optional.ofNullable(language)
-        .map(
-            word ->
-                Stream.of(ProgramLanguage.values())
-                    .filter(known -> known.name().equalsIgnoreCase(word))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            new UsageException(
-                                "there is no skeleton for " + Style.sanitize(word),
-                                "the languages are "
-                                    + String.join(", ", new Languages())
-                                    + "; --rules runs any other")));
+        .map(word ->
+            Stream.of(ProgramLanguage.values())
+                .filter(known -> known.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() ->
+                    new UsageException(
+                        "there is no skeleton for " + Style.sanitize(word),
+                        "the languages are "
+                            + String.join(", ", new Languages())
+                            + "; --rules runs any other")));
   }
 
   Optional<RaftStage> stage() {
     return Optional.ofNullable(stage)
-        .map(
-            word ->
-                RaftStage.named(word)
-                    .orElseThrow(
-                        () ->
-                            new UsageException(
-                                "there is no stage " + Style.sanitize(word),
-                                "the stages are " + String.join(", ", new Stages()))));
+        .map(word ->
+            RaftStage.named(word)
+                .orElseThrow(() ->
+                    new UsageException(
+                        "there is no stage " + Style.sanitize(word),
+                        "the stages are " + String.join(", ", new Stages()))));
   }
 
   List<RaftStage> stages() {

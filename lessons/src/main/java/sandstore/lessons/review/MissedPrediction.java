@@ -38,13 +38,12 @@ public record MissedPrediction(
     return LessonCatalog.lessons().stream()
         .filter(lesson -> graded.of().startsWith(lesson.id() + "/"))
         .map(LessonTexts::withoutRun)
-        .flatMap(
-            lesson ->
-                lesson
-                    .question(graded.question())
-                    .filter(question -> question.choices().containsKey(graded.was()))
-                    .map(question -> new MissedPrediction(lesson, question, graded))
-                    .stream());
+        .flatMap(lesson ->
+            lesson
+                .question(graded.question())
+                .filter(question -> question.choices().containsKey(graded.was()))
+                .map(question -> new MissedPrediction(lesson, question, graded))
+                .stream());
   }
 
   /** Its name in {@link PracticeProgress}. */

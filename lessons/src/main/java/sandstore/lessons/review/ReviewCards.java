@@ -43,11 +43,8 @@ record ReviewCards(MissedPrediction missed, Path home) {
         screen().parts().stream().takeWhile(part -> !part.equals(missed.question())).toList();
     Optional<String> up =
         Stream.concat(earlier.stream().flatMap(screen -> screen.parts().stream()), before.stream())
-            .flatMap(
-                part ->
-                    part instanceof ScreenPart.Typing block
-                        ? block.lines().stream()
-                        : Stream.empty())
+            .flatMap(part ->
+                part instanceof ScreenPart.Typing block ? block.lines().stream() : Stream.empty())
             .filter(line -> line.beginsWith("up"))
             .map(TypedLine::text)
             .reduce((first, later) -> later)
@@ -72,11 +69,10 @@ record ReviewCards(MissedPrediction missed, Path home) {
   private String story(Lesson.Screen screen, List<ScreenPart> parts) {
     String text =
         parts.stream()
-            .flatMap(
-                part ->
-                    part instanceof ScreenPart.Task task
-                        ? commands(task).stream()
-                        : prose(Stream.of(part)))
+            .flatMap(part ->
+                part instanceof ScreenPart.Task task
+                    ? commands(task).stream()
+                    : prose(Stream.of(part)))
             .collect(Collectors.joining("\n\n"));
     return text.isEmpty() ? "" : "**" + Markup.markdown(screen.title()) + ":** " + text;
   }

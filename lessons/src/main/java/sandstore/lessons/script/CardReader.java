@@ -80,11 +80,9 @@ final class CardReader {
     }
     directives.stream()
         .filter(left -> !left.name().equals("card"))
-        .forEach(
-            left ->
-                wrong(
-                    left.line(),
-                    left.name() + " belongs to no card; write it above the card's text"));
+        .forEach(left ->
+            wrong(
+                left.line(), left.name() + " belongs to no card; write it above the card's text"));
     directives.clear();
     return List.copyOf(cards);
   }
@@ -143,13 +141,12 @@ final class CardReader {
     List<MarkTemplate> marks = MarkTemplate.listed(directive.value(), directive.line());
     marks.stream()
         .filter(mark -> !mark.isWellFormed())
-        .forEach(
-            mark ->
-                wrong(
-                    mark.line(),
-                    "cannot mark \""
-                        + mark.text()
-                        + "\"; marks look like node {leader}, entry 5, entry 5 on node2, message node1 node2, chunk /a 0, file /a"));
+        .forEach(mark ->
+            wrong(
+                mark.line(),
+                "cannot mark \""
+                    + mark.text()
+                    + "\"; marks look like node {leader}, entry 5, entry 5 on node2, message node1 node2, chunk /a 0, file /a"));
     return marks;
   }
 

@@ -92,11 +92,10 @@ final class FenceBody {
     }
     choices
         .keySet()
-        .forEach(
-            choice ->
-                clauses.add(
-                    new NamedCondition(
-                        Kind.RIGHT, choice, String.valueOf(choice.equals(letter)), line, 1)));
+        .forEach(choice ->
+            clauses.add(
+                new NamedCondition(
+                    Kind.RIGHT, choice, String.valueOf(choice.equals(letter)), line, 1)));
   }
 
   private static boolean continues(String line) {

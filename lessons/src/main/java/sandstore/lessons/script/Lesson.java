@@ -111,10 +111,9 @@ public record Lesson(
   /** The seed of work that was saved under this edition; empty if the edition is unknown. */
   public OptionalInt seedOf(String saved) {
     return IntStream.rangeClosed(0, isPuzzle() ? Puzzle.MAX_SEED : 0)
-        .filter(
-            seed ->
-                Stream.concat(Stream.of(edition), replaces.stream())
-                    .anyMatch(known -> Puzzle.edition(known, seed).equals(saved)))
+        .filter(seed ->
+            Stream.concat(Stream.of(edition), replaces.stream())
+                .anyMatch(known -> Puzzle.edition(known, seed).equals(saved)))
         .findFirst();
   }
 
@@ -222,11 +221,10 @@ public record Lesson(
     return ways.stream()
         .filter(way -> way.right() && way.of().equals(task))
         .findFirst()
-        .or(
-            () ->
-                Optional.of(fixedSteps(task, any -> hasSolutions()))
-                    .filter(lines -> !lines.isEmpty())
-                    .map(lines -> new Way(task, List.of(), lines, lines.get(0).line())));
+        .or(() ->
+            Optional.of(fixedSteps(task, any -> hasSolutions()))
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> new Way(task, List.of(), lines, lines.get(0).line())));
   }
 
   /**
@@ -241,13 +239,11 @@ public record Lesson(
     return tasks()
         .filter(task -> format >= 5 && task.id().equals(id) && applies.test(task))
         .filter(task -> task.guidance().steps().stream().allMatch(step -> step.when().isEmpty()))
-        .flatMap(
-            task ->
-                task.checks().stream()
-                    .flatMap(
-                        check ->
-                            task.guidance().steps().stream()
-                                .filter(step -> step.check().equals(check.name()))))
+        .flatMap(task ->
+            task.checks().stream()
+                .flatMap(check ->
+                    task.guidance().steps().stream()
+                        .filter(step -> step.check().equals(check.name()))))
         .map(Guidance.Step::line)
         .toList();
   }

@@ -72,19 +72,13 @@ public record MarkTemplate(String text, int line) {
     String braced = ENTRY_BY_PATH.matcher(text).replaceFirst("{$0}");
     List<List<String>> items =
         expressions.stream()
-            .map(
-                expression ->
-                    ITEMS
-                        .splitToStream(value.apply(expression).orElse(""))
-                        .limit(MOST_ITEMS)
-                        .toList())
+            .map(expression ->
+                ITEMS.splitToStream(value.apply(expression).orElse("")).limit(MOST_ITEMS).toList())
             .toList();
     return Lists.cartesianProduct(items).stream()
-        .map(
-            chosen ->
-                Placeholders.fill(
-                    braced,
-                    brace -> Optional.of(chosen.get(expressions.indexOf(brace.expression())))))
+        .map(chosen ->
+            Placeholders.fill(
+                braced, brace -> Optional.of(chosen.get(expressions.indexOf(brace.expression())))))
         .flatMap(words -> CardMark.parse(words).stream())
         .toList();
   }

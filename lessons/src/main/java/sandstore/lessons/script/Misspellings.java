@@ -139,10 +139,9 @@ public final class Misspellings {
         .flatMap(test -> QUOTED.matcher(test.group(1)).results())
         .map(quoted -> quoted.group(1))
         .filter(kind -> !known.contains(kind))
-        .forEach(
-            kind ->
-                nearest(kind, known, kind.length() < 6 ? 1 : 2)
-                    .ifPresent(near -> report("no event has the kind " + kind, Optional.of(near))));
+        .forEach(kind ->
+            nearest(kind, known, kind.length() < 6 ? 1 : 2)
+                .ifPresent(near -> report("no event has the kind " + kind, Optional.of(near))));
   }
 
   private void command(String line) {

@@ -99,12 +99,11 @@ public record StoredPasses(Path folder) {
   /** The cluster when the learner reached a question or task; empty if no saved pass has it. */
   public Optional<ClusterView> viewAt(Lesson lesson, int screen, String part) {
     return read(passFile(lesson, screen))
-        .flatMap(
-            pass ->
-                Streams.stream(Iterables.filter(pass.marks(), LearnerAction.Reached.class))
-                    .filter(reached -> reached.part().equals(part))
-                    .findFirst()
-                    .map(pass::viewAt));
+        .flatMap(pass ->
+            Streams.stream(Iterables.filter(pass.marks(), LearnerAction.Reached.class))
+                .filter(reached -> reached.part().equals(part))
+                .findFirst()
+                .map(pass::viewAt));
   }
 
   /** Ids of the lessons with a saved pass, sorted. */

@@ -134,7 +134,8 @@ final class CardAgreementTest {
                 Each node keeps a log. Watch the log of node1. The arrows show
                 the way. It has three entries.
 
-                In the picture, click a node<in-terminal> (no mouse? Press Esc)</in-terminal>."""))
+                In the picture, click a node<in-terminal> (no mouse? Press Esc)</in-terminal>.\
+                """))
         .isEqualTo("Each node keeps a log. It has three entries.");
   }
 }

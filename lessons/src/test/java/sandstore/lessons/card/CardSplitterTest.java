@@ -31,10 +31,8 @@ final class CardSplitterTest {
   private static List<Card> cards(Lesson lesson) {
     Lesson.Screen screen = lesson.screens().get(0);
     return screen.cards().stream()
-        .flatMap(
-            span ->
-                CardSplitter.split(CardSplitter.sample(lesson, screen, span), span.practice())
-                    .stream())
+        .flatMap(span ->
+            CardSplitter.split(CardSplitter.sample(lesson, screen, span), span.practice()).stream())
         .toList();
   }
 
@@ -52,9 +50,8 @@ final class CardSplitterTest {
     assertThat(cards.stream().map(Card::text).collect(Collectors.joining()))
         .isEqualToIgnoringWhitespace(repeated.repeat(30) + "Which?");
     assertThat(cards)
-        .allSatisfy(
-            card ->
-                assertThat(CardLines.of(card, Card.COLUMNS).toString()).doesNotContain("*", "`"));
+        .allSatisfy(card ->
+            assertThat(CardLines.of(card, Card.COLUMNS).toString()).doesNotContain("*", "`"));
     assertThat(cards.get(cards.size() - 1).choices()).hasSize(2);
   }
 
@@ -80,15 +77,13 @@ final class CardSplitterTest {
             "<!-- show: logs -->\n<!-- mark: entry 5 on {nodes.map(n, n.id)}, node {leader} -->\nA\n## Two\nB\n");
     assertThat(
             lesson.screens().get(0).cards().get(0).marks().stream()
-                .flatMap(
-                    mark ->
-                        mark
-                            .expand(
-                                expression ->
-                                    expression.equals("leader")
-                                        ? Optional.empty()
-                                        : Optional.of("node1 and node2"))
-                            .stream()))
+                .flatMap(mark ->
+                    mark
+                        .expand(expression ->
+                            expression.equals("leader")
+                                ? Optional.empty()
+                                : Optional.of("node1 and node2"))
+                        .stream()))
         .containsExactly(new CardMark.OfEntry(5, "node1"), new CardMark.OfEntry(5, "node2"));
     assertThat(lesson.screens().get(1).cards().get(0).shown())
         .containsExactly(CardPicture.Part.LOGS);

@@ -17,17 +17,15 @@ class PuzzleTextTest {
   void eachPuzzleVariesAndItsSavedWorkNamesTheSeed() {
     assertThat(LessonCatalog.puzzles().all())
         .hasSize(10)
-        .allSatisfy(
-            puzzle -> {
-              List<Lesson> variants =
-                  IntStream.rangeClosed(0, Puzzle.MAX_SEED).mapToObj(puzzle::withSeed).toList();
-              assertThat(variants.stream().map(v -> v.puzzle().orElseThrow().setup()).distinct())
-                  .hasSizeGreaterThan(2);
-              variants.forEach(
-                  v -> assertThat(puzzle.seedOf(v.playedEdition())).hasValue(v.seed()));
-              assertThat(puzzle.ways()).extracting(Lesson.Way::right).contains(true, false);
-              assertThat(LessonCatalog.ids()).doesNotContain(puzzle.id());
-            });
+        .allSatisfy(puzzle -> {
+          List<Lesson> variants =
+              IntStream.rangeClosed(0, Puzzle.MAX_SEED).mapToObj(puzzle::withSeed).toList();
+          assertThat(variants.stream().map(v -> v.puzzle().orElseThrow().setup()).distinct())
+              .hasSizeGreaterThan(2);
+          variants.forEach(v -> assertThat(puzzle.seedOf(v.playedEdition())).hasValue(v.seed()));
+          assertThat(puzzle.ways()).extracting(Lesson.Way::right).contains(true, false);
+          assertThat(LessonCatalog.ids()).doesNotContain(puzzle.id());
+        });
   }
 
   @Test

@@ -28,15 +28,15 @@ class ProgramSubmissionsTest {
       delimiter = '|',
       textBlock =
           """
-      ana/raft.py< ana/rules.py                       | python3 raft.py [raft.py, rules.py]
-      ana/Raft.PY ana/lib/wire.py< ana/docs/notes.txt | python3 raft.py [lib/wire.py, raft.py]
-      ana/main.py< ana/raft.py                        | python3 main.py [main.py, raft.py]
-      ana/raft.py< ana/raft_old.py< ana/test_raft.py< | python3 raft.py [raft.py, raft_old.py, test_raft.py]
-      ana/raft.go< ana/rules.go ana/go.mod            | GO111MODULE=auto go run . [go.mod, raft.go, rules.go]
-      class/raft.py< class/raft_ana.py<               | python3 raft.py [raft.py]; python3 raft.py [raft.py]
-      class/raft.py< class/raft-ana/raft.py<          | python3 raft.py [raft.py]; python3 raft.py [raft.py]
-      class/ana.py< class/ben.mjs                     | python3 raft.py [raft.py]; node raft.mjs [raft.mjs]
-      """)
+          ana/raft.py< ana/rules.py                       | python3 raft.py [raft.py, rules.py]
+          ana/Raft.PY ana/lib/wire.py< ana/docs/notes.txt | python3 raft.py [lib/wire.py, raft.py]
+          ana/main.py< ana/raft.py                        | python3 main.py [main.py, raft.py]
+          ana/raft.py< ana/raft_old.py< ana/test_raft.py< | python3 raft.py [raft.py, raft_old.py, test_raft.py]
+          ana/raft.go< ana/rules.go ana/go.mod            | GO111MODULE=auto go run . [go.mod, raft.go, rules.go]
+          class/raft.py< class/raft_ana.py<               | python3 raft.py [raft.py]; python3 raft.py [raft.py]
+          class/raft.py< class/raft-ana/raft.py<          | python3 raft.py [raft.py]; python3 raft.py [raft.py]
+          class/ana.py< class/ben.mjs                     | python3 raft.py [raft.py]; node raft.mjs [raft.mjs]
+          """)
   void filesAreGroupedByLearner(String files, String programs) throws Exception {
     for (String name : Splitter.on(' ').split(files)) {
       Path file = folder.resolve(name.replace("<", ""));

@@ -65,7 +65,8 @@ class MarkdownTextTest {
               nodes  majority
               3      two
               12     seven, as every one can work
-                     out for oneself""");
+                     out for oneself\
+            """);
   }
 
   @Test

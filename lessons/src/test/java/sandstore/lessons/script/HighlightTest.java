@@ -19,11 +19,10 @@ final class HighlightTest {
     for (Lesson lesson : LessonCatalog.graded()) {
       assertThat(lesson.screens())
           .as(lesson.id())
-          .allMatch(
-              screen ->
-                  lesson.setup().up().isEmpty()
-                      || screen.focus().isPresent()
-                      || !screen.cards().get(0).shown().isEmpty());
+          .allMatch(screen ->
+              lesson.setup().up().isEmpty()
+                  || screen.focus().isPresent()
+                  || !screen.cards().get(0).shown().isEmpty());
     }
   }
 

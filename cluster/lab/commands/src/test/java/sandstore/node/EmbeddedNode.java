@@ -68,11 +68,10 @@ final class EmbeddedNode extends Process {
   }
 
   private void halt(int status) {
-    disk.kill(
-        () -> {
-          parts.closeOutputs();
-          ending.complete(status);
-        });
+    disk.kill(() -> {
+      parts.closeOutputs();
+      ending.complete(status);
+    });
   }
 
   @Override

@@ -68,11 +68,10 @@ final class KillableDisk extends ForwardingDisk {
   }
 
   private void change(IoAction action) throws IOException {
-    ifAlive(
-        () -> {
-          action.run();
-          return true;
-        });
+    ifAlive(() -> {
+      action.run();
+      return true;
+    });
   }
 
   @Override

@@ -108,9 +108,8 @@ public final class CommandSearch {
       return List.of();
     }
     return matches.stream()
-        .filter(
-            page ->
-                !page.destructive() && page.weights().getOrDefault(typed.get(0), 0.0) >= RELATED)
+        .filter(page ->
+            !page.destructive() && page.weights().getOrDefault(typed.get(0), 0.0) >= RELATED)
         .limit(MAX_SUGGESTIONS)
         .map(Page::line)
         .toList();

@@ -61,10 +61,8 @@ record LineCorrection(CommandCatalog catalog, DryRun dryRun) {
         .flatMap(statement -> correct(statement, MAX_MISTAKES))
         .filter(Advice::equivalent)
         .map(Advice::line)
-        .filter(
-            line ->
-                CommandLineParser.parse(line).stream()
-                    .allMatch(one -> READERS.contains(one.name())));
+        .filter(line ->
+            CommandLineParser.parse(line).stream().allMatch(one -> READERS.contains(one.name())));
   }
 
   /** Turns {@code node 2} into {@code node2}, except in quotes. */

@@ -244,12 +244,11 @@ final class LineRunner {
     Optional<UsageException> veto =
         lab.extension()
             .veto(parser.getCommandSpec())
-            .or(
-                () ->
-                    lab.extension()
-                        .active()
-                        .filter(e -> source.access() != CommandSource.Access.CONFINED)
-                        .flatMap(e -> e.vetoLine(parser.getCommandSpec(), statement)));
+            .or(() ->
+                lab.extension()
+                    .active()
+                    .filter(e -> source.access() != CommandSource.Access.CONFINED)
+                    .flatMap(e -> e.vetoLine(parser.getCommandSpec(), statement)));
     if (veto.isPresent()) {
       throw veto.get();
     }
@@ -297,10 +296,9 @@ final class LineRunner {
     parser.<LabCommand>getCommand().run(context);
     if (CommandCatalog.rights(parser.getCommandSpec()).effect() == Rights.Effect.FAULT) {
       lab.cluster()
-          .ifPresent(
-              cluster ->
-                  FaultHistory.of(cluster)
-                      .add(parser.getCommandName(), statement.source(), before, source));
+          .ifPresent(cluster ->
+              FaultHistory.of(cluster)
+                  .add(parser.getCommandName(), statement.source(), before, source));
     }
   }
 

@@ -65,12 +65,11 @@ public final class StartedJobs<T> {
     } else if (reply instanceof Reply.Result result) {
       result
           .as(ForegroundWait.BecameJob.class)
-          .ifPresent(
-              job -> {
-                lines.put(job.number(), line);
-                byClock.add(job.number());
-                started.add(job.number());
-              });
+          .ifPresent(job -> {
+            lines.put(job.number(), line);
+            byClock.add(job.number());
+            started.add(job.number());
+          });
     }
   }
 
@@ -107,10 +106,8 @@ public final class StartedJobs<T> {
   /** The oldest job that counts as a failure now. */
   public synchronized Optional<FailedJob<T>> firstFailure() {
     return lines.entrySet().stream()
-        .map(
-            job ->
-                new FailedJob<>(
-                    job.getValue(), result(job.getKey()), !ends.containsKey(job.getKey())))
+        .map(job ->
+            new FailedJob<>(job.getValue(), result(job.getKey()), !ends.containsKey(job.getKey())))
         .filter(job -> job.result().status() != 0)
         .findFirst();
   }

@@ -44,11 +44,10 @@ final class ForegroundWaitTest {
   void aCommandThatEndsIsNoJobAndShowsItsProgress() {
     var progress = new Reply.Progress("put", 1, 2, "bytes", "");
     assertThat(
-            run(
-                sink -> {
-                  sink.accept(progress);
-                  return CANCELLED;
-                }))
+            run(sink -> {
+              sink.accept(progress);
+              return CANCELLED;
+            }))
         .isEqualTo(CANCELLED);
     assertThat(replies).containsExactly(progress);
     assertThat(jobs.list()).isEmpty();
@@ -58,11 +57,10 @@ final class ForegroundWaitTest {
   void anInterruptReachesTheCommand() {
     Thread caller = Thread.currentThread();
     assertThat(
-            run(
-                sink -> {
-                  caller.interrupt();
-                  return block();
-                }))
+            run(sink -> {
+              caller.interrupt();
+              return block();
+            }))
         .isEqualTo(CANCELLED);
     assertThat(Thread.interrupted()).isFalse();
   }
@@ -82,11 +80,10 @@ final class ForegroundWaitTest {
             .setClockChanged(ClockChanged.newBuilder().setRate(0))
             .build();
     assertThat(
-            run(
-                sink -> {
-                  view = EventFold.fold(ClusterView.EMPTY, stop);
-                  return block();
-                }))
+            run(sink -> {
+              view = EventFold.fold(ClusterView.EMPTY, stop);
+              return block();
+            }))
         .isEqualTo(CommandResult.OK);
     assertThat(jobs.runs("put")).isTrue();
     release.countDown();

@@ -48,13 +48,11 @@ final class ChildLab implements AutoCloseable {
     }
     pipe = new PipeConnection(process.getInputStream(), process.getOutputStream());
     startThread(this::readErrors);
-    startThread(
-        () ->
-            pipe.serve(
-                (method, request) -> {
-                  onServed.accept(request);
-                  return List.of();
-                }));
+    startThread(() ->
+        pipe.serve((method, request) -> {
+          onServed.accept(request);
+          return List.of();
+        }));
   }
 
   private static List<String> command() throws IOException {

@@ -53,10 +53,8 @@ final class OwnClusterTest {
             Call.DEFAULT,
             Progress.NONE);
     lab.run("expect files == 1 within 60s; cut client -> node1");
-    assertThatThrownBy(
-            () ->
-                lab.client()
-                    .stat("/mine", new Call(Optional.empty(), Duration.ofMillis(300), false)))
+    assertThatThrownBy(() ->
+            lab.client().stat("/mine", new Call(Optional.empty(), Duration.ofMillis(300), false)))
         .isInstanceOf(DefiniteFailure.class);
     lab.run("heal");
     assertThat(lab.client().stat("/mine/f", Call.DEFAULT).getInfo().getLength()).isEqualTo(1 << 20);

@@ -74,21 +74,19 @@ public final class AsyncStore implements AutoCloseable {
   /** See {@link StoreClient#remove}. The result is the path. */
   public CompletableFuture<String> remove(String path, boolean recursive, Call call)
       throws InterruptedException {
-    return submit(
-        () -> {
-          store.remove(path, recursive, call);
-          return path;
-        });
+    return submit(() -> {
+      store.remove(path, recursive, call);
+      return path;
+    });
   }
 
   /** See {@link StoreClient#rename}. The result is the new path. */
   public CompletableFuture<String> rename(String from, String to, boolean replace, Call call)
       throws InterruptedException {
-    return submit(
-        () -> {
-          store.rename(from, to, replace, call);
-          return to;
-        });
+    return submit(() -> {
+      store.rename(from, to, replace, call);
+      return to;
+    });
   }
 
   /** See {@link StoreClient#stat}. */
@@ -129,16 +127,15 @@ public final class AsyncStore implements AutoCloseable {
     var unused = pending.whenComplete((done, failure) -> permits.release());
     try {
       pending.running =
-          threads.submit(
-              () -> {
-                try {
-                  pending.complete(caller.serve(operation::run));
-                } catch (InterruptedException e) {
-                  pending.cancel(false);
-                } catch (RuntimeException | Error e) {
-                  pending.completeExceptionally(e);
-                }
-              });
+          threads.submit(() -> {
+            try {
+              pending.complete(caller.serve(operation::run));
+            } catch (InterruptedException e) {
+              pending.cancel(false);
+            } catch (RuntimeException | Error e) {
+              pending.completeExceptionally(e);
+            }
+          });
     } catch (RejectedExecutionException e) {
       pending.completeExceptionally(
           new DefiniteFailure(Failure.Code.CANCELLED, "this client is closed", e));

@@ -100,12 +100,11 @@ final class SilentReplicasTest {
 
     silent.clear();
     await()
-        .untilAsserted(
-            () -> {
-              asked.clear();
-              assertThat(read(1, NODES)).isEqualTo("abc");
-              assertThat(asked).first().isEqualTo(NodeId.of(1));
-            });
+        .untilAsserted(() -> {
+          asked.clear();
+          assertThat(read(1, NODES)).isEqualTo("abc");
+          assertThat(asked).first().isEqualTo(NodeId.of(1));
+        });
   }
 
   @Test
@@ -153,10 +152,8 @@ final class SilentReplicasTest {
     public void read(ReadChunkRequest request, StreamObserver<DataFrame> to) {
       asked.add(self);
       synchronized (delayed) {
-        delayed.add(
-            () ->
-                reply(
-                    to, DataFrame.newBuilder().setData(CHUNK).setCrc32C(Crc32c.of(CHUNK)).build()));
+        delayed.add(() ->
+            reply(to, DataFrame.newBuilder().setData(CHUNK).setCrc32C(Crc32c.of(CHUNK)).build()));
         if (delayed.size() == readsAtOnce) {
           List<Runnable> replies = List.copyOf(delayed);
           delayed.clear();

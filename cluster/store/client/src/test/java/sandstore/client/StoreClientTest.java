@@ -278,15 +278,14 @@ class StoreClientTest {
   private Throwable interrupted(String path, java.util.concurrent.Callable<Boolean> when) {
     CompletableFuture<Throwable> end = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                store.makeFolder(path, false, PATIENT);
-                end.complete(new AssertionError("it succeeded"));
-              } catch (StoreException | InterruptedException e) {
-                end.complete(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            store.makeFolder(path, false, PATIENT);
+            end.complete(new AssertionError("it succeeded"));
+          } catch (StoreException | InterruptedException e) {
+            end.complete(e);
+          }
+        });
     thread.start();
     Awaitility.await().until(when);
     thread.interrupt();

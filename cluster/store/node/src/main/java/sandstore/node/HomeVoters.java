@@ -61,10 +61,9 @@ final class HomeVoters {
         caughtUpSince.entrySet().stream()
             .filter(since -> nowNanos - since.getValue() >= STEADY_NANOS)
             .map(Map.Entry::getKey)
-            .filter(
-                node ->
-                    sites.siteOf(node).equals(home)
-                        || (!sites.storesChunks(self) && sites.storesChunks(node)))
+            .filter(node ->
+                sites.siteOf(node).equals(home)
+                    || (!sites.storesChunks(self) && sites.storesChunks(node)))
             .min(Comparator.comparingInt(node -> sites.rttMillis(home, sites.siteOf(node))));
     next.ifPresent(node -> caughtUpSince.clear());
     return next;

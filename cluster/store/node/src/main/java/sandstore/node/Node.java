@@ -208,11 +208,10 @@ public final class Node implements AutoCloseable {
     checkSpace();
     parts
         .add(scheduler)
-        .start(
-            () -> {
-              checkSpace();
-              slowWriters.review();
-            });
+        .start(() -> {
+          checkSpace();
+          slowWriters.review();
+        });
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
       parts.add(new ReplicaRegistration(settings.node(), metadata, clock)).start();

@@ -144,12 +144,11 @@ public final class Channels implements AutoCloseable {
   }
 
   private void closeIf(BiPredicate<NodeId, Connection> outdated) {
-    connections.forEach(
-        (node, connection) -> {
-          if (outdated.test(node, connection) && connections.remove(node, connection)) {
-            connection.close();
-          }
-        });
+    connections.forEach((node, connection) -> {
+      if (outdated.test(node, connection) && connections.remove(node, connection)) {
+        connection.close();
+      }
+    });
   }
 
   /**

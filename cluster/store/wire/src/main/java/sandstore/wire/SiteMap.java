@@ -97,11 +97,10 @@ public record SiteMap(Sites proto) {
         ? SiteGroups.NONE
         : new SiteGroups(
             names().stream()
-                .map(
-                    site ->
-                        Places.newBuilder()
-                            .addAllNodes(nodesIn(site).stream().map(NodeId::number).toList())
-                            .build())
+                .map(site ->
+                    Places.newBuilder()
+                        .addAllNodes(nodesIn(site).stream().map(NodeId::number).toList())
+                        .build())
                 .toList());
   }
 }

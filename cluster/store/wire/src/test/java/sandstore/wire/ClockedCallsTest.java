@@ -268,10 +268,9 @@ class ClockedCallsTest {
   void aBlockingCallFailsWhenItsReceiverDies() throws Exception {
     clock.stop();
     Future<?> reply =
-        threads.submit(
-            () ->
-                MetadataServiceGrpc.newBlockingStub(channels.to(NODE))
-                    .propose(ProposeRequest.getDefaultInstance()));
+        threads.submit(() ->
+            MetadataServiceGrpc.newBlockingStub(channels.to(NODE))
+                .propose(ProposeRequest.getDefaultInstance()));
     await().until(() -> announced.size() == 1);
     channels.follow(AddressBook.EMPTY);
     assertThat(outcome(reply)).isNotEqualTo(Status.Code.OK);
@@ -314,14 +313,13 @@ class ClockedCallsTest {
     long remaining = writeDeadline.get().timeRemaining(TimeUnit.NANOSECONDS);
     AtomicInteger sent = new AtomicInteger();
     Future<?> result =
-        threads.submit(
-            () -> {
-              while (sent.get() < count && to.awaitReady(SHORT)) {
-                to.send(sent.getAndIncrement(), ByteBuffer.allocate(1), 0, SHORT);
-              }
-              to.finish();
-              return to.result(SHORT);
-            });
+        threads.submit(() -> {
+          while (sent.get() < count && to.awaitReady(SHORT)) {
+            to.send(sent.getAndIncrement(), ByteBuffer.allocate(1), 0, SHORT);
+          }
+          to.finish();
+          return to.result(SHORT);
+        });
     await().until(() -> announced.size() == 1);
     assertKeepsWaiting(result);
     assertThat(sent).hasValue(1);

@@ -146,14 +146,13 @@ class MultiplexedWriteTest {
     channels.follow(addresses());
     await()
         .atMost(LIMIT)
-        .until(
-            () -> {
-              ChunkSender to = open(0);
-              to.finish();
-              boolean multiplexed = next().multiplexed();
-              to.cancel("only a probe");
-              return multiplexed;
-            });
+        .until(() -> {
+          ChunkSender to = open(0);
+          to.finish();
+          boolean multiplexed = next().multiplexed();
+          to.cancel("only a probe");
+          return multiplexed;
+        });
   }
 
   private AddressBook addresses() {

@@ -237,14 +237,13 @@ class TransferTest {
     store.get("/f", copy, Optional.of(NodeId.of(2)), CALL, Progress.NONE);
     assertThat(copy.toByteArray()).isEqualTo(bytes);
     assertThat(
-            failure(
-                    () ->
-                        store.get(
-                            "/f",
-                            OutputStream.nullOutputStream(),
-                            Optional.of(NodeId.of(4)),
-                            CALL,
-                            Progress.NONE))
+            failure(() ->
+                    store.get(
+                        "/f",
+                        OutputStream.nullOutputStream(),
+                        Optional.of(NodeId.of(4)),
+                        CALL,
+                        Progress.NONE))
                 .code())
         .isEqualTo(Failure.Code.NOT_FOUND);
   }

@@ -69,13 +69,9 @@ public final class PolicySuite extends BenchmarkSuite {
           bed.progress().accept("reading with two dead nodes");
           run.degradedReads(lab, bed.times());
           return run.samples.asMap().entrySet().stream()
-              .map(
-                  e ->
-                      new MeasuredFigure(
-                          e.getKey().getKey(),
-                          List.copyOf(e.getValue()),
-                          "x",
-                          e.getKey().getValue()))
+              .map(e ->
+                  new MeasuredFigure(
+                      e.getKey().getKey(), List.copyOf(e.getValue()), "x", e.getKey().getValue()))
               .toList();
         });
   }

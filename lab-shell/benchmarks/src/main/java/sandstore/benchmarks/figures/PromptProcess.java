@@ -42,11 +42,10 @@ final class PromptProcess implements AutoCloseable {
   /** Empty when this lab was not started by its launcher. */
   static Optional<Path> ownLauncher() {
     return Optional.ofNullable(System.getProperty("lab.root"))
-        .map(
-            root ->
-                Files.exists(Path.of(root, "lab.jar"))
-                    ? Path.of(root, "lab")
-                    : Path.of(root, "lab-shell", "lab"));
+        .map(root ->
+            Files.exists(Path.of(root, "lab.jar"))
+                ? Path.of(root, "lab")
+                : Path.of(root, "lab-shell", "lab"));
   }
 
   /** Starts the lab of any launcher; empty if it shows no prompt. */

@@ -27,11 +27,10 @@ public final class TimedSteps {
       for (int i = 0; i < steps; i++) {
         int number = i;
         var unused =
-            ended.submit(
-                () -> {
-                  step.run(number);
-                  return number;
-                });
+            ended.submit(() -> {
+              step.run(number);
+              return number;
+            });
       }
       for (int i = 0; i < steps; i++) {
         ended.take().get();

@@ -83,13 +83,11 @@ public final class LessonSuite extends BenchmarkSuite {
     List<Double> resets = new ArrayList<>();
     List<Double> ages = new ArrayList<>();
     var subscription =
-        lab.addReplyListener(
-            reply -> {
-              if (reply instanceof Reply.Result r
-                  && r.text().stream().anyMatch(LessonSuite::isTick)) {
-                var first = ticks.offer(System.nanoTime());
-              }
-            });
+        lab.addReplyListener(reply -> {
+          if (reply instanceof Reply.Result r && r.text().stream().anyMatch(LessonSuite::isTick)) {
+            var first = ticks.offer(System.nanoTime());
+          }
+        });
     bed.progress().accept("screens");
     lab.runOrThrow("lesson start " + file + " --present");
     for (int i = 0; i < SCREENS; i++) {

@@ -93,10 +93,8 @@ public final class S3Suite extends BenchmarkSuite {
       }
       millis
           .keySet()
-          .forEach(
-              name ->
-                  figures.add(
-                      new MeasuredFigure("one small get, " + name, millis.get(name), "ms")));
+          .forEach(name ->
+              figures.add(new MeasuredFigure("one small get, " + name, millis.get(name), "ms")));
     }
 
     /**

@@ -101,12 +101,11 @@ public final class WebSuite extends BenchmarkSuite {
             "authorization", page.getFragment().replace("key=", "Bearer "));
         InputStream frames = connection.getInputStream();
         var unused =
-            readers.submit(
-                () -> {
-                  try (frames) {
-                    return ByteStreams.exhaust(frames);
-                  }
-                });
+            readers.submit(() -> {
+              try (frames) {
+                return ByteStreams.exhaust(frames);
+              }
+            });
       }
       return measurement.run();
     } finally {

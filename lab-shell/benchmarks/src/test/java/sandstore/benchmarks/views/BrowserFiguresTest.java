@@ -35,7 +35,8 @@ final class BrowserFiguresTest {
 (window.drawn = [], new MutationObserver(() => {
   const event = +document.body.dataset.event;
   setTimeout(() => drawn.push([event, Date.now()]));
-}).observe(document.body, {attributes: true}))""";
+}).observe(document.body, {attributes: true}))\
+""";
 
   private static final String FRAME_RATE =
 """
@@ -44,17 +45,20 @@ new Promise(done => {
   let frames = 0;
   draw = () => (frames++, original());
   setTimeout(() => (draw = original, done(frames / 4)), 4000);
-})""";
+})\
+""";
 
   private static final String SEEK =
 """
-(async began => (await player.seek(source.end * %s), draw(), document.body.offsetTop, performance.now() - began))(performance.now())""";
+(async began => (await player.seek(source.end * %s), draw(), document.body.offsetTop, performance.now() - began))(performance.now())\
+""";
 
   private static final String USABLE =
 """
 new Promise(function look(done) {
   document.querySelector('.node') ? done(performance.now()) : setTimeout(look, 5, done);
-})""";
+})\
+""";
 
   @TempDir Path folder;
 

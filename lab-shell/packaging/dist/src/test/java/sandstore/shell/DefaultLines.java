@@ -28,9 +28,8 @@ final class DefaultLines {
         .limit(1)
         .filter(first -> first.completionCandidates() != null)
         .flatMap(first -> StreamSupport.stream(first.completionCandidates().spliterator(), false))
-        .filter(
-            action ->
-                command.positionalParameters().get(0).paramLabel().matches("ACTION|VERB|WHAT"))
+        .filter(action ->
+            command.positionalParameters().get(0).paramLabel().matches("ACTION|VERB|WHAT"))
         .filter(action -> action.equals(action.toLowerCase(Locale.ROOT)))
         .forEach(action -> lines.add(command.name() + " " + action));
     boolean isFault = CommandCatalog.rights(command).effect() == Rights.Effect.FAULT;

@@ -78,10 +78,8 @@ final class JoinedClusterTest extends JoinedLab {
     awaitText("member", "node2 +voter +generation [2-9]");
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () ->
-                ok(
-                    "wait underReplicated == 0 && files == 2 within 60s; get /later copy --from node2"));
+        .untilAsserted(() ->
+            ok("wait underReplicated == 0 && files == 2 within 60s; get /later copy --from node2"));
     assertThat(scratch.resolve("copy")).hasContent("later");
 
     assertThat(refused("reset")).contains("never deletes");
@@ -166,18 +164,17 @@ final class JoinedClusterTest extends JoinedLab {
     assertThat(send("GET", address + "/metrics", Map.of(), "").statusCode()).isEqualTo(401);
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        send(
-                                "GET",
-                                address + "/metrics",
-                                Map.of("authorization", "Bearer " + secrets.metricsToken()),
-                                "")
-                            .body())
-                    .contains(
-                        "node_ready{node=\"node1\"} 1",
-                        "s3_requests_total{operation=\"PutObject\",status=\"200\"} 1"));
+        .untilAsserted(() ->
+            assertThat(
+                    send(
+                            "GET",
+                            address + "/metrics",
+                            Map.of("authorization", "Bearer " + secrets.metricsToken()),
+                            "")
+                        .body())
+                .contains(
+                    "node_ready{node=\"node1\"} 1",
+                    "s3_requests_total{operation=\"PutObject\",status=\"200\"} 1"));
 
     try (var client = new ClusterConnection(file, NodeId.CLIENT, file.credentials(NodeId.CLIENT))) {
       // The second channel multiplexes its calls.
@@ -186,25 +183,21 @@ final class JoinedClusterTest extends JoinedLab {
         assertThatThrownBy(
                 () -> FaultServiceGrpc.newBlockingStub(channel).obey(Orders.getDefaultInstance()))
             .hasMessageContaining("PERMISSION_DENIED");
-        assertThatThrownBy(
-                () ->
-                    MemberServiceGrpc.newBlockingStub(channel)
-                        .configure(ConfigureRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                MemberServiceGrpc.newBlockingStub(channel)
+                    .configure(ConfigureRequest.getDefaultInstance()))
             .hasMessageContaining("PERMISSION_DENIED");
-        assertThatThrownBy(
-                () ->
-                    RepairServiceGrpc.newBlockingStub(channel)
-                        .begin(BeginRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                RepairServiceGrpc.newBlockingStub(channel).begin(BeginRequest.getDefaultInstance()))
             .hasMessageContaining("PERMISSION_DENIED");
         var abort =
             BeginRequest.newBuilder()
                 .setCollect(Collect.newBuilder().setUpload("0123456789abcdef"));
         assertThatCode(() -> RepairServiceGrpc.newBlockingStub(channel).begin(abort.build()))
             .doesNotThrowAnyException();
-        assertThatThrownBy(
-                () ->
-                    StandaloneServiceGrpc.newBlockingStub(channel)
-                        .init(InitRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                StandaloneServiceGrpc.newBlockingStub(channel)
+                    .init(InitRequest.getDefaultInstance()))
             .hasMessageContaining("PERMISSION_DENIED");
       }
     }

@@ -190,7 +190,8 @@ class LauncherTest {
         for n in $(seq 5000); do
           touch $classes/A.class $classes/B.class $classes/'B$Inner.class'
           grep -q ': 2 of' ../said && exit 1
-        done""");
+        done\
+        """);
     Path checkout = scratch.resolve("checkout");
     copyModules(checkout);
     // The mock of Maven ends when the launcher has reported its progress.
@@ -210,7 +211,8 @@ class LauncherTest {
         case $* in *--train) ;; *) echo started; exit ;; esac
         echo run >>trainings
         for n in $(seq 600); do [ -e finish ] && break; sleep 0.1; done
-        touch java-17.jsa.new nodes-17.jsa.new""");
+        touch java-17.jsa.new nodes-17.jsa.new\
+        """);
     Path zip = unpacked();
     Path archives = zip.resolve("archives");
     ProcessBuilder launcher = launcherOf(zip);

@@ -63,18 +63,17 @@ final class OperatorSignalsTest extends JoinedLab {
 
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () -> {
-              var scrape = URI.create(address + "/metrics").toURL().openConnection();
-              scrape.setRequestProperty("authorization", "Bearer " + secrets.metricsToken());
-              assertThat(new String(scrape.getInputStream().readAllBytes(), UTF_8))
-                  .contains(
-                      "sandstore_under_replicated_chunks 0",
-                      "sandstore_unavailable_chunks 0",
-                      "sandstore_tolerated_node_losses 0",
-                      "sandstore_disk_full{node=\"node1\"} 0",
-                      "sandstore_gateway_certificate_expiry_seconds ");
-            });
+        .untilAsserted(() -> {
+          var scrape = URI.create(address + "/metrics").toURL().openConnection();
+          scrape.setRequestProperty("authorization", "Bearer " + secrets.metricsToken());
+          assertThat(new String(scrape.getInputStream().readAllBytes(), UTF_8))
+              .contains(
+                  "sandstore_under_replicated_chunks 0",
+                  "sandstore_unavailable_chunks 0",
+                  "sandstore_tolerated_node_losses 0",
+                  "sandstore_disk_full{node=\"node1\"} 0",
+                  "sandstore_gateway_certificate_expiry_seconds ");
+        });
   }
 
   private static List<Integer> uploadAtOnce(SignedClient client) throws InterruptedException {
@@ -112,12 +111,10 @@ final class OperatorSignalsTest extends JoinedLab {
             "mount -t tmpfs -o size=120m small \"$0\" && \"$@\"; sleep 600",
             mountPoint.toString());
     long shell = nodes.startNode(1).pid();
-    nodes.edit(
-        text ->
-            text.replace(
-                    "command = ",
-                    "command = nsenter --preserve-credentials -U -m -t " + shell + " ")
-                .replace(" node node1", " node '" + mountPoint + "'"));
+    nodes.edit(text ->
+        text.replace(
+                "command = ", "command = nsenter --preserve-credentials -U -m -t " + shell + " ")
+            .replace(" node node1", " node '" + mountPoint + "'"));
     await().atMost(BOUND).until(() -> nodes.output("node1").contains("waits for init"));
     assertThat(ok(JOIN + "; init; status")).doesNotContain("disk full");
 

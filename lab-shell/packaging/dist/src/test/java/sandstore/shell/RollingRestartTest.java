@@ -84,9 +84,8 @@ final class RollingRestartTest extends JoinedLab {
         assertThat(loops.get(number - 1).waitFor()).isZero();
         await()
             .atMost(BOUND)
-            .until(
-                () ->
-                    acknowledged.size() > before + 4 || clients.stream().anyMatch(Future::isDone));
+            .until(() ->
+                acknowledged.size() > before + 4 || clients.stream().anyMatch(Future::isDone));
         loops.set(number - 1, nodes.startNode(number));
         await().atMost(BOUND).until(() -> nodes.isReady(number));
       }
@@ -102,16 +101,15 @@ final class RollingRestartTest extends JoinedLab {
 
   /** Repeats a step until the roll has ended, and returns how often. A failure ends it. */
   private Future<Integer> repeat(Step step) {
-    return threads.submit(
-        () -> {
-          RateLimiter rate = RateLimiter.create(2);
-          int number = 0;
-          while (!rolled) {
-            rate.acquire();
-            step.run(number++);
-          }
-          return number;
-        });
+    return threads.submit(() -> {
+      RateLimiter rate = RateLimiter.create(2);
+      int number = 0;
+      while (!rolled) {
+        rate.acquire();
+        step.run(number++);
+      }
+      return number;
+    });
   }
 
   private static byte[] bytes(int seed, int length) {

@@ -129,13 +129,12 @@ final class UpgradeTest extends JoinedLab {
     NodeId node = NodeId.of(leader);
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () -> {
-              if (lab.view().leader().map(NodeView::id).filter(node::equals).isEmpty()) {
-                ok("transfer " + node);
-              }
-              assertThat(lab.view().leader().map(NodeView::id)).contains(node);
-            });
+        .untilAsserted(() -> {
+          if (lab.view().leader().map(NodeView::id).filter(node::equals).isEmpty()) {
+            ok("transfer " + node);
+          }
+          assertThat(lab.view().leader().map(NodeView::id)).contains(node);
+        });
   }
 
   /** The node misses some operations, so it must catch up. */

@@ -119,10 +119,9 @@ public final class LoadCharts {
         result.getP50Micros() / 1e3,
         result.getP99Micros() / 1e3,
         result.getBinsList().stream()
-            .map(
-                bin ->
-                    new Distribution.Bin(
-                        bin.getFromMicros() / 1e3, bin.getToMicros() / 1e3, bin.getCount()))
+            .map(bin ->
+                new Distribution.Bin(
+                    bin.getFromMicros() / 1e3, bin.getToMicros() / 1e3, bin.getCount()))
             .toList());
   }
 }

@@ -38,13 +38,12 @@ public final class PageCharts {
     }
     var marks =
         chart.marks().stream()
-            .map(
-                mark ->
-                    List.of(
-                        mark.second() - origin,
-                        String.valueOf(ChartMarks.sign(mark).glyph()),
-                        Ascii.toLowerCase(ChartMarks.sign(mark).ink().name()),
-                        mark.label()));
+            .map(mark ->
+                List.of(
+                    mark.second() - origin,
+                    String.valueOf(ChartMarks.sign(mark).glyph()),
+                    Ascii.toLowerCase(ChartMarks.sign(mark).ink().name()),
+                    mark.label()));
     return Map.of(
         "title", chart.title(),
         "last", chart.lastSecond() - origin,
@@ -59,17 +58,16 @@ public final class PageCharts {
   public static Map<String, Object> of(Distribution chart) {
     var samples =
         chart.samples().stream()
-            .map(
-                sample ->
-                    Map.of(
-                        "name", sample.name(),
-                        "size", sample.size(),
-                        "p50", List.of(place(chart.x().position(sample.p50())), sample.p50Label()),
-                        "p99", List.of(place(chart.x().position(sample.p99())), sample.p99Label()),
-                        "bars",
-                            Arrays.stream(chart.heights(sample, HISTOGRAM_COLUMNS))
-                                .mapToObj(height -> (int) Math.ceil(1000 * height))
-                                .toList()));
+            .map(sample ->
+                Map.of(
+                    "name", sample.name(),
+                    "size", sample.size(),
+                    "p50", List.of(place(chart.x().position(sample.p50())), sample.p50Label()),
+                    "p99", List.of(place(chart.x().position(sample.p99())), sample.p99Label()),
+                    "bars",
+                        Arrays.stream(chart.heights(sample, HISTOGRAM_COLUMNS))
+                            .mapToObj(height -> (int) Math.ceil(1000 * height))
+                            .toList()));
     return Map.of(
         "title", chart.title(),
         "logarithmic", chart.x().logarithmic(),

@@ -85,15 +85,14 @@ public final class TimeSeriesPainter {
         placed.put(x + 1, mark);
       }
     }
-    placed.forEach(
-        (x, mark) -> {
-          String words = " " + mark.label() + " ";
-          Ink ink = ChartMarks.sign(mark).ink();
-          if (!mark.label().isEmpty() && !row.put(x + 1, words, ink)) {
-            // The first blank keeps the words apart from an earlier sign.
-            row.put(x - Glyphs.width(words) - 1, " " + words, ink);
-          }
-        });
+    placed.forEach((x, mark) -> {
+      String words = " " + mark.label() + " ";
+      Ink ink = ChartMarks.sign(mark).ink();
+      if (!mark.label().isEmpty() && !row.put(x + 1, words, ink)) {
+        // The first blank keeps the words apart from an earlier sign.
+        row.put(x - Glyphs.width(words) - 1, " " + words, ink);
+      }
+    });
   }
 
   /**

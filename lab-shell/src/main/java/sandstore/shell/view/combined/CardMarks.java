@@ -101,12 +101,11 @@ public final class CardMarks {
 
   List<CardMark> on(ChunkRow row) {
     return all.stream()
-        .filter(
-            mark ->
-                (mark instanceof CardMark.OfFile file && file.path().equals(row.file()))
-                    || (mark instanceof CardMark.OfChunk chunk
-                        && chunk.path().equals(row.file())
-                        && row.has(chunk.index())))
+        .filter(mark ->
+            (mark instanceof CardMark.OfFile file && file.path().equals(row.file()))
+                || (mark instanceof CardMark.OfChunk chunk
+                    && chunk.path().equals(row.file())
+                    && row.has(chunk.index())))
         .toList();
   }
 
@@ -118,13 +117,12 @@ public final class CardMarks {
     Stream<CardMark.OfEntry> entries =
         ofKind(CardMark.OfEntry.class)
             .filter(mark -> mark.index() == row.first())
-            .filter(
-                mark ->
-                    mark.node().isEmpty()
-                        || has(row, mark.node())
-                        || log.stream()
-                            .noneMatch(
-                                other -> other.first() == row.first() && has(other, mark.node())));
+            .filter(mark ->
+                mark.node().isEmpty()
+                    || has(row, mark.node())
+                    || log.stream()
+                        .noneMatch(
+                            other -> other.first() == row.first() && has(other, mark.node())));
     Stream<CardMark.OfFile> files =
         filesIn(CardPicture.Part.LOGS).stream()
             .filter(file -> isAmongNewest(row, log, file.path()));
@@ -149,11 +147,10 @@ public final class CardMarks {
     for (CardMark.OfChunk mark : ofKind(CardMark.OfChunk.class).toList()) {
       rows =
           rows.stream()
-              .flatMap(
-                  row ->
-                      row.file().equals(mark.path())
-                          ? row.splitAt(mark.index()).stream()
-                          : Stream.of(row))
+              .flatMap(row ->
+                  row.file().equals(mark.path())
+                      ? row.splitAt(mark.index()).stream()
+                      : Stream.of(row))
               .toList();
     }
     return rows;

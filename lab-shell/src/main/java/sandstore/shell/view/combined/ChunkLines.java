@@ -168,15 +168,14 @@ record ChunkLines(PictureContent content, NodeColumns columns) {
     content
         .view()
         .nodes()
-        .forEach(
-            (id, node) -> {
-              String count = Long.toString(node.chunks());
-              line.text(
-                  columns.middle(id) - count.length() / 2,
-                  0,
-                  count,
-                  node.alive() ? Ink.PLAIN : Ink.DIM);
-            });
+        .forEach((id, node) -> {
+          String count = Long.toString(node.chunks());
+          line.text(
+              columns.middle(id) - count.length() / 2,
+              0,
+              count,
+              node.alive() ? Ink.PLAIN : Ink.DIM);
+        });
   }
 
   /** The first row of the first file that is damaged or being written; 0 if there is none. */

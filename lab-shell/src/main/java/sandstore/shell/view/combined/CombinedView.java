@@ -99,11 +99,10 @@ public final class CombinedView implements View {
     return actions
         .press(actions.onSelection(), key)
         .or(() -> actions.press(actions.general(), key))
-        .orElseGet(
-            () -> {
-              Selection next = new SelectionKeys(content).after(key);
-              return Objects.equals(next, options.selection()) ? options : actions.select(next);
-            });
+        .orElseGet(() -> {
+          Selection next = new SelectionKeys(content).after(key);
+          return Objects.equals(next, options.selection()) ? options : actions.select(next);
+        });
   }
 
   @Override

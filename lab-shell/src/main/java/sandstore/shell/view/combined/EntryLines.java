@@ -35,12 +35,11 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     List<EntryRow> all = content.entries();
     Stream<EntryRow> rivals =
         all.stream()
-            .filter(
-                row ->
-                    content
-                        .marks()
-                        .ofKind(CardMark.OfEntry.class)
-                        .anyMatch(mark -> mark.index() == row.first()));
+            .filter(row ->
+                content
+                    .marks()
+                    .ofKind(CardMark.OfEntry.class)
+                    .anyMatch(mark -> mark.index() == row.first()));
     return VisibleRows.choose(
         all,
         rows,
@@ -65,11 +64,10 @@ record EntryLines(PictureContent content, NodeColumns columns) {
     return shown.stream()
         .filter(row -> row.cells().containsValue(EntryState.WRITTEN))
         .max(Comparator.comparing(EntryRow::diverges))
-        .map(
-            row ->
-                row.diverges()
-                    ? Sign.DIFFERS.before("the logs differ")
-                    : "dashed: not known to be committed")
+        .map(row ->
+            row.diverges()
+                ? Sign.DIFFERS.before("the logs differ")
+                : "dashed: not known to be committed")
         .orElse("");
   }
 

@@ -41,13 +41,12 @@ record MessageDetails(PictureContent content) {
     List<SequenceRow> past = content.sequence().past();
     content
         .causality()
-        .ifPresent(
-            links -> {
-              nearest(Lists.reverse(past), links, Relation.CAUSE)
-                  .ifPresent(causes -> sentences.add(Sign.CAUSE.before("after " + causes)));
-              nearest(past, links, Relation.EFFECT)
-                  .ifPresent(effects -> sentences.add(Sign.EFFECT.before("before " + effects)));
-            });
+        .ifPresent(links -> {
+          nearest(Lists.reverse(past), links, Relation.CAUSE)
+              .ifPresent(causes -> sentences.add(Sign.CAUSE.before("after " + causes)));
+          nearest(past, links, Relation.EFFECT)
+              .ifPresent(effects -> sentences.add(Sign.EFFECT.before("before " + effects)));
+        });
     return new Details(row.isArrow() ? "message" : "event", List.of(), sentences);
   }
 

@@ -225,9 +225,8 @@ record NodeBoxes(PictureContent content, NodeColumns columns, HeartbeatAges ages
             && !content.view().voters().isEmpty()
             && columns.width - 1 > WIDE
             && columns.sides.stream()
-                .noneMatch(
-                    side ->
-                        side.contains(node.id()) && PartitionSides.hasQuorum(content.view(), side));
+                .noneMatch(side ->
+                    side.contains(node.id()) && PartitionSides.hasQuorum(content.view(), side));
     List<String> words = new ArrayList<>(labels.words());
     words.remove(NodeCondition.CUT_OFF.label());
     return new NodeLabels(

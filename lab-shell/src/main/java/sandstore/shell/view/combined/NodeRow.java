@@ -78,27 +78,26 @@ record NodeRow(PictureContent content, NodeColumns columns) {
           votes.isEmpty() ? Ink.TITLE : PartitionSides.hasQuorum(view, side) ? Ink.GOOD : Ink.BAD;
       side.stream()
           .collect(Collectors.groupingBy(node -> places.getOrDefault(node, "")))
-          .forEach(
-              (place, nodes) -> {
-                Canvas title =
-                    canvas.part(columns.left(nodes.get(0)), 0, nodes.size() * columns.width - 1, 1);
-                String text =
-                    place.isEmpty()
-                        ? NodeBoxes.firstThatFits(title.width(), votes, quorum, "")
-                        : NodeBoxes.firstThatFits(
-                            title.width(),
-                            votes.isEmpty()
-                                ? SiteText.title(view.sites(), place)
-                                : place + ": " + quorum,
-                            place,
-                            "");
-                title.row(0, '═', Ink.FRAME);
-                title.text(
-                    Math.floorDiv(title.width() - text.length() - 2, 2),
-                    0,
-                    text.isEmpty() ? "" : " " + text + " ",
-                    ink);
-              });
+          .forEach((place, nodes) -> {
+            Canvas title =
+                canvas.part(columns.left(nodes.get(0)), 0, nodes.size() * columns.width - 1, 1);
+            String text =
+                place.isEmpty()
+                    ? NodeBoxes.firstThatFits(title.width(), votes, quorum, "")
+                    : NodeBoxes.firstThatFits(
+                        title.width(),
+                        votes.isEmpty()
+                            ? SiteText.title(view.sites(), place)
+                            : place + ": " + quorum,
+                        place,
+                        "");
+            title.row(0, '═', Ink.FRAME);
+            title.text(
+                Math.floorDiv(title.width() - text.length() - 2, 2),
+                0,
+                text.isEmpty() ? "" : " " + text + " ",
+                ink);
+          });
     }
   }
 
@@ -107,12 +106,11 @@ record NodeRow(PictureContent content, NodeColumns columns) {
     int centre = columns.middle(leader.id());
     List<NodeId> followers =
         new ArrayList<>(
-            view.nodeIds(
-                node ->
-                    node.alive()
-                        && !node.leads()
-                        && node.leader().equals(Optional.of(leader.id()))
-                        && view.connected(leader.id(), node.id())));
+            view.nodeIds(node ->
+                node.alive()
+                    && !node.leads()
+                    && node.leader().equals(Optional.of(leader.id()))
+                    && view.connected(leader.id(), node.id())));
     followers.sort(Comparator.comparingInt(node -> -Math.abs(columns.middle(node) - centre)));
     int left = centre;
     int right = centre;

@@ -117,11 +117,10 @@ final class RowSections {
   /** The rows that these panes do not give to another one. */
   private int reserved(List<Part> parts, int rows) {
     return claims(parts).stream()
-        .mapToInt(
-            claim ->
-                rows >= ROOMY || claim.filled() == Integer.MAX_VALUE
-                    ? Math.max(claim.wanted(), USEFUL)
-                    : claim.filled())
+        .mapToInt(claim ->
+            rows >= ROOMY || claim.filled() == Integer.MAX_VALUE
+                ? Math.max(claim.wanted(), USEFUL)
+                : claim.filled())
         .sum();
   }
 

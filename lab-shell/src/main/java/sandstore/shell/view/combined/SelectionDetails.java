@@ -95,12 +95,11 @@ record SelectionDetails(PictureContent content) {
     ListMultimap<String, NodeId> peers = MultimapBuilder.linkedHashKeys().arrayListValues().build();
     leader
         .replicators()
-        .forEach(
-            (peer, known) ->
-                peers.put(
-                    "match %s, next %s"
-                        .formatted(known.match() < 0 ? "unknown" : known.match(), known.next()),
-                    peer));
+        .forEach((peer, known) ->
+            peers.put(
+                "match %s, next %s"
+                    .formatted(known.match() < 0 ? "unknown" : known.match(), known.next()),
+                peer));
     return peers.keySet().stream()
         .map(progress -> NodeNames.of(peers.get(progress)) + ": " + progress)
         .collect(Collectors.joining("; "));

@@ -71,11 +71,10 @@ record SelectionKeys(PictureContent content) {
   /** Each pair of nodes, and then the links of the client. */
   private static List<Selection.OfLink> links(List<NodeId> nodes) {
     return Stream.concat(nodes.stream(), Stream.of(NodeId.CLIENT))
-        .flatMap(
-            one ->
-                nodes.stream()
-                    .filter(other -> !other.equals(one))
-                    .map(other -> Selection.OfLink.between(one, other)))
+        .flatMap(one ->
+            nodes.stream()
+                .filter(other -> !other.equals(one))
+                .map(other -> Selection.OfLink.between(one, other)))
         .distinct()
         .toList();
   }

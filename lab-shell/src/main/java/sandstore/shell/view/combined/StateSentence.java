@@ -71,12 +71,10 @@ public final class StateSentence {
     clauses.addAll(lesser);
     view.repairState().underWay().stream()
         .limit(1)
-        .forEach(
-            work ->
-                clauses.add(
-                    "%s: %s of %s done"
-                        .formatted(
-                            work.what(), work.done(), English.count(work.total(), "chunk"))));
+        .forEach(work ->
+            clauses.add(
+                "%s: %s of %s done"
+                    .formatted(work.what(), work.done(), English.count(work.total(), "chunk"))));
     // A lost write lies in the past, so the cluster can be healthy again.
     boolean healthy =
         health.problems().stream().allMatch(problem -> problem.kind() == ProblemKind.LOST_WRITES);
@@ -133,9 +131,8 @@ public final class StateSentence {
     }
     long term = view.node(candidates.get(0)).orElseThrow().term();
     int votes =
-        view.nodeIds(
-                node ->
-                    node.term() == term && node.votedFor().equals(Optional.of(candidates.get(0))))
+        view.nodeIds(node ->
+                node.term() == term && node.votedFor().equals(Optional.of(candidates.get(0))))
             .size();
     if (votes == 0) {
       return asking; // it has not reported its own vote yet

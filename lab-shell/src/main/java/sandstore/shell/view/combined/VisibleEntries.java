@@ -54,11 +54,10 @@ final class VisibleEntries {
             .findFirst()
             .orElse(0);
     return IntStream.range(0, all.size())
-        .filter(
-            i ->
-                all.get(i).isRemoved()
-                    ? all.get(i).first() >= recent
-                    : i + 1 < all.size() && all.get(i + 1).first() == all.get(i).first())
+        .filter(i ->
+            all.get(i).isRemoved()
+                ? all.get(i).first() >= recent
+                : i + 1 < all.size() && all.get(i + 1).first() == all.get(i).first())
         .mapToObj(all::get)
         .max(
             Comparator.comparing((EntryRow row) -> !row.isRemoved())

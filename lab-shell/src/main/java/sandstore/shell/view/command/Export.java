@@ -43,10 +43,10 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   private static final char DOTS = '\u2800';
   private static final String SVG =
       """
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %s %s" font-family="monospace" \
-    font-size="13" xml:space="preserve">
-    <rect width="100%%" height="100%%" fill="%s"/>
-    """;
+      <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %s %s" font-family="monospace" \
+      font-size="13" xml:space="preserve">
+      <rect width="100%%" height="100%%" fill="%s"/>
+      """;
   private static final String SVG_RECTANGLE =
       "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" fill=\"%s\"/>\n";
   private static final String SVG_TEXT =

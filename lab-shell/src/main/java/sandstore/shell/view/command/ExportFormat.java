@@ -34,11 +34,10 @@ enum ExportFormat {
     return Stream.of(values())
         .filter(format -> name.toUpperCase(Locale.ROOT).endsWith("." + format))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    Style.sanitize(name) + " has no known extension",
-                    "use .png, .svg, .txt, .cast or .html"));
+        .orElseThrow(() ->
+            new UsageException(
+                Style.sanitize(name) + " has no known extension",
+                "use .png, .svg, .txt, .cast or .html"));
   }
 
   /** Checks the file before a picture is drawn. */

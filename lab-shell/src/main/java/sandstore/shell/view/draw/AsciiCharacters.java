@@ -8,11 +8,11 @@ final class AsciiCharacters {
   /** Pairs of a character and its replacement, for all that is no {@link Sign}. */
   private static final String PAIRS =
       """
-    ─- ━= ┄- │| ┃H ┆: ┊: ╭. ╮. ╰' ╯' ┏# ┓# ┗# ┛# █# ▐[ ▌]
-    ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ◂< ▼v →> ←< ↔=
-    ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ╌- ╎: ›> ┸+ ◆d –- «<
-    ×x ┠+ ┨+ ┈- ┣+ ┫+ ╂+ ±~
-    """
+      ─- ━= ┄- │| ┃H ┆: ┊: ╭. ╮. ╰' ╯' ┏# ┓# ┗# ┛# █# ▐[ ▌]
+      ░. ▒% ▓# ▁_ ▂. ▃, ▄- ▅= ▆+ ▇* ▶> ◀< ◂< ▼v →> ←< ↔=
+      ═= ┼+ ├+ ┤+ ┬+ ┴+ ▪# ▫o ╌- ╎: ›> ┸+ ◆d –- «<
+      ×x ┠+ ┨+ ┈- ┣+ ┫+ ╂+ ±~
+      """
           + Arrays.stream(Sign.values())
               .map(sign -> "" + sign.glyph() + sign.ascii())
               .collect(Collectors.joining());

@@ -95,15 +95,14 @@ public final class EventGroup {
     peersByReporter.forEach(
         (node, peers) -> alike.computeIfAbsent(peers, unused -> new ArrayList<>()).add(node));
     StringJoiner clauses = new StringJoiner("; ");
-    alike.forEach(
-        (peers, nodes) ->
-            clauses.add(
-                NodeNames.of(nodes)
-                    + " "
-                    + verb
-                    + (nodes.size() == 1 ? "s " : " ")
-                    + NodeNames.of(peers)
-                    + end));
+    alike.forEach((peers, nodes) ->
+        clauses.add(
+            NodeNames.of(nodes)
+                + " "
+                + verb
+                + (nodes.size() == 1 ? "s " : " ")
+                + NodeNames.of(peers)
+                + end));
     return clauses.toString();
   }
 }

@@ -139,13 +139,12 @@ public final class ClusterSection implements PageSection {
       fields.put(
           "sites",
           view.sites().names().stream()
-              .map(
-                  site ->
-                      Map.of(
-                          "title",
-                          SiteText.title(view.sites(), site),
-                          "processes",
-                          names(view.sites().processesIn(site))))
+              .map(site ->
+                  Map.of(
+                      "title",
+                      SiteText.title(view.sites(), site),
+                      "processes",
+                      names(view.sites().processesIn(site))))
               .toList());
       fields.put(
           "siteLinks",

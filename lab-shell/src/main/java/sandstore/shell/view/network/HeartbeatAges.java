@@ -94,11 +94,10 @@ public final class HeartbeatAges {
   private void readTimers(Moment moment) {
     ClockView clock = moment.view().clock();
     long now = clock.clusterNanos(moment.nowNanos());
-    timeouts.forEach(
-        (node, timeout) ->
-            clock
-                .electionDueNanos(new NodeId(node))
-                .ifPresent(due -> remaining.put(node, Math.max(0, due - now) / 1_000_000)));
+    timeouts.forEach((node, timeout) ->
+        clock
+            .electionDueNanos(new NodeId(node))
+            .ifPresent(due -> remaining.put(node, Math.max(0, due - now) / 1_000_000)));
   }
 
   /**

@@ -43,29 +43,28 @@ final class HeldMarks {
         elsewhere.add(held);
       }
     }
-    byLink.forEach(
-        (link, all) -> {
-          Place from = places.get(link.from());
-          Place to = places.get(link.to());
-          if (from != null && to != null) {
-            String words = words(all) + from.arrowTo(to);
-            Optional<Place> room =
-                freePlace(
-                    from,
-                    to,
-                    words,
-                    FLIGHT * MessageFlight.way(moment.view(), all.get(0), moment.nowNanos()),
-                    place ->
-                        place.y() >= 0
-                            && place.y() < canvas.height()
-                            && written.stream().noneMatch(place::touches)
-                            && places.values().stream().noneMatch(box -> covers(place, box)));
-            room.ifPresent(written::add);
-            room.ifPresentOrElse(
-                place -> labels.add(place.x(), place.y(), words, Ink.WARN),
-                () -> elsewhere.addAll(all));
-          }
-        });
+    byLink.forEach((link, all) -> {
+      Place from = places.get(link.from());
+      Place to = places.get(link.to());
+      if (from != null && to != null) {
+        String words = words(all) + from.arrowTo(to);
+        Optional<Place> room =
+            freePlace(
+                from,
+                to,
+                words,
+                FLIGHT * MessageFlight.way(moment.view(), all.get(0), moment.nowNanos()),
+                place ->
+                    place.y() >= 0
+                        && place.y() < canvas.height()
+                        && written.stream().noneMatch(place::touches)
+                        && places.values().stream().noneMatch(box -> covers(place, box)));
+        room.ifPresent(written::add);
+        room.ifPresentOrElse(
+            place -> labels.add(place.x(), place.y(), words, Ink.WARN),
+            () -> elsewhere.addAll(all));
+      }
+    });
     below(canvas, labels, elsewhere);
   }
 

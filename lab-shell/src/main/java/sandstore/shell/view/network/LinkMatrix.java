@@ -146,12 +146,11 @@ final class LinkMatrix {
     List<String> lines = new ArrayList<>();
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
-      sides.forEach(
-          side ->
-              lines.add(
-                  PartitionSides.votes(view, side)
-                      + ": node "
-                      + Joiner.on(',').join(side.stream().map(NodeId::number).toList())));
+      sides.forEach(side ->
+          lines.add(
+              PartitionSides.votes(view, side)
+                  + ": node "
+                  + Joiner.on(',').join(side.stream().map(NodeId::number).toList())));
     }
     Map<String, List<NodeId>> byLabel = new LinkedHashMap<>();
     for (NodeView node : view.nodes().values()) {
@@ -163,10 +162,8 @@ final class LinkMatrix {
     byLabel.forEach((word, nodes) -> lines.add(word + ": " + NodeNames.of(nodes)));
     view.heldMessages().held().stream()
         .limit(1)
-        .forEach(
-            held ->
-                lines.add(
-                    "held: " + held.id() + " " + HeldMessageSentences.message(held.message())));
+        .forEach(held ->
+            lines.add("held: " + held.id() + " " + HeldMessageSentences.message(held.message())));
     return lines;
   }
 }

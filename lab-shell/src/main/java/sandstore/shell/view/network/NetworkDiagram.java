@@ -133,10 +133,9 @@ final class NetworkDiagram {
     List<RpcCall> calls = new ArrayList<>(RpcCall.in(events));
     calls.removeIf(c -> c.kind.equals("MemberHeartbeat") && !routine);
     // The trail of a dead node's last call would look as if it still sent.
-    calls.removeIf(
-        c ->
-            c.fate == RpcCall.Fate.ANSWERED
-                && view.hasNode(new NodeId(c.from), n -> n.process() == NodeView.Process.EXITED));
+    calls.removeIf(c ->
+        c.fate == RpcCall.Fate.ANSWERED
+            && view.hasNode(new NodeId(c.from), n -> n.process() == NodeView.Process.EXITED));
     if (!view.clock().isNormal()) {
       // A trail would stay for long, and look like a message that is still on its way.
       calls.removeIf(c -> c.fate == RpcCall.Fate.ANSWERED && !c.asksForVote());

@@ -126,13 +126,12 @@ record SiteDiagram(Moment moment) {
     SiteMap sites = moment.view().sites();
     Set<Character> letters = new TreeSet<>();
     calls.stream()
-        .filter(
-            call ->
-                call.received != null
-                    && call.letter() != 'C'
-                    && !call.kind.equals("MemberHeartbeat")
-                    && sites.siteOf(new NodeId(call.from)).equals(from)
-                    && sites.siteOf(new NodeId(call.to)).equals(to))
+        .filter(call ->
+            call.received != null
+                && call.letter() != 'C'
+                && !call.kind.equals("MemberHeartbeat")
+                && sites.siteOf(new NodeId(call.from)).equals(from)
+                && sites.siteOf(new NodeId(call.to)).equals(to))
         .forEach(call -> letters.add(call.letter()));
     if (recent.stream()
         .map(event -> event.event().getChunkCrossed())

@@ -48,9 +48,8 @@ public final class WaitingSection implements PageSection {
     } else if (event.event().hasRpcDropped()) {
       // A faulty link drops a message only after its release.
       released.stream()
-          .filter(
-              one ->
-                  isSame(one.event().getRpcReleased().getMessage(), event.event().getRpcDropped()))
+          .filter(one ->
+              isSame(one.event().getRpcReleased().getMessage(), event.event().getRpcDropped()))
           .forEach(one -> writeReleased(state, one, true));
     }
   }

@@ -82,12 +82,11 @@ final class MovePicker {
   String describe(@Nullable Selection selection) {
     return message(selection)
         .map(sent -> "To " + sent.name().to() + ": " + StepSentences.message(sent.message()))
-        .or(
-            () ->
-                position.nodes().stream()
-                    .filter(node -> select(node.name()).equals(selection))
-                    .findFirst()
-                    .map(StepSentences::state))
+        .or(() ->
+            position.nodes().stream()
+                .filter(node -> select(node.name()).equals(selection))
+                .findFirst()
+                .map(StepSentences::state))
         .orElse("Click a node or a held message, or select the next one with n, m or arrows.");
   }
 
@@ -116,20 +115,18 @@ final class MovePicker {
   private Stream<RaftMove> movesOn(@Nullable Selection selection) {
     RaftMove.MessageName selected = message(selection).map(Simulation.Sent::name).orElse(null);
     return position.choices().stream()
-        .filter(
-            move ->
-                move.message() == null
-                    ? select(move.node()).equals(selection)
-                    : Objects.equals(move.message(), selected));
+        .filter(move ->
+            move.message() == null
+                ? select(move.node()).equals(selection)
+                : Objects.equals(move.message(), selected));
   }
 
   /** The reply of a delivered request is the likely next move. */
   Selection selectionAfter(RaftMove move) {
     return position.waiting().stream()
-        .filter(
-            sent ->
-                move.kind() == RaftMove.Kind.DROP
-                    || (move.message() != null && sent.step() == position.steps()))
+        .filter(sent ->
+            move.kind() == RaftMove.Kind.DROP
+                || (move.message() != null && sent.step() == position.steps()))
         .findFirst()
         .<Selection>map(sent -> new Selection.OfHeld(position.events().heldId(sent)))
         .orElse(select(move.node()));

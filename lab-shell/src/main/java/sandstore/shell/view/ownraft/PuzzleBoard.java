@@ -53,12 +53,11 @@ public final class PuzzleBoard implements SteppedSource {
             .map(String::valueOf)
             .orElse(RaftExercise.NAME);
     return game.verdict()
-        .map(
-            verdict ->
-                List.of(
-                    Style.GOOD.of(verdict),
-                    "Recap: " + game.rule().recap(),
-                    "next: " + Style.NODE.of("exercise start " + next)))
+        .map(verdict ->
+            List.of(
+                Style.GOOD.of(verdict),
+                "Recap: " + game.rule().recap(),
+                "next: " + Style.NODE.of("exercise start " + next)))
         .orElse(List.of("not solved yet; exercise solution " + game.rule() + " shows one way"));
   }
 

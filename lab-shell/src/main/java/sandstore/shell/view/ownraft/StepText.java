@@ -45,10 +45,9 @@ final class StepText {
     List<List<Paragraph>> pages =
         Lists.partition(
             paragraphs.stream()
-                .flatMap(
-                    whole ->
-                        StepPane.wrap(whole.text(), pane.canvas().width()).stream()
-                            .map(line -> new Paragraph(line, whole.ink())))
+                .flatMap(whole ->
+                    StepPane.wrap(whole.text(), pane.canvas().width()).stream()
+                        .map(line -> new Paragraph(line, whole.ink())))
                 .toList(),
             rows);
     if (!pages.isEmpty()) {

@@ -78,11 +78,10 @@ final class CallLog {
       case ENTRIES_APPENDED -> appended(event.getEntriesAppended());
       case VOTE_CAST ->
           newest(event.getVoteCast().getCandidate(), event.getNode(), "RequestVote", any -> true)
-              .ifPresent(
-                  vote -> {
-                    vote.decided = Hop.time(at);
-                    store.changed(vote);
-                  });
+              .ifPresent(vote -> {
+                vote.decided = Hop.time(at);
+                store.changed(vote);
+              });
       case OPERATION_INVOKED ->
           RowStore.remember(
               operations,
@@ -239,10 +238,9 @@ final class CallLog {
   List<SequenceRow> heartbeats() {
     return heartbeats.values().stream()
         .flatMap(beat -> beat.rows().stream())
-        .map(
-            row ->
-                row.named(row.kind(), row.kind() == Kind.REPLY ? "heartbeat" : "heartbeats")
-                    .with(Weight.BACKGROUND))
+        .map(row ->
+            row.named(row.kind(), row.kind() == Kind.REPLY ? "heartbeat" : "heartbeats")
+                .with(Weight.BACKGROUND))
         .toList();
   }
 }

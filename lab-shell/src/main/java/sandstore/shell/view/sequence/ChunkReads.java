@@ -57,12 +57,11 @@ final class ChunkReads {
   private Optional<DrawnCall> claim(String client, ReplicaRequest request) {
     Optional<DrawnCall> call =
         calls.newest(client, request.getNode(), "ReadChunk", one -> one.onRequest == null);
-    call.ifPresent(
-        one -> {
-          one.onRequest = row -> Stream.empty();
-          one.onReply = row -> Stream.empty();
-          store.changed(one);
-        });
+    call.ifPresent(one -> {
+      one.onRequest = row -> Stream.empty();
+      one.onReply = row -> Stream.empty();
+      store.changed(one);
+    });
     return call;
   }
 

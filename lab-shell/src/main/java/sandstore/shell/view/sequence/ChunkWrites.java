@@ -129,15 +129,11 @@ final class ChunkWrites {
   /** What a placement or a read has decided about each node. */
   static List<Hop> choices(LabEvent at, List<NodeChoice> choices) {
     return choices.stream()
-        .map(
-            choice ->
-                choice.getReason() == NodeChoice.Reason.CHOSEN
-                    ? Hop.note(
-                        at,
-                        choice.getNode(),
-                        Sign.YES.before(ChunkSentences.word(choice)),
-                        Ink.PLAIN)
-                    : Hop.note(at, choice.getNode(), ChunkSentences.word(choice), Ink.DIM))
+        .map(choice ->
+            choice.getReason() == NodeChoice.Reason.CHOSEN
+                ? Hop.note(
+                    at, choice.getNode(), Sign.YES.before(ChunkSentences.word(choice)), Ink.PLAIN)
+                : Hop.note(at, choice.getNode(), ChunkSentences.word(choice), Ink.DIM))
         .toList();
   }
 
@@ -164,12 +160,11 @@ final class ChunkWrites {
                     && (one.call.fate != RpcCall.Fate.ANSWERED
                         || one.call.ended == null
                         || Hop.time(one.call.ended) > came));
-    call.ifPresent(
-        one -> {
-          one.onRequest = row -> Stream.empty();
-          one.file = at.event().getPath().isEmpty() ? one.file : at.event().getPath();
-          store.changed(one);
-        });
+    call.ifPresent(one -> {
+      one.onRequest = row -> Stream.empty();
+      one.file = at.event().getPath().isEmpty() ? one.file : at.event().getPath();
+      store.changed(one);
+    });
     String label =
         (chunk.getId().getFragment() > 0 ? "fragments of #" : "chunk ") + chunk.getId().getIndex();
     store.put(
@@ -211,11 +206,10 @@ final class ChunkWrites {
             head,
             "WriteChunk",
             one -> one.onReply == null && one.call.fate == RpcCall.Fate.ANSWERED);
-    call.ifPresent(
-        one -> {
-          one.onReply = row -> Stream.empty();
-          store.changed(one);
-        });
+    call.ifPresent(one -> {
+      one.onReply = row -> Stream.empty();
+      store.changed(one);
+    });
     store.put(
         at,
         () -> {
@@ -275,12 +269,11 @@ final class ChunkWrites {
     for (String source : from) {
       calls
           .newest(node, source, "ReadChunk", one -> one.onReply == null)
-          .ifPresent(
-              one -> {
-                one.onRequest = row -> Stream.empty();
-                one.onReply = row -> Stream.empty();
-                store.changed(one);
-              });
+          .ifPresent(one -> {
+            one.onRequest = row -> Stream.empty();
+            one.onReply = row -> Stream.empty();
+            store.changed(one);
+          });
     }
     store.put(
         at,

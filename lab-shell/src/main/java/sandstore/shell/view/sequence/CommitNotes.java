@@ -57,15 +57,13 @@ final class CommitNotes {
       case OPERATION_OK ->
           calls
               .lastWrite(event.getNode(), event.getOperationOk())
-              .ifPresent(
-                  reply -> {
-                    LeaderEntry entry =
-                        new LeaderEntry(
-                            reply.event().getRpcAnswered().getTo(),
-                            event.getOperationOk().getIndex());
-                    RowStore.remember(replied, entry, Hop.time(reply), KEPT);
-                    put(entry);
-                  });
+              .ifPresent(reply -> {
+                LeaderEntry entry =
+                    new LeaderEntry(
+                        reply.event().getRpcAnswered().getTo(), event.getOperationOk().getIndex());
+                RowStore.remember(replied, entry, Hop.time(reply), KEPT);
+                put(entry);
+              });
       default -> {}
     }
   }

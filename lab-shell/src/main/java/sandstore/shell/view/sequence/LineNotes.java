@@ -33,15 +33,14 @@ final class LineNotes {
   /** The row of an event; empty if it has none. */
   static Optional<SequenceRow> of(LabEvent at) {
     return Optional.ofNullable(words(at.event()))
-        .map(
-            note ->
-                SequenceRow.of(
-                        Kind.NOTE,
-                        note.label().isEmpty() ? note.words() : note.label(),
-                        Hop.time(at),
-                        Hop.note(at, note.line(), note.words(), note.ink()))
-                    .with(at.event().hasChunkTrashed() ? Weight.MINOR : Weight.MAIN)
-                    .about(at.event().getPath(), 0));
+        .map(note ->
+            SequenceRow.of(
+                    Kind.NOTE,
+                    note.label().isEmpty() ? note.words() : note.label(),
+                    Hop.time(at),
+                    Hop.note(at, note.line(), note.words(), note.ink()))
+                .with(at.event().hasChunkTrashed() ? Weight.MINOR : Weight.MAIN)
+                .about(at.event().getPath(), 0));
   }
 
   /** A label is only needed where the words on the line do not say all. */

@@ -222,10 +222,8 @@ final class ChunkMap {
   private static void setCopy(SurveyedChunk.Builder chunk, SurveyedCopy.Builder copy) {
     var others =
         chunk.getCopiesList().stream()
-            .filter(
-                old ->
-                    !old.getNode().equals(copy.getNode())
-                        || old.getFragment() != copy.getFragment())
+            .filter(old ->
+                !old.getNode().equals(copy.getNode()) || old.getFragment() != copy.getFragment())
             .toList();
     chunk.clearCopies().addAllCopies(others).addCopies(copy);
   }

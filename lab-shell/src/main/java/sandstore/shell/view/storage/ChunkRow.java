@@ -86,11 +86,10 @@ public record ChunkRow(String file, Owner owner, int first, List<String> chunks,
     return owner == Owner.FILE
         && (copies.tooFew
             || copies.cells.values().stream()
-                .anyMatch(
-                    cell ->
-                        cell.state == CopyState.CORRUPT
-                            || cell.state == CopyState.WRITING
-                            || cell.state == CopyState.MISSING));
+                .anyMatch(cell ->
+                    cell.state == CopyState.CORRUPT
+                        || cell.state == CopyState.WRITING
+                        || cell.state == CopyState.MISSING));
   }
 
   public Ink ink() {

@@ -83,25 +83,19 @@ public final class ChunkRows {
   }
 
   List<ChunkRow> of(Collection<SurveyedFile> files, Map<String, SurveyedChunk> chunks) {
-    files.forEach(
-        file ->
-            file.getChunksList()
-                .forEach(
-                    id ->
-                        sharers.merge(
-                            StoreContents.key(id),
-                            file.getOlderVersion() == 0 ? 1 : 0,
-                            Integer::sum)));
+    files.forEach(file ->
+        file.getChunksList()
+            .forEach(id ->
+                sharers.merge(
+                    StoreContents.key(id), file.getOlderVersion() == 0 ? 1 : 0, Integer::sum)));
     List<Group> groups = new ArrayList<>();
     for (SurveyedFile file : files) {
       Map<Integer, SurveyedChunk> own = new TreeMap<>();
       file.getChunksList()
-          .forEach(
-              id ->
-                  own.put(
-                      own.size(),
-                      chunks.getOrDefault(
-                          StoreContents.key(id), SurveyedChunk.getDefaultInstance())));
+          .forEach(id ->
+              own.put(
+                  own.size(),
+                  chunks.getOrDefault(StoreContents.key(id), SurveyedChunk.getDefaultInstance())));
       groups.add(
           file.getOlderVersion() == 0
               ? group(file.getPath(), ChunkRow.Owner.FILE, file.getIndex(), own)
@@ -112,16 +106,14 @@ public final class ChunkRows {
                   own));
     }
     Map<String, TreeMap<Integer, SurveyedChunk>> others = new TreeMap<>();
-    chunks.forEach(
-        (key, chunk) -> {
-          if (!sharers.containsKey(key) && chunk.getCopiesCount() > 0) {
-            others
-                .computeIfAbsent(
-                    chunk.getId().getUpload() + chunk.getId().getAttempt(),
-                    unused -> new TreeMap<>())
-                .put(chunk.getId().getIndex(), chunk);
-          }
-        });
+    chunks.forEach((key, chunk) -> {
+      if (!sharers.containsKey(key) && chunk.getCopiesCount() > 0) {
+        others
+            .computeIfAbsent(
+                chunk.getId().getUpload() + chunk.getId().getAttempt(), unused -> new TreeMap<>())
+            .put(chunk.getId().getIndex(), chunk);
+      }
+    });
     others.values().forEach(upload -> groups.add(withoutFile(upload)));
     groups.sort(
         Comparator.comparing(Group::owner)
@@ -149,40 +141,39 @@ public final class ChunkRows {
   private Group group(
       String file, ChunkRow.Owner owner, long index, Map<Integer, SurveyedChunk> byPosition) {
     List<ChunkRow> rows = new ArrayList<>();
-    byPosition.forEach(
-        (position, chunk) -> {
-          String key = StoreContents.key(chunk.getId());
-          String remark =
-              switch (owner) {
-                case UPLOAD -> "not committed";
-                case DIVERGED ->
-                    Objects.requireNonNull(diverged.get(chunk.getId().getUpload())).remark();
-                case FILE, OLDER_VERSION -> remarks.getOrDefault(key, "");
-                case NONE -> "";
-              };
-          boolean inFile = owner == ChunkRow.Owner.FILE || owner == ChunkRow.Owner.OLDER_VERSION;
-          int files = inFile ? sharers.getOrDefault(key, 0) : 0;
-          var copies =
-              placements.computeIfAbsent(
-                  List.of(
-                      chunk.getCopiesList(),
-                      chunk.getListedList(),
-                      chunk.getData(),
-                      chunk.getParity(),
-                      chunk.getPartial(),
-                      owner,
-                      remark,
-                      files),
-                  unused -> copies(chunk, owner, remark, files));
-          ChunkRow run = rows.isEmpty() ? null : rows.get(rows.size() - 1);
-          if (run != null
-              && run.first() + run.chunks().size() == position
-              && run.copies().equals(copies)) {
-            run.chunks().add(key);
-          } else {
-            rows.add(new ChunkRow(file, owner, position, new ArrayList<>(List.of(key)), copies));
-          }
-        });
+    byPosition.forEach((position, chunk) -> {
+      String key = StoreContents.key(chunk.getId());
+      String remark =
+          switch (owner) {
+            case UPLOAD -> "not committed";
+            case DIVERGED ->
+                Objects.requireNonNull(diverged.get(chunk.getId().getUpload())).remark();
+            case FILE, OLDER_VERSION -> remarks.getOrDefault(key, "");
+            case NONE -> "";
+          };
+      boolean inFile = owner == ChunkRow.Owner.FILE || owner == ChunkRow.Owner.OLDER_VERSION;
+      int files = inFile ? sharers.getOrDefault(key, 0) : 0;
+      var copies =
+          placements.computeIfAbsent(
+              List.of(
+                  chunk.getCopiesList(),
+                  chunk.getListedList(),
+                  chunk.getData(),
+                  chunk.getParity(),
+                  chunk.getPartial(),
+                  owner,
+                  remark,
+                  files),
+              unused -> copies(chunk, owner, remark, files));
+      ChunkRow run = rows.isEmpty() ? null : rows.get(rows.size() - 1);
+      if (run != null
+          && run.first() + run.chunks().size() == position
+          && run.copies().equals(copies)) {
+        run.chunks().add(key);
+      } else {
+        rows.add(new ChunkRow(file, owner, position, new ArrayList<>(List.of(key)), copies));
+      }
+    });
     return new Group(
         owner, rows.stream().mapToInt(row -> row.copies().margin()).min().orElse(0), index, rows);
   }
@@ -288,14 +279,13 @@ public final class ChunkRows {
   private Stream<String> shortfall(Map<NodeId, ChunkRow.Cell> cells, boolean tooFew) {
     Map<NodeCondition, Integer> uncounted = new EnumMap<>(NodeCondition.class);
     Set<String> sites = new HashSet<>();
-    cells.forEach(
-        (node, cell) -> {
-          if (tooFew && (cell.state() == CopyState.OFFLINE || cell.state() == CopyState.MISSING)) {
-            whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
-          } else if (cell.state() == CopyState.STORED && !view.sites().isEmpty()) {
-            sites.add(view.sites().siteOf(node));
-          }
-        });
+    cells.forEach((node, cell) -> {
+      if (tooFew && (cell.state() == CopyState.OFFLINE || cell.state() == CopyState.MISSING)) {
+        whyNotCounted(node).ifPresent(reason -> uncounted.merge(reason, 1, Integer::sum));
+      } else if (cell.state() == CopyState.STORED && !view.sites().isEmpty()) {
+        sites.add(view.sites().siteOf(node));
+      }
+    });
     boolean oneSite =
         sites.size() == 1 && !cells.containsValue(ChunkRow.Cell.of(CopyState.UNKNOWN));
     return uncounted.isEmpty() && oneSite

@@ -57,13 +57,12 @@ final class EntryEffects {
       case APPLIED ->
           writes
               .headMap(event.getApplied().getTo(), true)
-              .forEach(
-                  (index, write) -> {
-                    if (!write.applied && write.node.equals(event.getNode())) {
-                      write.applied = true;
-                      changes++;
-                    }
-                  });
+              .forEach((index, write) -> {
+                if (!write.applied && write.node.equals(event.getNode())) {
+                  write.applied = true;
+                  changes++;
+                }
+              });
       // The lab may have missed an effect, so it must not conclude that there was none.
       case EVENTS_LOST, SNAPSHOT_INSTALLED ->
           writes.values().removeIf(write -> write.version == 0 && !write.applied);

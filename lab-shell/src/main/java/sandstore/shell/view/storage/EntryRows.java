@@ -112,15 +112,14 @@ public final class EntryRows {
             List.of(view.contents().stamp(), operations.size(), effects.changes(), separate));
     view.nodes()
         .values()
-        .forEach(
-            node ->
-                now.add(
-                    List.of(
-                        node.id(),
-                        node.firstIndex(),
-                        node.lastIndex(),
-                        node.commitIndex(),
-                        node.terms())));
+        .forEach(node ->
+            now.add(
+                List.of(
+                    node.id(),
+                    node.firstIndex(),
+                    node.lastIndex(),
+                    node.commitIndex(),
+                    node.terms())));
     if (!now.equals(inputs)) {
       inputs = now;
       List<EntryRow> folded = new ArrayList<>();
@@ -147,12 +146,10 @@ public final class EntryRows {
       Iterables.limit(Lists.reverse(node.terms()), MAX_TRUNCATIONS)
           .forEach(run -> indexes.add(run.getFirst()));
     }
-    truncations.forEach(
-        event ->
-            indexes.addAll(
-                List.of(
-                    event.getEntriesTruncated().getFirst(),
-                    event.getEntriesTruncated().getLast())));
+    truncations.forEach(event ->
+        indexes.addAll(
+            List.of(
+                event.getEntriesTruncated().getFirst(), event.getEntriesTruncated().getLast())));
     LongStream.rangeClosed(Math.max(1, indexes.last() - newest + 1), indexes.last())
         .forEach(indexes::add);
     return indexes.tailSet(1L);
@@ -196,30 +193,29 @@ public final class EntryRows {
       }
     }
     List<EntryRow> entries = new ArrayList<>();
-    byTerm.forEach(
-        (term, cells) -> {
-          if (cells.containsValue(EntryState.COMMITTED)) { // a snapshot has only committed entries
-            inSnapshots.forEach(node -> cells.put(node, EntryState.COMPACTED));
-          }
-          String key = StoreContents.key(index, term);
-          EntrySummary surveyed =
-              view.contents()
-                  .entries()
-                  .getOrDefault(key, SurveyedEntry.getDefaultInstance())
-                  .getSummary();
-          entries.add(
-              new EntryRow(
-                  index,
-                  index,
-                  term,
-                  operations.getOrDefault(key, surveyed),
-                  cells,
-                  byTerm.size() > 1 || cells.containsValue(EntryState.REMOVED),
-                  // Effects are reported by index, so they cannot tell two entries apart.
-                  byTerm.size() == 1 && cells.containsValue(EntryState.COMMITTED)
-                      ? effects.of(index, term)
-                      : ""));
-        });
+    byTerm.forEach((term, cells) -> {
+      if (cells.containsValue(EntryState.COMMITTED)) { // a snapshot has only committed entries
+        inSnapshots.forEach(node -> cells.put(node, EntryState.COMPACTED));
+      }
+      String key = StoreContents.key(index, term);
+      EntrySummary surveyed =
+          view.contents()
+              .entries()
+              .getOrDefault(key, SurveyedEntry.getDefaultInstance())
+              .getSummary();
+      entries.add(
+          new EntryRow(
+              index,
+              index,
+              term,
+              operations.getOrDefault(key, surveyed),
+              cells,
+              byTerm.size() > 1 || cells.containsValue(EntryState.REMOVED),
+              // Effects are reported by index, so they cannot tell two entries apart.
+              byTerm.size() == 1 && cells.containsValue(EntryState.COMMITTED)
+                  ? effects.of(index, term)
+                  : ""));
+    });
     return entries;
   }
 

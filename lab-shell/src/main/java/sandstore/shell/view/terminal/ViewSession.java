@@ -213,9 +213,8 @@ final class ViewSession {
     return state
         .past()
         .draw(size.columns(), moment)
-        .orElseGet(
-            () ->
-                bar != null && state.isTyping() ? bar.draw(size.columns(), size.rows() / 2) : none);
+        .orElseGet(() ->
+            bar != null && state.isTyping() ? bar.draw(size.columns(), size.rows() / 2) : none);
   }
 
   /** The cursor in the last frame; null if it is hidden. */

@@ -71,10 +71,9 @@ final class ChartPaintersTest {
               "", ChartUnit.MILLIS, seconds - 1, List.of(new Curve("", Tone.DIM, values)), marks));
       if (canvas.width() > 8) {
         assertThat(canvas.lines())
-            .allMatch(
-                line ->
-                    line.replaceAll("^ *(0|[\\d.]+ m?s)[┤┴]| (-\\d+ s|now|fault)( |$)", "")
-                        .matches("[^\\w.-]*"));
+            .allMatch(line ->
+                line.replaceAll("^ *(0|[\\d.]+ m?s)[┤┴]| (-\\d+ s|now|fault)( |$)", "")
+                    .matches("[^\\w.-]*"));
       }
     }
   }

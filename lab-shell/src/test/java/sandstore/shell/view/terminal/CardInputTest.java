@@ -73,11 +73,10 @@ final class CardInputTest {
   private void sees(String... texts) {
     await()
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              assertThat(String.join("\n", screen())).contains(texts);
-              assertThat(session.isBusy()).isFalse();
-            });
+        .untilAsserted(() -> {
+          assertThat(String.join("\n", screen())).contains(texts);
+          assertThat(session.isBusy()).isFalse();
+        });
   }
 
   private void click(String text) {

@@ -111,11 +111,10 @@ final class DrawnCards implements LearnerScreen {
 
   private void receive() {
     Iterables.consumingIterable(replies)
-        .forEach(
-            reply -> {
-              checkTables(reply);
-              output.accept(new ScreenMessage.CommandReplied(reply, false, true));
-            });
+        .forEach(reply -> {
+          checkTables(reply);
+          output.accept(new ScreenMessage.CommandReplied(reply, false, true));
+        });
   }
 
   private void checkTables(Reply reply) {

@@ -46,19 +46,14 @@ final class ScreenOwnerTest {
   void theStateHasNoVolatileFieldsAndNoLocks() throws Exception {
     assertThat(owned())
         .contains(CommandBar.class)
-        .allSatisfy(
-            type -> {
-              assertThat(type.getDeclaredFields())
-                  .noneMatch(field -> Modifier.isVolatile(field.getModifiers()))
-                  .noneMatch(
-                      field ->
-                          field
-                              .getType()
-                              .getName()
-                              .matches("java.util.concurrent.(atomic|locks).*"));
-              assertThat(type.getDeclaredMethods())
-                  .noneMatch(method -> Modifier.isSynchronized(method.getModifiers()));
-            });
+        .allSatisfy(type -> {
+          assertThat(type.getDeclaredFields())
+              .noneMatch(field -> Modifier.isVolatile(field.getModifiers()))
+              .noneMatch(field ->
+                  field.getType().getName().matches("java.util.concurrent.(atomic|locks).*"));
+          assertThat(type.getDeclaredMethods())
+              .noneMatch(method -> Modifier.isSynchronized(method.getModifiers()));
+        });
   }
 
   @Test

@@ -144,11 +144,10 @@ class SteppedSourceTest {
   /** Waits for the program after each key. */
   private static String play(ViewSession session, String keys) {
     keys.chars()
-        .forEach(
-            key -> {
-              press(session, Character.toString(key));
-              await().pollInSameThread().until(() -> !press(session, "").contains("Waiting for"));
-            });
+        .forEach(key -> {
+          press(session, Character.toString(key));
+          await().pollInSameThread().until(() -> !press(session, "").contains("Waiting for"));
+        });
     return press(session, "");
   }
 

@@ -81,11 +81,10 @@ class ViewFailuresTest {
   private static void says(CommandBar bar, String text) {
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () -> {
-              bar.receive();
-              assertThat(String.join("\n", bar.draw(80, 24).lines())).contains(text);
-            });
+        .untilAsserted(() -> {
+          bar.receive();
+          assertThat(String.join("\n", bar.draw(80, 24).lines())).contains(text);
+        });
   }
 
   @Test
@@ -113,16 +112,15 @@ class ViewFailuresTest {
   private static void shows(ScreenTerminal screen, String text) {
     await()
         .atMost(BOUND)
-        .untilAsserted(
-            () -> {
-              long[] cells = new long[80 * 24];
-              screen.dump(cells, new int[2]);
-              StringBuilder all = new StringBuilder();
-              for (long cell : cells) {
-                all.appendCodePoint(Math.max(' ', ScreenTerminal.cellCodePoint(cell)));
-              }
-              assertThat(all.toString()).contains(text);
-            });
+        .untilAsserted(() -> {
+          long[] cells = new long[80 * 24];
+          screen.dump(cells, new int[2]);
+          StringBuilder all = new StringBuilder();
+          for (long cell : cells) {
+            all.appendCodePoint(Math.max(' ', ScreenTerminal.cellCodePoint(cell)));
+          }
+          assertThat(all.toString()).contains(text);
+        });
   }
 
   @Test

@@ -89,11 +89,10 @@ final class ViewInputTest {
 
   private void type(String keys, long gapMillis) {
     InputTokens.of(keys)
-        .forEach(
-            token -> {
-              session.accept(KeyReader.read(token));
-              pass(gapMillis);
-            });
+        .forEach(token -> {
+          session.accept(KeyReader.read(token));
+          pass(gapMillis);
+        });
   }
 
   private void pass(long time) {
@@ -105,11 +104,10 @@ final class ViewInputTest {
     await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              pass(1_000);
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          pass(1_000);
+          return condition.getAsBoolean();
+        });
   }
 
   private boolean shows(String text) {

@@ -140,11 +140,10 @@ public final class CheckEvaluator {
     questions.values().forEach(q -> results.addAll(q.judge(after, jobs)));
     tasks.values().forEach(t -> results.addAll(t.judge(after, jobs, order)));
     if (!results.isEmpty() && tasks.values().stream().anyMatch(TaskWatch::isOffPlan)) {
-      results.replaceAll(
-          result ->
-              result instanceof CheckEvent.Graded graded && hasSeveralOutcomes(graded.question())
-                  ? graded.afterSlip()
-                  : result);
+      results.replaceAll(result ->
+          result instanceof CheckEvent.Graded graded && hasSeveralOutcomes(graded.question())
+              ? graded.afterSlip()
+              : result);
     }
     evaluated = order;
     return publish(results);
@@ -169,10 +168,9 @@ public final class CheckEvaluator {
   public synchronized long momentOfVerdict(String question) {
     QuestionWatch watch = questions.get(question);
     return moments.entrySet().stream()
-        .filter(
-            moment ->
-                screen.parts().get(moment.getKey().end() - 1) instanceof ScreenPart.Question asked
-                    && asked.id().equals(question))
+        .filter(moment ->
+            screen.parts().get(moment.getKey().end() - 1) instanceof ScreenPart.Question asked
+                && asked.id().equals(question))
         .mapToLong(Map.Entry::getValue)
         .filter(order -> watch != null && watch.wasAskedBefore(order))
         .findAny()

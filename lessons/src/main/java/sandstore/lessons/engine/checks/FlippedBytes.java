@@ -106,12 +106,10 @@ final class FlippedBytes {
     String remedy =
         restored.entrySet().stream()
             .filter(flip -> unaided || isNeeded(flip.getKey(), flip.getValue(), plan))
-            .map(
-                flip ->
-                    commands(plan).contains(flip.getValue())
-                            && !damaged.containsValue(flip.getValue())
-                        ? flip.getValue()
-                        : flip.getKey().command(flip.getKey().chunk()))
+            .map(flip ->
+                commands(plan).contains(flip.getValue()) && !damaged.containsValue(flip.getValue())
+                    ? flip.getValue()
+                    : flip.getKey().command(flip.getKey().chunk()))
             .distinct()
             .collect(Collectors.joining("; "));
     return remedy.isEmpty()

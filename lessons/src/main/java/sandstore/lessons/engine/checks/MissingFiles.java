@@ -65,14 +65,12 @@ final class MissingFiles {
     return gone.entrySet().stream()
         .filter(file -> isWithin(read, file.getKey()))
         .findFirst()
-        .map(
-            file ->
-                file.getValue().matches("[\\w/.-]+")
-                    ? new Obstacle(
-                        "This step needs " + read + ", but it was moved.",
-                        "mv " + file.getValue() + " " + file.getKey())
-                    : new Obstacle(
-                        "This step needs " + read + ", but it is gone.", Obstacle.RETRY));
+        .map(file ->
+            file.getValue().matches("[\\w/.-]+")
+                ? new Obstacle(
+                    "This step needs " + read + ", but it was moved.",
+                    "mv " + file.getValue() + " " + file.getKey())
+                : new Obstacle("This step needs " + read + ", but it is gone.", Obstacle.RETRY));
   }
 
   private static boolean isWithin(String path, String folder) {

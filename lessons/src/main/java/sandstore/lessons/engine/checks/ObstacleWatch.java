@@ -138,21 +138,19 @@ public final class ObstacleWatch {
     return view.faults().stream()
         .filter(rule -> !plannedLinks.contains(PlannedFaults.ends(rule)))
         .findFirst()
-        .map(
-            rule ->
-                new Obstacle(
-                    "This step needs the link between %s and %s, but it %s."
-                        .formatted(rule.getFrom(), rule.getTo(), LinkEffects.clause(rule)),
-                    remedy(view, faults -> faults.withLinks(List.of()))));
+        .map(rule ->
+            new Obstacle(
+                "This step needs the link between %s and %s, but it %s."
+                    .formatted(rule.getFrom(), rule.getTo(), LinkEffects.clause(rule)),
+                remedy(view, faults -> faults.withLinks(List.of()))));
   }
 
   private Optional<Obstacle> otherStopped(ClusterView view) {
     List<NodeId> paused =
-        view.nodeIds(
-            n ->
-                n.process() == NodeView.Process.PAUSED
-                    && !(plan.uses("pause") && plan.stops(n.id()))
-                    && !start.hasNode(n.id(), ObstacleWatch::isStopped));
+        view.nodeIds(n ->
+            n.process() == NodeView.Process.PAUSED
+                && !(plan.uses("pause") && plan.stops(n.id()))
+                && !start.hasNode(n.id(), ObstacleWatch::isStopped));
     if (!paused.isEmpty()) {
       paused.forEach(plannedDead::remove);
       return Optional.of(
@@ -197,17 +195,15 @@ public final class ObstacleWatch {
     return start
         .leader()
         .map(NodeView::id)
-        .filter(
-            id ->
-                now.isPresent()
-                    && !id.equals(now.get())
-                    && view.hasNode(id, NodeView::alive)
-                    && !isFragile())
-        .map(
-            id ->
-                new Obstacle(
-                    "This task needs " + id + " as the leader; " + now.get() + " leads.",
-                    "transfer " + id));
+        .filter(id ->
+            now.isPresent()
+                && !id.equals(now.get())
+                && view.hasNode(id, NodeView::alive)
+                && !isFragile())
+        .map(id ->
+            new Obstacle(
+                "This task needs " + id + " as the leader; " + now.get() + " leads.",
+                "transfer " + id));
   }
 
   private static String were(List<NodeId> nodes) {

@@ -71,11 +71,10 @@ final class PlannedFaults {
         nodes.add(new NodeId(word));
       }
       nodes.addAll(
-          start.nodeIds(
-              n ->
-                  word.equals("all")
-                      || word.equals(n.zone())
-                      || word.equals(n.leads() ? "leader" : "followers")));
+          start.nodeIds(n ->
+              word.equals("all")
+                  || word.equals(n.zone())
+                  || word.equals(n.leads() ? "leader" : "followers")));
     }
     return nodes;
   }

@@ -111,10 +111,9 @@ final class QuestionWatch {
         Stream.concat(
                 Stream.ofNullable(right.get(rightChoices.get(0))),
                 Stream.concat(when.stream(), right.values().stream()))
-            .flatMap(
-                watch ->
-                    watch.matchedEvents().stream()
-                        .sorted(Comparator.comparingLong(Event::getNanos).reversed()))
+            .flatMap(watch ->
+                watch.matchedEvents().stream()
+                    .sorted(Comparator.comparingLong(Event::getNanos).reversed()))
             .toList();
     return List.of(
         new CheckEvent.Graded(

@@ -126,12 +126,9 @@ public final class ScreenChecks {
   private JobState job(long number) {
     return lab.jobs()
         .job((int) number)
-        .map(
-            job ->
-                new JobState(
-                    job.bytes(),
-                    !job.running(),
-                    job.result().map(CommandResult::status).orElse(-1)))
+        .map(job ->
+            new JobState(
+                job.bytes(), !job.running(), job.result().map(CommandResult::status).orElse(-1)))
         .orElse(JobState.NONE);
   }
 
@@ -222,10 +219,9 @@ public final class ScreenChecks {
   public Optional<String> value(String expression) {
     if (expression.startsWith("/")) {
       return lab.cluster()
-          .flatMap(
-              cluster ->
-                  EntryLookup.latest(
-                      expression, cluster.events().snapshot().available().map(LabEvent::event)))
+          .flatMap(cluster ->
+              EntryLookup.latest(
+                  expression, cluster.events().snapshot().available().map(LabEvent::event)))
           .map(String::valueOf);
     }
     return lab.cluster()

@@ -90,13 +90,12 @@ public final class TaskGuide {
         obstacles
             .observe(view)
             .or(() -> flips.obstacle(soFar, guidance.unaided()))
-            .or(
-                () ->
-                    files.isEmpty()
-                        ? Optional.empty()
-                        : files.obstacle(
-                            line(openCheck(statuses), view),
-                            guidance.steps().stream().map(step -> step.line().text()).toList()));
+            .or(() ->
+                files.isEmpty()
+                    ? Optional.empty()
+                    : files.obstacle(
+                        line(openCheck(statuses), view),
+                        guidance.steps().stream().map(step -> step.line().text()).toList()));
     return obstacle.filter(now -> !before.equals(Optional.of(now.isDeadEnd())));
   }
 

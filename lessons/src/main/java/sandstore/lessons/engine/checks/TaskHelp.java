@@ -142,9 +142,8 @@ public final class TaskHelp {
 
   private Optional<String> needs(String check) {
     return Optional.ofNullable(task.guidance().needs().get(check))
-        .map(
-            text ->
-                Placeholders.fill(text, brace -> evaluator.value(brace.expression(), lab.view())));
+        .map(text ->
+            Placeholders.fill(text, brace -> evaluator.value(brace.expression(), lab.view())));
   }
 
   /**

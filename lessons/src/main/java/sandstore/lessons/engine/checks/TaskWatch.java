@@ -93,10 +93,8 @@ public final class TaskWatch {
         && !isOffPlan()
         && stuck.isEmpty()
         && lines.stream()
-            .noneMatch(
-                line ->
-                    line.broken
-                        || (line.ticked && line.clause.kind() == NamedCondition.Kind.CHECK));
+            .noneMatch(line ->
+                line.broken || (line.ticked && line.clause.kind() == NamedCondition.Kind.CHECK));
   }
 
   /**

@@ -105,12 +105,11 @@ final class LessonClock {
     }
     AtomicBoolean open = new AtomicBoolean(true);
     Subscription subscription =
-        lab.listen(
-            (event, view) -> {
-              if (event.event().hasClockChanged() && isInTheWay(view.clock()) && open.get()) {
-                resumeUnlessSubject();
-              }
-            });
+        lab.listen((event, view) -> {
+          if (event.event().hasClockChanged() && isInTheWay(view.clock()) && open.get()) {
+            resumeUnlessSubject();
+          }
+        });
     if (!isSubject()) {
       resume(); // a stop may have come just before the subscription
     }

@@ -97,11 +97,10 @@ public final class Audience {
   public List<ClassPoll> polls(Iterable<ScreenPart.Question> questions, Optional<String> open) {
     return Streams.stream(questions)
         .filter(question -> present)
-        .flatMap(
-            question ->
-                open.equals(Optional.of(question.id()))
-                    ? Stream.of(poll(question))
-                    : closedPoll(question).stream())
+        .flatMap(question ->
+            open.equals(Optional.of(question.id()))
+                ? Stream.of(poll(question))
+                : closedPoll(question).stream())
         .toList();
   }
 

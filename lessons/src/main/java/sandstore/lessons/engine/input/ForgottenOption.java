@@ -21,20 +21,18 @@ public final class ForgottenOption {
   public Optional<UsageException> check(Statement typed, String step) {
     return TypedLine.of(step).statements().stream()
         .filter(planned -> planned.runs(typed.name()) && node(typed).isEmpty())
-        .filter(
-            planned ->
-                typed.values().stream()
-                    .anyMatch(word -> word.startsWith("/") && planned.values().contains(word)))
+        .filter(planned ->
+            typed.values().stream()
+                .anyMatch(word -> word.startsWith("/") && planned.values().contains(word)))
         .flatMap(planned -> node(planned).stream())
         .findFirst()
         .filter(node -> !typed.source().equals(refused.getAndSet(typed.source())))
-        .map(
-            node ->
-                new UsageException(
-                    "this step needs --at "
-                        + node
-                        + ", or the client tries other nodes; nothing was written",
-                    "add that option, or type the same line again to run it as it is"));
+        .map(node ->
+            new UsageException(
+                "this step needs --at "
+                    + node
+                    + ", or the client tries other nodes; nothing was written",
+                "add that option, or type the same line again to run it as it is"));
   }
 
   private static Optional<String> node(Statement statement) {

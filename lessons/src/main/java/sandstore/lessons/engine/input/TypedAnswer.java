@@ -38,11 +38,10 @@ public final class TypedAnswer {
   public static Optional<String> wholeChoice(String line, Map<String, String> choices) {
     String typed = plain(line);
     return choices.entrySet().stream()
-        .filter(
-            choice ->
-                typed.contains(" ")
-                    && !choice.getValue().contains("`")
-                    && plain(choice.getValue()).equals(typed))
+        .filter(choice ->
+            typed.contains(" ")
+                && !choice.getValue().contains("`")
+                && plain(choice.getValue()).equals(typed))
         .findFirst()
         .map(choice -> "answer " + choice.getKey());
   }
@@ -64,15 +63,13 @@ public final class TypedAnswer {
             text -> text.startsWith(typed + " "),
             text -> typed.contains(" ") && (" " + text + " ").contains(" " + typed + " "));
     return tests.stream()
-        .map(
-            test ->
-                choices.entrySet().stream()
-                    .filter(
-                        choice ->
-                            test.test(plain(choice.getValue()))
-                                || typed.equals(choice.getKey() + " " + plain(choice.getValue())))
-                    .map(Map.Entry::getKey)
-                    .toList())
+        .map(test ->
+            choices.entrySet().stream()
+                .filter(choice ->
+                    test.test(plain(choice.getValue()))
+                        || typed.equals(choice.getKey() + " " + plain(choice.getValue())))
+                .map(Map.Entry::getKey)
+                .toList())
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());

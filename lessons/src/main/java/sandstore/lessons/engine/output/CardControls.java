@@ -57,13 +57,12 @@ public record CardControls(
   static List<Card.Tick> checklist(
       List<CheckStatus> statuses, Function<CheckStatus, String> label) {
     return statuses.stream()
-        .map(
-            status ->
-                new Card.Tick(
-                    status.met()
-                        ? Card.TickState.TICKED
-                        : status.broken() ? Card.TickState.BROKEN : Card.TickState.OPEN,
-                    label.apply(status)))
+        .map(status ->
+            new Card.Tick(
+                status.met()
+                    ? Card.TickState.TICKED
+                    : status.broken() ? Card.TickState.BROKEN : Card.TickState.OPEN,
+                label.apply(status)))
         .toList();
   }
 
@@ -141,12 +140,11 @@ public record CardControls(
     CardPicture picture = read.picture();
     // A remedy need not be watched, so the card names no view.
     help.obstacle()
-        .ifPresent(
-            obstacle ->
-                card.notice(obstacle.advice())
-                    .suggestion(obstacle.remedy())
-                    .picture(
-                        new CardPicture("", picture.parts(), picture.focus(), picture.marks(), 0)));
+        .ifPresent(obstacle ->
+            card.notice(obstacle.advice())
+                .suggestion(obstacle.remedy())
+                .picture(
+                    new CardPicture("", picture.parts(), picture.focus(), picture.marks(), 0)));
   }
 
   private List<String> actions(ScreenPart.Task task) {
@@ -168,10 +166,9 @@ public record CardControls(
     String offered = suggestedLine(task, statuses);
     boolean hinted =
         help.hints().stream()
-            .anyMatch(
-                hint ->
-                    hints.wasRead(task.id(), hint.number())
-                        && hint.markdown().contains(help.nextLine()));
+            .anyMatch(hint ->
+                hints.wasRead(task.id(), hint.number())
+                    && hint.markdown().contains(help.nextLine()));
     return (hinted || !offered.isEmpty()) && !task.guidance().steps().isEmpty()
         ? help.nextLine()
         : offered;

@@ -91,9 +91,8 @@ public final class LessonCards {
             number,
             span.first(),
             passed.cards().stream()
-                .map(
-                    card ->
-                        CardDeck.ofEarlierCluster(card.toBuilder().checklist(List.of()).build()))
+                .map(card ->
+                    CardDeck.ofEarlierCluster(card.toBuilder().checklist(List.of()).build()))
                 .toList());
         if (values.shown(number, span.end() - 1) instanceof ScreenPart.Question question
             && (number < screen || question.when().isEmpty())) {
@@ -170,12 +169,11 @@ public final class LessonCards {
     CardPicture before = deck.lastStep().get(0).picture();
     follow(
         IntStream.range(0, pages.size())
-            .mapToObj(
-                page ->
-                    pages.get(page).toBuilder()
-                        .title((last ? "Done: " : "") + lesson.title())
-                        .kind(last && page + 1 == pages.size() ? Card.Kind.END : Card.Kind.TEXT)
-                        .build())
+            .mapToObj(page ->
+                pages.get(page).toBuilder()
+                    .title((last ? "Done: " : "") + lesson.title())
+                    .kind(last && page + 1 == pages.size() ? Card.Kind.END : Card.Kind.TEXT)
+                    .build())
             .toList(),
         new CardPicture("", before.parts(), before.focus(), List.of(), 0));
     summaryShown = true;
@@ -209,15 +207,12 @@ public final class LessonCards {
     deck.replaceLastStep(
         deck.lastStep().stream()
             .map(this::current)
-            .map(
-                card ->
-                    card.toBuilder()
-                        .picture(
-                            card.picture().moment() == 0 ? card.picture().at(now) : card.picture())
-                        .checklist(
-                            card.practice() == Card.Practice.NONE ? card.checklist() : List.of())
-                        .practice(Card.Practice.NONE)
-                        .build())
+            .map(card ->
+                card.toBuilder()
+                    .picture(card.picture().moment() == 0 ? card.picture().at(now) : card.picture())
+                    .checklist(card.practice() == Card.Practice.NONE ? card.checklist() : List.of())
+                    .practice(Card.Practice.NONE)
+                    .build())
             .toList());
     if (draft == null || (evaluator != null && draft.isSilent())) {
       deck.removeLastStep();
@@ -254,10 +249,8 @@ public final class LessonCards {
       String answer = evaluator.answerTo(question.id()).orElse("");
       now.choices(
           card.choices().stream()
-              .map(
-                  choice ->
-                      new Card.Option(
-                          choice.letter(), choice.text(), choice.letter().equals(answer)))
+              .map(choice ->
+                  new Card.Option(choice.letter(), choice.text(), choice.letter().equals(answer)))
               .toList());
     }
     return now.build();

@@ -135,13 +135,12 @@ final class SimulatedLearner {
     }
     if (session().steps().restOfScreen(state.place() - 1).stream()
         .skip(state.phase() == Phase.READING ? 0 : 1)
-        .noneMatch(
-            later ->
-                later.is(
-                    LessonStep.Kind.LINE,
-                    LessonStep.Kind.QUESTION,
-                    LessonStep.Kind.TASK,
-                    LessonStep.Kind.EXPECT))) {
+        .noneMatch(later ->
+            later.is(
+                LessonStep.Kind.LINE,
+                LessonStep.Kind.QUESTION,
+                LessonStep.Kind.TASK,
+                LessonStep.Kind.EXPECT))) {
       awaitEndOfScreen();
     }
     command("next");

@@ -112,10 +112,9 @@ class LessonSessionOnRealProcessesTest {
 
       assertThat(lab.run("put --text x /x", reply -> {})).isEqualTo(CommandResult.OK);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(lab.card().checklist())
-                      .contains(new Card.Tick(Card.TickState.TICKED, "stored")));
+          .untilAsserted(() ->
+              assertThat(lab.card().checklist())
+                  .contains(new Card.Tick(Card.TickState.TICKED, "stored")));
       assertThat(lab.card().suggestion()).isEqualTo("next");
 
       assertThat(lab.run("quit", reply -> {})).isEqualTo(CommandResult.OK);
@@ -137,10 +136,9 @@ class LessonSessionOnRealProcessesTest {
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       lab.runOrThrow("lesson start restart.md; hold PreVote; kill leader; heal; next");
       await()
-          .until(
-              () ->
-                  lab.card().checklist().stream()
-                      .anyMatch(tick -> tick.state() == Card.TickState.TICKED));
+          .until(() ->
+              lab.card().checklist().stream()
+                  .anyMatch(tick -> tick.state() == Card.TickState.TICKED));
     }
   }
 }

@@ -113,12 +113,11 @@ class LessonWorkspaceTest {
   void terminalsGetTheEventsOfTheClusterInFrontOnly() {
     List<String> committed = new CopyOnWriteArrayList<>();
     Subscription listening =
-        lab.listen(
-            (event, view) -> {
-              if (event.event().hasFileCommitted()) {
-                committed.add(event.event().getFileCommitted().getPath());
-              }
-            });
+        lab.listen((event, view) -> {
+          if (event.event().hasFileCommitted()) {
+            committed.add(event.event().getFileCommitted().getPath());
+          }
+        });
     try (listening) {
       lab.runOrThrow("up basic; lesson start store.md");
       lab.workspaces().own().runOrThrow("put --text x /behind");

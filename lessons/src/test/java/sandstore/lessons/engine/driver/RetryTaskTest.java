@@ -94,15 +94,14 @@ final class RetryTaskTest {
   private void solve() {
     learner.types("isolate node3; mkdir /left --at node3 --timeout 1s");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(learner.output())
-                    .containsSubsequence(
-                        "Right. You said b) No.",
-                        "Seen: mkdir /left",
-                        "the logs before",
-                        "the logs after",
-                        "done"));
+        .untilAsserted(() ->
+            assertThat(learner.output())
+                .containsSubsequence(
+                    "Right. You said b) No.",
+                    "Seen: mkdir /left",
+                    "the logs before",
+                    "the logs after",
+                    "done"));
   }
 
   @Test
@@ -216,11 +215,10 @@ final class RetryTaskTest {
   void aSlipDoesNotGradeThePrediction() {
     learner.types("lesson start bit-rot; c; corrupt node2 /fable; get /fable copy --from node3");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(learner.output())
-                    .contains("does not test your prediction")
-                    .doesNotContain("You said"));
+        .untilAsserted(() ->
+            assertThat(learner.output())
+                .contains("does not test your prediction")
+                .doesNotContain("You said"));
     learner.types("retry; corrupt node2 /fable; get /fable copy --from node2");
     await().untilAsserted(() -> assertThat(learner.output()).contains("Right. You said c)"));
   }

@@ -123,12 +123,11 @@ final class LessonMachineTest {
       run.command(Verb.START, Stride.CARD, Change.OTHER);
       for (run.inputs = 0; run.inputs < INPUTS_PER_RUN; ) {
         run.apply(anyInput(random, run));
-        run.settle(
-            () -> {
-              phases.add(run.state.phase());
-              int draw = random.nextInt(40);
-              return draw > 2 ? Signal.SUCCEEDED : draw > 0 ? Signal.FAILED : Signal.INTERRUPTED;
-            });
+        run.settle(() -> {
+          phases.add(run.state.phase());
+          int draw = random.nextInt(40);
+          return draw > 2 ? Signal.SUCCEEDED : draw > 0 ? Signal.FAILED : Signal.INTERRUPTED;
+        });
         phases.add(run.state.phase());
       }
       inputs += run.inputs;

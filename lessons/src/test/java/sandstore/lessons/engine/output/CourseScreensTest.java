@@ -63,11 +63,10 @@ class CourseScreensTest {
    */
   private static List<Integer> screensThatEndWithATask(Lesson lesson) {
     return IntStream.rangeClosed(1, lesson.screens().size() - 2)
-        .filter(
-            number ->
-                Iterables.getLast(lesson.screens().get(number - 1).parts())
-                        instanceof ScreenPart.Task task
-                    && task.byLearner())
+        .filter(number ->
+            Iterables.getLast(lesson.screens().get(number - 1).parts())
+                    instanceof ScreenPart.Task task
+                && task.byLearner())
         .boxed()
         .toList();
   }
@@ -75,17 +74,15 @@ class CourseScreensTest {
   @Test
   void eachLessonEndsWithATaskWhoseLinesAreNotGiven() {
     assertThat(LessonCatalog.graded())
-        .allSatisfy(
-            lesson -> {
-              ScreenPart.Task last = Iterables.getLast(lesson.tasks().toList());
-              assertThat(last.guidance().unaided()).isTrue();
-              last.guidance()
-                  .steps()
-                  .forEach(
-                      step ->
-                          assertThat(last.text() + lesson.hintSteps(last.id()))
-                              .doesNotContain(step.line().text()));
-            });
+        .allSatisfy(lesson -> {
+          ScreenPart.Task last = Iterables.getLast(lesson.tasks().toList());
+          assertThat(last.guidance().unaided()).isTrue();
+          last.guidance()
+              .steps()
+              .forEach(step ->
+                  assertThat(last.text() + lesson.hintSteps(last.id()))
+                      .doesNotContain(step.line().text()));
+        });
   }
 
   @Test

@@ -70,18 +70,16 @@ final class CourseWordingTest {
                 CODE.matcher(task.text()).results().map(code -> code.group(1)),
                 task.offers().stream().map(NamedCondition::condition))
             .distinct()
-            .filter(
-                line ->
-                    line.contains(" ")
-                        && !line.startsWith("help ")
-                        && !line.equals("heal holds")
-                        && commands.contains(line.substring(0, line.indexOf(' '))))
-            .forEach(
-                line -> {
-                  if (!given.addAll(all(NEW_PART, line)) && !lesson.id().equals("first-hour")) {
-                    repeated.add(lesson.id() + ": " + line);
-                  }
-                });
+            .filter(line ->
+                line.contains(" ")
+                    && !line.startsWith("help ")
+                    && !line.equals("heal holds")
+                    && commands.contains(line.substring(0, line.indexOf(' '))))
+            .forEach(line -> {
+              if (!given.addAll(all(NEW_PART, line)) && !lesson.id().equals("first-hour")) {
+                repeated.add(lesson.id() + ": " + line);
+              }
+            });
       }
     }
     return repeated;
@@ -115,20 +113,17 @@ final class CourseWordingTest {
       }
       last.guidance()
           .steps()
-          .forEach(
-              step ->
-                  assertThat(all(OPTION, step.line().text())).as(lesson.id()).isSubsetOf(shown));
+          .forEach(step ->
+              assertThat(all(OPTION, step.line().text())).as(lesson.id()).isSubsetOf(shown));
     }
   }
 
   @Test
   void eachLessonAndPuzzleEndsWithARecap() {
     assertThat(LessonCatalog.graded())
-        .allSatisfy(
-            lesson ->
-                assertThat(
-                        Iterables.getLast(Iterables.getLast(lesson.screens()).parts()).toString())
-                    .contains("Recap: "));
+        .allSatisfy(lesson ->
+            assertThat(Iterables.getLast(Iterables.getLast(lesson.screens()).parts()).toString())
+                .contains("Recap: "));
   }
 
   @ParameterizedTest

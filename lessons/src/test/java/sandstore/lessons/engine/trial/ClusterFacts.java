@@ -64,14 +64,13 @@ final class ClusterFacts {
 
   private List<String> members() {
     return view.nodes().values().stream()
-        .map(
-            node ->
-                "%s %s, process %s%s"
-                    .formatted(
-                        view.topology(),
-                        view.voters().contains(node.id()) ? "voter" : "member without a vote",
-                        node.process(),
-                        node.alive() ? "" : ": " + roleWhenStopped(node.id().name())))
+        .map(node ->
+            "%s %s, process %s%s"
+                .formatted(
+                    view.topology(),
+                    view.voters().contains(node.id()) ? "voter" : "member without a vote",
+                    node.process(),
+                    node.alive() ? "" : ": " + roleWhenStopped(node.id().name())))
         .toList();
   }
 

@@ -78,27 +78,25 @@ class LessonPathsTest {
       LessonTrial trial, Predicate<Lesson> chosen, boolean withSolutions) {
     return LessonCatalog.graded().stream()
         .filter(chosen.and(lesson -> !LessonTrial.needsIdleProcessors(lesson)))
-        .map(
-            lesson ->
-                DynamicContainer.dynamicContainer(
-                    lesson.id(),
-                    tests(
-                        trial.walks(lesson.withSeed(1), true).stream()
-                            .skip(withSolutions ? 0 : 1)
-                            .toList())));
+        .map(lesson ->
+            DynamicContainer.dynamicContainer(
+                lesson.id(),
+                tests(
+                    trial.walks(lesson.withSeed(1), true).stream()
+                        .skip(withSolutions ? 0 : 1)
+                        .toList())));
   }
 
   static Stream<DynamicTest> tests(List<LessonTrial.Walk> walks) {
     return walks.stream()
-        .map(
-            walk ->
-                DynamicTest.dynamicTest(
-                    walk.name(),
-                    () -> {
-                      LessonTrial.Result result = walk.play().call();
-                      assertThat(result.problem())
-                          .as("%s, %s", result.lesson(), result.path())
-                          .isEmpty();
-                    }));
+        .map(walk ->
+            DynamicTest.dynamicTest(
+                walk.name(),
+                () -> {
+                  LessonTrial.Result result = walk.play().call();
+                  assertThat(result.problem())
+                      .as("%s, %s", result.lesson(), result.path())
+                      .isEmpty();
+                }));
   }
 }

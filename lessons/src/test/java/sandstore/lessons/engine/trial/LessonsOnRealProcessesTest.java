@@ -55,14 +55,13 @@ class LessonsOnRealProcessesTest {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
     return LessonCatalog.graded().stream()
         .filter(lesson -> lesson.isPuzzle() || timed.contains(lesson.id()))
-        .map(
-            lesson ->
-                DynamicContainer.dynamicContainer(
-                    lesson.id(),
-                    LessonPathsTest.tests(
-                        IntStream.rangeClosed(1, 10)
-                            .mapToObj(seed -> trial.walks(lesson.withSeed(seed), false).get(0))
-                            .toList())));
+        .map(lesson ->
+            DynamicContainer.dynamicContainer(
+                lesson.id(),
+                LessonPathsTest.tests(
+                    IntStream.rangeClosed(1, 10)
+                        .mapToObj(seed -> trial.walks(lesson.withSeed(seed), false).get(0))
+                        .toList())));
   }
 
   @TestFactory
@@ -71,11 +70,10 @@ class LessonsOnRealProcessesTest {
   Stream<DynamicContainer> hintsHelpInEveryLesson() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
     return LessonCatalog.lessons().stream()
-        .map(
-            lesson ->
-                DynamicContainer.dynamicContainer(
-                    lesson.id(),
-                    LessonPathsTest.tests(
-                        List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)))));
+        .map(lesson ->
+            DynamicContainer.dynamicContainer(
+                lesson.id(),
+                LessonPathsTest.tests(
+                    List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)))));
   }
 }

@@ -85,14 +85,13 @@ final class WayBackTest {
 
   @AfterAll
   static void printTimes() {
-    SECONDS.forEach(
-        (what, all) ->
-            System.out.printf(
-                Locale.ROOT,
-                "way back: %s, median of %d: %.1f s%n",
-                what,
-                all.size(),
-                Quantiles.median().compute(all)));
+    SECONDS.forEach((what, all) ->
+        System.out.printf(
+            Locale.ROOT,
+            "way back: %s, median of %d: %.1f s%n",
+            what,
+            all.size(),
+            Quantiles.median().compute(all)));
   }
 
   private void play(String id) throws Exception {

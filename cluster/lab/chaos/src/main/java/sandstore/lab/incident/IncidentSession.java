@@ -166,13 +166,12 @@ final class IncidentSession implements AutoCloseable {
     // For a wrong answer, the lab cannot know what a dropped event showed.
     boolean shown =
         because.stream()
-            .anyMatch(
-                order ->
-                    cluster
-                        .events()
-                        .event(order)
-                        .map(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))
-                        .orElseGet(() -> !right || earlier.includes(order)));
+            .anyMatch(order ->
+                cluster
+                    .events()
+                    .event(order)
+                    .map(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))
+                    .orElseGet(() -> !right || earlier.includes(order)));
     if (shown && right) {
       return Verdict.FOUND;
     }

@@ -161,12 +161,11 @@ class IncidentTest {
 
     assertHiddenEverywhere(lab, incident, before);
     logs()
-        .forEach(
-            (log, text) -> {
-              String old = logsBefore.getOrDefault(log, "");
-              String news = text.startsWith(old) ? text.substring(old.length()) : text;
-              news.lines().forEach(line -> assertHidden(incident, log.toString(), line));
-            });
+        .forEach((log, text) -> {
+          String old = logsBefore.getOrDefault(log, "");
+          String news = text.startsWith(old) ? text.substring(old.length()) : text;
+          news.lines().forEach(line -> assertHidden(incident, log.toString(), line));
+        });
     ok(lab, "incident hint; incident hint");
     assertThat(session.hint()).startsWith("hint 3 of 3: it is at " + place);
     assertThat(session.score().hints()).isEqualTo(3);

@@ -212,11 +212,10 @@ public final class HistoryRecorder {
    */
   private static void endAt(long moment, List<Operation> all) {
     all.removeIf(o -> o.invoked() >= moment || (o.returned() >= moment && o.readOnly()));
-    all.replaceAll(
-        o ->
-            o.returned() < moment
-                ? o
-                : o.complete(Operation.Outcome.UNKNOWN, List.of(), Operation.NEVER, -1));
+    all.replaceAll(o ->
+        o.returned() < moment
+            ? o
+            : o.complete(Operation.Outcome.UNKNOWN, List.of(), Operation.NEVER, -1));
   }
 
   /**
@@ -241,13 +240,10 @@ public final class HistoryRecorder {
     Set<@Nullable HistoryValue> known = new HashSet<>(Set.of(HistoryValue.NIL));
     all.stream().filter(o -> written.contains(o.key())).forEach(o -> known.add(o.written()));
     long renaming = firstRename;
-    return all.removeIf(
-        o ->
-            o.is(OperationType.READ)
-                && !o.open()
-                && (o.returned() > renaming
-                    || (written.contains(o.key())
-                        && o.seen() != null
-                        && !known.contains(o.seen()))));
+    return all.removeIf(o ->
+        o.is(OperationType.READ)
+            && !o.open()
+            && (o.returned() > renaming
+                || (written.contains(o.key()) && o.seen() != null && !known.contains(o.seen()))));
   }
 }

@@ -205,17 +205,16 @@ final class FormatsTest {
 
   private static List<String> shown(SavedHistory saved) {
     return saved.history().operations().stream()
-        .map(
-            o ->
-                o.client()
-                    + " "
-                    + o.shown()
-                    + " "
-                    + o.outcome()
-                    + " "
-                    + o.invoked()
-                    + "-"
-                    + (o.open() ? "never" : o.returned()))
+        .map(o ->
+            o.client()
+                + " "
+                + o.shown()
+                + " "
+                + o.outcome()
+                + " "
+                + o.invoked()
+                + "-"
+                + (o.open() ? "never" : o.returned()))
         .toList();
   }
 }

@@ -211,16 +211,15 @@ final class JepsenHistoriesTest {
 
   private static List<String> shown(SavedHistory saved) {
     return saved.history().operations().stream()
-        .map(
-            o ->
-                (o.key().isEmpty() ? "" : o.key() + ": ")
-                    + o.shown()
-                    + " "
-                    + o.outcome()
-                    + " "
-                    + o.invoked()
-                    + "-"
-                    + (o.open() ? "never" : o.returned()))
+        .map(o ->
+            (o.key().isEmpty() ? "" : o.key() + ": ")
+                + o.shown()
+                + " "
+                + o.outcome()
+                + " "
+                + o.invoked()
+                + "-"
+                + (o.open() ? "never" : o.returned()))
         .toList();
   }
 }

@@ -97,11 +97,9 @@ final class EngineCostsTest {
     AtomicBoolean cancelled = new AtomicBoolean();
     MemoryBudget budget = new MemoryBudget(BYTES, cancelled);
     FutureTask<Cost> run =
-        new FutureTask<>(
-            () ->
-                new Cost(
-                    engine.check.apply(input, budget).verdict(),
-                    THREADS.getCurrentThreadCpuTime()));
+        new FutureTask<>(() ->
+            new Cost(
+                engine.check.apply(input, budget).verdict(), THREADS.getCurrentThreadCpuTime()));
     Thread thread = new Thread(run, "engine");
     thread.start();
     while (thread.isAlive() && THREADS.getThreadCpuTime(thread.getId()) < MAX_CPU_NANOS) {

@@ -52,11 +52,10 @@ final class LongHistoriesTest {
         .isEqualTo(wrong > 0 ? Verdict.NOT_LINEARIZABLE : Verdict.LINEARIZABLE);
     judged
         .counterexample()
-        .ifPresent(
-            c -> {
-              System.out.println(c.operations().size() + " shown: " + c.sentences());
-              assertThat(c.operations()).hasSizeLessThanOrEqualTo(12);
-            });
+        .ifPresent(c -> {
+          System.out.println(c.operations().size() + " shown: " + c.sentences());
+          assertThat(c.operations()).hasSizeLessThanOrEqualTo(12);
+        });
   }
 
   private static void write(String name, List<Operation> operations) throws IOException {

@@ -227,14 +227,13 @@ public record BenchmarkResult(
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         Lists.newArrayList("", "count", "ops/s", "MiB/s", "p50 ms", "p90", "p99", "p99.9", "max"));
-    latencies.forEach(
-        (kind, latency) -> {
-          List<String> row = Lists.newArrayList(kind.word(), String.valueOf(latency.count()));
-          row.add(digits(latency.count() / seconds));
-          row.add(digits(latency.bytes() / seconds / (1 << 20)));
-          DoubleStream.of(50, 90, 99, 99.9, 100).forEach(p -> row.add(digits(latency.millis(p))));
-          rows.add(row);
-        });
+    latencies.forEach((kind, latency) -> {
+      List<String> row = Lists.newArrayList(kind.word(), String.valueOf(latency.count()));
+      row.add(digits(latency.count() / seconds));
+      row.add(digits(latency.bytes() / seconds / (1 << 20)));
+      DoubleStream.of(50, 90, 99, 99.9, 100).forEach(p -> row.add(digits(latency.millis(p))));
+      rows.add(row);
+    });
     if (bytes() == 0 || load.size() < LARGE_FILE_BYTES) {
       int throughput = rows.get(0).indexOf("MiB/s");
       rows.forEach(row -> row.remove(throughput));

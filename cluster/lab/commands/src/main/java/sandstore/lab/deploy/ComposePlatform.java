@@ -32,13 +32,12 @@ public final class ComposePlatform implements Platform {
   public List<ClusterFile.Entry> entries(
       String cluster, DeployOptions options, List<ClusterFile.Entry> earlier) {
     return options.nodeIds().stream()
-        .map(
-            node ->
-                new ClusterFile.Entry(
-                    DeployFiles.address(node, "127.0.0.1", options.port() + node.number()),
-                    "zone" + node.number(),
-                    "docker compose exec -T " + node + " lab node /data",
-                    ""))
+        .map(node ->
+            new ClusterFile.Entry(
+                DeployFiles.address(node, "127.0.0.1", options.port() + node.number()),
+                "zone" + node.number(),
+                "docker compose exec -T " + node + " lab node /data",
+                ""))
         .toList();
   }
 

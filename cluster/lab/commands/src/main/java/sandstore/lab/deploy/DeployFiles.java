@@ -44,10 +44,9 @@ final class DeployFiles {
 
     return Pattern.compile("@([A-Z_]+)@")
         .matcher(ResourceText.of(DeployFiles.class, template))
-        .replaceAll(
-            name ->
-                Matcher.quoteReplacement(
-                    Objects.requireNonNull(values.get(name.group(1)), name.group()).toString()));
+        .replaceAll(name ->
+            Matcher.quoteReplacement(
+                Objects.requireNonNull(values.get(name.group(1)), name.group()).toString()));
   }
 
   static Address address(NodeId node, String host, int port) {
@@ -58,10 +57,9 @@ final class DeployFiles {
   static ClusterFile inside(ClusterFile file, Function<NodeId, String> host, int port) {
     return file.withNodes(
         file.nodes().stream()
-            .map(
-                node ->
-                    new ClusterFile.Entry(
-                        address(node.id(), host.apply(node.id()), port), node.zone(), "", ""))
+            .map(node ->
+                new ClusterFile.Entry(
+                    address(node.id(), host.apply(node.id()), port), node.zone(), "", ""))
             .toList());
   }
 

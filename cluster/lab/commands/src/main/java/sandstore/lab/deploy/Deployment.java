@@ -170,10 +170,9 @@ public record Deployment(
   private static ClusterFile withoutPorts(ClusterFile file) {
     return file.withNodes(
         file.nodes().stream()
-            .map(
-                node ->
-                    new ClusterFile.Entry(
-                        node.address().toBuilder().clearPort().build(), node.zone(), "", ""))
+            .map(node ->
+                new ClusterFile.Entry(
+                    node.address().toBuilder().clearPort().build(), node.zone(), "", ""))
             .toList());
   }
 
@@ -184,10 +183,9 @@ public record Deployment(
     return all.stream()
         .filter(platform -> platform.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "there is no platform " + Style.sanitize(name), "platforms are " + known));
+        .orElseThrow(() ->
+            new UsageException(
+                "there is no platform " + Style.sanitize(name), "platforms are " + known));
   }
 
   private static Map<String, String> earlierOptions(Path root, Platform platform)
@@ -234,18 +232,16 @@ public record Deployment(
         .forEach(node -> lines.add(node.id() + " is no longer in the cluster file"));
     options
         .logins()
-        .forEach(
-            (node, login) -> {
-              String host = SshPlatform.hostOf(login);
-              Optional<String> old =
-                  before.get().entry(node).map(entry -> entry.address().getHost());
-              if (old.isEmpty()) {
-                lines.add(node + " is new, on " + host);
-              } else if (!old.get().equalsIgnoreCase(host)) {
-                lines.add(
-                    node + " moves from " + old.get() + " to " + host + "; its data is not copied");
-              }
-            });
+        .forEach((node, login) -> {
+          String host = SshPlatform.hostOf(login);
+          Optional<String> old = before.get().entry(node).map(entry -> entry.address().getHost());
+          if (old.isEmpty()) {
+            lines.add(node + " is new, on " + host);
+          } else if (!old.get().equalsIgnoreCase(host)) {
+            lines.add(
+                node + " moves from " + old.get() + " to " + host + "; its data is not copied");
+          }
+        });
     return lines;
   }
 

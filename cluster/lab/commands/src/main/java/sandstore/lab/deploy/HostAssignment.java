@@ -85,20 +85,19 @@ record HostAssignment(SortedMap<NodeId, String> earlier, boolean started, boolea
     if (force) {
       return;
     }
-    earlier.forEach(
-        (node, old) -> {
-          String login = now.get(node);
-          if (login == null) {
-            throw new UsageException(
-                "--on lacks %s, where %s has its chunks and its vote; nothing was changed"
-                    .formatted(old, node),
-                "drain and member remove it, then lab deploy with --force; there, %s=HOST replaces its host"
-                    .formatted(node));
-          }
-          if (!sameLogin(old, login)) {
-            throw moves(node, login);
-          }
-        });
+    earlier.forEach((node, old) -> {
+      String login = now.get(node);
+      if (login == null) {
+        throw new UsageException(
+            "--on lacks %s, where %s has its chunks and its vote; nothing was changed"
+                .formatted(old, node),
+            "drain and member remove it, then lab deploy with --force; there, %s=HOST replaces its host"
+                .formatted(node));
+      }
+      if (!sameLogin(old, login)) {
+        throw moves(node, login);
+      }
+    });
   }
 
   private UsageException moves(NodeId node, String login) {
@@ -111,17 +110,15 @@ record HostAssignment(SortedMap<NodeId, String> earlier, boolean started, boolea
 
   /** Of several nodes on one login, a list can drop the last ones only by ending early. */
   private void requireUnambiguous(SortedMap<NodeId, String> now, List<String> unnamed) {
-    earlier.forEach(
-        (node, old) -> {
-          if (!now.containsKey(node)
-              && unnamed.stream().anyMatch(login -> sameLogin(old, login))
-              && !(now.lastKey().compareTo(node) < 0
-                  && List.copyOf(now.values()).equals(unnamed))) {
-            throw new UsageException(
-                old + " has several nodes, and --on does not say which stay; nothing was changed",
-                "name each, such as " + node + "=" + old);
-          }
-        });
+    earlier.forEach((node, old) -> {
+      if (!now.containsKey(node)
+          && unnamed.stream().anyMatch(login -> sameLogin(old, login))
+          && !(now.lastKey().compareTo(node) < 0 && List.copyOf(now.values()).equals(unnamed))) {
+        throw new UsageException(
+            old + " has several nodes, and --on does not say which stay; nothing was changed",
+            "name each, such as " + node + "=" + old);
+      }
+    });
   }
 
   /** A new host takes the name of a node that is left out only if that has no data. */

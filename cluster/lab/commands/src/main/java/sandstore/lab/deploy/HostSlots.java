@@ -29,18 +29,16 @@ final class HostSlots {
     earlier.stream()
         .filter(old -> isOn(old, hosts.getOrDefault(old.id(), "")))
         .forEach(old -> placed.put(old.id(), old));
-    hosts.forEach(
-        (node, host) -> {
-          ClusterFile.Entry kept = placed.get(node);
-          List<ClusterFile.Entry> current = new ArrayList<>(placed.values());
-          int port =
-              kept != null && kept.address().getPort() > 0
-                  ? kept.address().getPort()
-                  : freePort(host, firstPort, current, earlier);
-          String zone = kept != null ? kept.zone() : zone(node, host, current, earlier);
-          placed.put(
-              node, new ClusterFile.Entry(DeployFiles.address(node, host, port), zone, "", ""));
-        });
+    hosts.forEach((node, host) -> {
+      ClusterFile.Entry kept = placed.get(node);
+      List<ClusterFile.Entry> current = new ArrayList<>(placed.values());
+      int port =
+          kept != null && kept.address().getPort() > 0
+              ? kept.address().getPort()
+              : freePort(host, firstPort, current, earlier);
+      String zone = kept != null ? kept.zone() : zone(node, host, current, earlier);
+      placed.put(node, new ClusterFile.Entry(DeployFiles.address(node, host, port), zone, "", ""));
+    });
     return List.copyOf(placed.values());
   }
 
@@ -75,11 +73,10 @@ final class HostSlots {
         IntStream.rangeClosed(1, 2 * ClusterFile.MAX_NODES)
             .mapToObj(number -> "zone" + number)
             .filter(zone -> earlier.stream().noneMatch(old -> old.zone().equals(zone)));
-    return shared.orElseGet(
-        () ->
-            Stream.concat(own, unused)
-                .filter(zone -> current.stream().noneMatch(entry -> entry.zone().equals(zone)))
-                .findFirst()
-                .orElseThrow());
+    return shared.orElseGet(() ->
+        Stream.concat(own, unused)
+            .filter(zone -> current.stream().noneMatch(entry -> entry.zone().equals(zone)))
+            .findFirst()
+            .orElseThrow());
   }
 }

@@ -41,19 +41,18 @@ public final class KubernetesPlatform implements Platform {
       String cluster, DeployOptions options, List<ClusterFile.Entry> earlier) {
     String kubectl = "kubectl --namespace " + options.namespace();
     return options.nodeIds().stream()
-        .map(
-            node ->
-                new ClusterFile.Entry(
-                    DeployFiles.address(node, "127.0.0.1", options.port() + node.number()),
-                    "zone" + node.number(),
-                    kubectl + " exec -i " + pod(node) + " -- lab node /data",
-                    kubectl
-                        + " port-forward --address 127.0.0.1 pod/"
-                        + pod(node)
-                        + " "
-                        + (options.port() + node.number())
-                        + ":"
-                        + options.port()))
+        .map(node ->
+            new ClusterFile.Entry(
+                DeployFiles.address(node, "127.0.0.1", options.port() + node.number()),
+                "zone" + node.number(),
+                kubectl + " exec -i " + pod(node) + " -- lab node /data",
+                kubectl
+                    + " port-forward --address 127.0.0.1 pod/"
+                    + pod(node)
+                    + " "
+                    + (options.port() + node.number())
+                    + ":"
+                    + options.port()))
         .toList();
   }
 

@@ -45,11 +45,10 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
         folder,
         file,
         file.entry(id)
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        file.file() + " has no node " + Style.sanitize(name),
-                        "name one: --name " + file.nodes().get(0).id())));
+            .orElseThrow(() ->
+                new UsageException(
+                    file.file() + " has no node " + Style.sanitize(name),
+                    "name one: --name " + file.nodes().get(0).id())));
   }
 
   /**

@@ -55,14 +55,13 @@ public class SshPlatform implements Platform {
     String remote = remoteFolder(cluster);
     return HostSlots.of(Maps.transformValues(logins, SshPlatform::hostOf), options.port(), earlier)
         .stream()
-        .map(
-            slot ->
-                new ClusterFile.Entry(
-                    slot.address(),
-                    slot.zone(),
-                    "ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 %s %s/lab/lab-shell/lab node %s/%s"
-                        .formatted(logins.get(slot.id()), remote, remote, slot.id()),
-                    ""))
+        .map(slot ->
+            new ClusterFile.Entry(
+                slot.address(),
+                slot.zone(),
+                "ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 %s %s/lab/lab-shell/lab node %s/%s"
+                    .formatted(logins.get(slot.id()), remote, remote, slot.id()),
+                ""))
         .toList();
   }
 

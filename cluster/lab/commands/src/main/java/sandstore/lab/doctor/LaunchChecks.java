@@ -83,12 +83,11 @@ final class LaunchChecks {
   static CheckFinding temporaryFolder(TemporaryFolder folder) {
     return folder
         .problem()
-        .map(
-            problem ->
-                CheckFinding.warn(
-                    "temporary",
-                    "no library loads from the temporary folder " + folder.path() + ": " + problem,
-                    "the lab uses tmp in its home instead, which must not be noexec"))
+        .map(problem ->
+            CheckFinding.warn(
+                "temporary",
+                "no library loads from the temporary folder " + folder.path() + ": " + problem,
+                "the lab uses tmp in its home instead, which must not be noexec"))
         .orElse(CheckFinding.ok("temporary", folder.path().toString()));
   }
 

@@ -85,10 +85,9 @@ final class ExperimentCheck {
   private void checkCommands(MarkedLine line, List<Statement> all) {
     if (checked.add(line.text())) {
       lab.findError(line.text(), CommandSource.Access.EXPERIMENT)
-          .ifPresent(
-              error -> {
-                throw new UsageException(error.message(), error.hint());
-              });
+          .ifPresent(error -> {
+            throw new UsageException(error.message(), error.hint());
+          });
     }
     for (Statement statement : line.statements()) {
       if (REFUSED.contains(Ascii.toLowerCase(statement.name()))) {
@@ -96,27 +95,24 @@ final class ExperimentCheck {
       }
     }
     nodeCount(all)
-        .ifPresent(
-            nodes ->
-                NODE.matcher(line.text().replaceAll("\\S*/\\S*", ""))
-                    .results()
-                    .filter(node -> Integer.parseInt(node.group(1)) > nodes)
-                    .findFirst()
-                    .ifPresent(
-                        node -> {
-                          throw new UsageException(
-                              "the cluster has no " + node.group(),
-                              "up starts " + English.count(nodes, "node"));
-                        }));
+        .ifPresent(nodes ->
+            NODE.matcher(line.text().replaceAll("\\S*/\\S*", ""))
+                .results()
+                .filter(node -> Integer.parseInt(node.group(1)) > nodes)
+                .findFirst()
+                .ifPresent(node -> {
+                  throw new UsageException(
+                      "the cluster has no " + node.group(),
+                      "up starts " + English.count(nodes, "node"));
+                }));
   }
 
   /** Empty if it is not plain from the script. */
   private static Optional<Integer> nodeCount(List<Statement> all) {
     List<Statement> changes =
         all.stream()
-            .filter(
-                statement ->
-                    statement.words().stream().anyMatch(word -> word.text().matches("up|member")))
+            .filter(statement ->
+                statement.words().stream().anyMatch(word -> word.text().matches("up|member")))
             .toList();
     if (changes.size() != 1 || changes.get(0).source().contains("--sites")) {
       return Optional.empty();

@@ -225,11 +225,10 @@ public final class ExperimentCommand implements LabCommand {
     files.check(context);
     TrialJournal.Stored last =
         TrialJournal.latest(home(context), experiment)
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "this script has not run in this home, or its lines have changed since",
-                        "experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
+            .orElseThrow(() ->
+                new UsageException(
+                    "this script has not run in this home, or its lines have changed since",
+                    "experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
     report(context, new ExperimentResult(experiment, units, last.header(), last.records()));
   }
 

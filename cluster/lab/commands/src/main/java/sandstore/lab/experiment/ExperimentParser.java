@@ -102,11 +102,10 @@ public final class ExperimentParser {
   private static List<String> words(String line) {
     return CommandLineParser.parse(line).stream()
         .flatMap(statement -> statement.words().stream())
-        .map(
-            word ->
-                word.typed().endsWith(",")
-                    ? word.text().substring(0, word.text().length() - 1)
-                    : word.text())
+        .map(word ->
+            word.typed().endsWith(",")
+                ? word.text().substring(0, word.text().length() - 1)
+                : word.text())
         .filter(word -> !word.isEmpty())
         .toList();
   }
@@ -175,11 +174,10 @@ public final class ExperimentParser {
         Variant.all(variables).stream()
             .filter(each -> parts.size() == 2 && List.copyOf(each.values().values()).equals(values))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "paper needs one value of each line vary above it, a colon and a text",
-                        "paper 150-155ms: median 287 ms"));
+            .orElseThrow(() ->
+                new UsageException(
+                    "paper needs one value of each line vary above it, a colon and a text",
+                    "paper 150-155ms: median 287 ms"));
     published.put(variant.name(), Style.sanitize(parts.get(1)));
   }
 

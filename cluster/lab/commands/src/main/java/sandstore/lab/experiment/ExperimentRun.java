@@ -58,10 +58,9 @@ public final class ExperimentRun {
                 experiment, ExperimentCheck.run(experiment, lab), header, List.of()),
             watcher);
     run.toEnd()
-        .ifPresent(
-            failure -> {
-              throw new IllegalStateException(failure.message());
-            });
+        .ifPresent(failure -> {
+          throw new IllegalStateException(failure.message());
+        });
     return run.result();
   }
 

@@ -55,12 +55,10 @@ record MeasuredValue(ChartUnit unit, Function<Source, Optional<Double>> reader) 
         figures.stream()
             .filter(each -> each.name().equals(figure.group(2)))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        command + " has no figure " + figure.group(2),
-                        "it has "
-                            + English.and(figures.stream().map(ResultFigure::name).toList())));
+            .orElseThrow(() ->
+                new UsageException(
+                    command + " has no figure " + figure.group(2),
+                    "it has " + English.and(figures.stream().map(ResultFigure::name).toList())));
     return new MeasuredValue(
         found.unit(),
         trial ->

@@ -74,29 +74,26 @@ final class ResultCsv {
     columns.put("status", trial -> trial.hasFailed() ? "failed" : "ok");
     result
         .units()
-        .forEach(
-            (measure, unit) ->
-                columns.put(
-                    column(measure, unit),
-                    trial ->
-                        Optional.ofNullable(trial.values().get(measure))
-                            .map(ResultCsv::number)
-                            .orElse("")));
-    SettingColumns.NAMES.forEach(
-        name ->
-            columns.put(SETTING + name, trial -> text(trial.settings().getOrDefault(name, ""))));
+        .forEach((measure, unit) ->
+            columns.put(
+                column(measure, unit),
+                trial ->
+                    Optional.ofNullable(trial.values().get(measure))
+                        .map(ResultCsv::number)
+                        .orElse("")));
+    SettingColumns.NAMES.forEach(name ->
+        columns.put(SETTING + name, trial -> text(trial.settings().getOrDefault(name, ""))));
     columns.put("other_load_percent", trial -> Objects.toString(trial.otherLoad(), ""));
     columns.put("failure", trial -> text(trial.failure()));
     StringJoiner table =
         new StringJoiner("\r\n", "\uFEFF", "\r\n").add(String.join(",", columns.keySet()));
     result
         .trials()
-        .forEach(
-            trial ->
-                table.add(
-                    columns.values().stream()
-                        .map(cell -> cell.apply(trial))
-                        .collect(Collectors.joining(","))));
+        .forEach(trial ->
+            table.add(
+                columns.values().stream()
+                    .map(cell -> cell.apply(trial))
+                    .collect(Collectors.joining(","))));
     return table.toString();
   }
 

@@ -100,13 +100,12 @@ record ResultFields(
             .toList();
     List<Pair> pairs =
         result.comparisons(chart.title()).stream()
-            .map(
-                pair ->
-                    new Pair(
-                        pair.first(),
-                        pair.second(),
-                        pair.difference().verdict(),
-                        pair.difference().interval().orElse(null)))
+            .map(pair ->
+                new Pair(
+                    pair.first(),
+                    pair.second(),
+                    pair.difference().verdict(),
+                    pair.difference().interval().orElse(null)))
             .toList();
     return new Measure(chart.title(), chart.unit(), rows, pairs);
   }

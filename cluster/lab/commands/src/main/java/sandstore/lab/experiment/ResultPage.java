@@ -87,15 +87,14 @@ final class ResultPage {
             List.of(List.of("variant", "median", "95 % interval", "samples", "failed")));
     chart
         .rows()
-        .forEach(
-            row ->
-                rows.add(
-                    List.of(
-                        row.name(),
-                        chart.median(row),
-                        chart.interval(row),
-                        Integer.toString(row.samples().values().size()),
-                        Integer.toString(row.failed()))));
+        .forEach(row ->
+            rows.add(
+                List.of(
+                    row.name(),
+                    chart.median(row),
+                    chart.interval(row),
+                    Integer.toString(row.samples().values().size()),
+                    Integer.toString(row.failed()))));
     table(rows);
     html.append("<ul>");
     result
@@ -115,11 +114,10 @@ final class ResultPage {
     for (TrialRecord trial : result.trials()) {
       Stream<String> values =
           result.units().entrySet().stream()
-              .map(
-                  unit ->
-                      Optional.ofNullable(trial.values().get(unit.getKey()))
-                          .map(unit.getValue()::precise)
-                          .orElse(""));
+              .map(unit ->
+                  Optional.ofNullable(trial.values().get(unit.getKey()))
+                      .map(unit.getValue()::precise)
+                      .orElse(""));
       rows.add(
           Streams.concat(
                   Stream.of(

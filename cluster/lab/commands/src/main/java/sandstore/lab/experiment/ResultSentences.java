@@ -141,9 +141,8 @@ final class ResultSentences {
     var rows =
         chart.rows().stream()
             .filter(row -> published.containsKey(row.name()))
-            .map(
-                row ->
-                    List.of(row.name(), chart.median(row), published.getOrDefault(row.name(), "")));
+            .map(row ->
+                List.of(row.name(), chart.median(row), published.getOrDefault(row.name(), "")));
     return published.isEmpty()
         ? List.of()
         : Stream.concat(Stream.of(List.of(chart.title(), "here", "in the paper")), rows).toList();

@@ -194,11 +194,10 @@ final class ResultSvg {
     add("</g>");
     row.samples()
         .interval()
-        .ifPresent(
-            range ->
-                add(
-                    "<path d=\"M%.1f %.1fh10m-5 0V%.1fm-5 0h10\" fill=\"none\" stroke=\"#000\" stroke-width=\"1.3\"/>",
-                    x - 5, y(chart, range.low()), y(chart, range.high())));
+        .ifPresent(range ->
+            add(
+                "<path d=\"M%.1f %.1fh10m-5 0V%.1fm-5 0h10\" fill=\"none\" stroke=\"#000\" stroke-width=\"1.3\"/>",
+                x - 5, y(chart, range.low()), y(chart, range.high())));
     if (series.size() == 1 && groupWidth() >= LABEL_WIDTH) {
       text(
           x + 0.4 * seriesWidth() + 6,
@@ -233,13 +232,12 @@ final class ResultSvg {
     top += LINE + (slanted ? (int) (0.87 * longest) : 0);
     variables.stream()
         .limit(1)
-        .forEach(
-            first ->
-                text(
-                    (LEFT + WIDTH - RIGHT) / 2.0,
-                    top,
-                    first.name(),
-                    "text-anchor=\"middle\" font-style=\"italic\""));
+        .forEach(first ->
+            text(
+                (LEFT + WIDTH - RIGHT) / 2.0,
+                top,
+                first.name(),
+                "text-anchor=\"middle\" font-style=\"italic\""));
     top += LINE;
   }
 

@@ -75,9 +75,8 @@ final class RunProgress implements ExperimentRun.Watcher {
       context
           .lab()
           .cluster()
-          .ifPresent(
-              cluster ->
-                  cluster.labEvents().report(Event.newBuilder().setExperimentMeasured(event())));
+          .ifPresent(cluster ->
+              cluster.labEvents().report(Event.newBuilder().setExperimentMeasured(event())));
     }
   }
 
@@ -93,13 +92,12 @@ final class RunProgress implements ExperimentRun.Watcher {
             .setDone(result.isComplete());
     chart
         .rows()
-        .forEach(
-            row ->
-                event
-                    .addVariantsBuilder()
-                    .setName(row.name())
-                    .addAllSamples(row.samples().values())
-                    .setFailed(row.failed()));
+        .forEach(row ->
+            event
+                .addVariantsBuilder()
+                .setName(row.name())
+                .addAllSamples(row.samples().values())
+                .setFailed(row.failed()));
     List<DotPlot.Row> rising =
         chart.rows().stream()
             .filter(row -> !row.samples().isEmpty())

@@ -105,10 +105,9 @@ final class TrialCluster implements Closeable {
             MeasuredValue.of(line.written(), lab, before)
                 .reader()
                 .apply(trial)
-                .orElseThrow(
-                    () ->
-                        new LineFailedException(
-                            step, new CommandResult(1, line.written() + " has no value", ""))));
+                .orElseThrow(() ->
+                    new LineFailedException(
+                        step, new CommandResult(1, line.written() + " has no value", ""))));
         continue;
       }
       CommandResult result = run(line);
@@ -157,15 +156,13 @@ final class TrialCluster implements Closeable {
     EventTimes.Span before = spans.get(Math.max(0, spans.size() - 2));
     long end =
         conditionOf(statement)
-            .map(
-                condition ->
-                    times
-                        .becameTrue(condition, before, last)
-                        .orElseGet(
-                            () ->
-                                spans.size() > 1 && condition.test(lab.view())
-                                    ? times.end(before)
-                                    : last.repliedNanos()))
+            .map(condition ->
+                times
+                    .becameTrue(condition, before, last)
+                    .orElseGet(() ->
+                        spans.size() > 1 && condition.test(lab.view())
+                            ? times.end(before)
+                            : last.repliedNanos()))
             .orElseGet(() -> times.end(last));
     return Math.max(0, Math.round((end - times.begin(spans.get(0))) / 1e3)) / 1e3;
   }

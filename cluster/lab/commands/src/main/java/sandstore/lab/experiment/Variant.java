@@ -25,12 +25,11 @@ record Variant(Map<String, String> values) {
   static List<Variant> all(List<Experiment.Variable> variables) {
     return Lists.cartesianProduct(variables.stream().map(Experiment.Variable::values).toList())
         .stream()
-        .map(
-            values -> {
-              Map<String, String> byName = new LinkedHashMap<>();
-              values.forEach(value -> byName.put(variables.get(byName.size()).name(), value));
-              return new Variant(byName);
-            })
+        .map(values -> {
+          Map<String, String> byName = new LinkedHashMap<>();
+          values.forEach(value -> byName.put(variables.get(byName.size()).name(), value));
+          return new Variant(byName);
+        })
         .toList();
   }
 
@@ -43,11 +42,10 @@ record Variant(Map<String, String> values) {
       return "all trials";
     }
     return values.entrySet().stream()
-        .map(
-            value ->
-                values.size() > 1 || value.getValue().matches("[-0-9.]*")
-                    ? value.getKey() + "=" + value.getValue()
-                    : value.getValue())
+        .map(value ->
+            values.size() > 1 || value.getValue().matches("[-0-9.]*")
+                ? value.getKey() + "=" + value.getValue()
+                : value.getValue())
         .collect(Collectors.joining(" "));
   }
 
@@ -67,14 +65,13 @@ record Variant(Map<String, String> values) {
   /** The text with the value of each variable. */
   String fill(String text, int trial, long seed) {
     return USE.matcher(text)
-        .replaceAll(
-            use ->
-                Matcher.quoteReplacement(
-                    switch (nameOf(use)) {
-                      case "" -> "$";
-                      case "trial" -> Integer.toString(trial);
-                      case "seed" -> Long.toString(seed);
-                      default -> values.getOrDefault(nameOf(use), use.group());
-                    }));
+        .replaceAll(use ->
+            Matcher.quoteReplacement(
+                switch (nameOf(use)) {
+                  case "" -> "$";
+                  case "trial" -> Integer.toString(trial);
+                  case "seed" -> Long.toString(seed);
+                  default -> values.getOrDefault(nameOf(use), use.group());
+                }));
   }
 }

@@ -47,11 +47,10 @@ public final class TermExample {
         .flatMap(Optional::stream)
         .filter(e -> which.test(e.event()))
         .findFirst()
-        .or(
-            () ->
-                Lists.reverse(events.retained()).stream()
-                    .filter(e -> which.test(e.event()))
-                    .findFirst())
+        .or(() ->
+            Lists.reverse(events.retained()).stream()
+                .filter(e -> which.test(e.event()))
+                .findFirst())
         .map(e -> EventSentence.of(e.event()) + " (e" + e.order() + ")");
   }
 

@@ -101,10 +101,8 @@ final class RetryingUsers implements AutoCloseable {
         };
     threads.execute(this::measure);
     IntStream.rangeClosed(1, count)
-        .forEach(
-            user ->
-                threads.execute(
-                    () -> work(connection.client(), newFolder, user, settings, threads)));
+        .forEach(user ->
+            threads.execute(() -> work(connection.client(), newFolder, user, settings, threads)));
   }
 
   private void work(

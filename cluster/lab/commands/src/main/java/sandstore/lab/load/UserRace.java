@@ -75,11 +75,10 @@ final class UserRace {
       for (int user = 1; user <= settings.count(); user++) {
         Random random = settings.random(user);
         var unused =
-            users.submit(
-                () -> {
-                  start.await();
-                  return update(client, path, random);
-                });
+            users.submit(() -> {
+              start.await();
+              return update(client, path, random);
+            });
       }
       long ended = Long.MIN_VALUE;
       for (int left = settings.count(); left > 0; ) {

@@ -58,10 +58,9 @@ class LabTest {
         .write(home.resolve("cluster.properties"));
     String before = Files.readString(home.resolve("cluster.properties"));
 
-    assertThatThrownBy(
-            () ->
-                lab.lifecycle()
-                    .up(ClusterSpec.withDefaults(TopologyKind.RAFT, 3), (done, total, what) -> {}))
+    assertThatThrownBy(() ->
+            lab.lifecycle()
+                .up(ClusterSpec.withDefaults(TopologyKind.RAFT, 3), (done, total, what) -> {}))
         .isInstanceOfSatisfying(
             UsageException.class,
             e ->
@@ -92,10 +91,9 @@ class LabTest {
 
   @Test
   void aClusterThatDoesNotStartLeavesNothing() {
-    assertThatThrownBy(
-            () ->
-                lab.lifecycle()
-                    .up(ClusterSpec.withDefaults(TopologyKind.BASIC, 0), (done, total, what) -> {}))
+    assertThatThrownBy(() ->
+            lab.lifecycle()
+                .up(ClusterSpec.withDefaults(TopologyKind.BASIC, 0), (done, total, what) -> {}))
         .hasMessageContaining("node1 did not start: exit status");
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();

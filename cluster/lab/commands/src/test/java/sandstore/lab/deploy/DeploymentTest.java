@@ -118,15 +118,15 @@ final class DeploymentTest {
       delimiter = '|',
       textBlock =
           """
-      nomad      | nodes     | 3                | there is no platform nomad
-      ssh        | port      | 7400             | needs the host of each node
-      ssh        | on        | -oProxyCommand=x | --on cannot be
-      ssh        | on        | a;b              | --on cannot be
-      compose    | on        | host1            | compose has no option --on
-      compose    | nodes     | 16               | --nodes cannot be 16
-      compose    | replicas  | 4                | 4 replicas need 4 nodes
-      kubernetes | namespace | a b              | --namespace cannot be
-      """)
+          nomad      | nodes     | 3                | there is no platform nomad
+          ssh        | port      | 7400             | needs the host of each node
+          ssh        | on        | -oProxyCommand=x | --on cannot be
+          ssh        | on        | a;b              | --on cannot be
+          compose    | on        | host1            | compose has no option --on
+          compose    | nodes     | 16               | --nodes cannot be 16
+          compose    | replicas  | 4                | 4 replicas need 4 nodes
+          kubernetes | namespace | a b              | --namespace cannot be
+          """)
   void aBadOptionWritesNothing(String platform, String option, String value, String problem) {
     assertThatThrownBy(() -> deploy(platform, Map.of(option, value)))
         .isInstanceOf(UsageException.class)

@@ -32,13 +32,8 @@ final class HostAssignmentTest {
     new Deployment(new WithoutLab(), folder, plan.options(), plan.before())
         .write(UnaryOperator.identity());
     return ClusterFile.read(folder).nodes().stream()
-        .map(
-            node ->
-                node.id().number()
-                    + "="
-                    + ClusterFile.hostAndPort(node.address())
-                    + "/"
-                    + node.zone())
+        .map(node ->
+            node.id().number() + "=" + ClusterFile.hostAndPort(node.address()) + "/" + node.zone())
         .collect(Collectors.joining(" "));
   }
 
@@ -52,17 +47,17 @@ final class HostAssignmentTest {
       delimiter = '|',
       textBlock =
           """
-      a,b,c | c,A,b           | false | 1=a:7400/zone1 2=b:7400/zone2 3=c:7400/zone3
-      a,b   | d,b,a           | false | 1=a:7400/zone1 2=b:7400/zone2 3=d:7400/zone3
-      a,b,a | b,b,a,a         | false | 1=a:7400/zone1 2=b:7400/zone2 3=a:7401/zone1 4=b:7401/zone2
-      a,b,c | a,c             | true  | 1=a:7400/zone1 3=c:7400/zone3
-      a,b,c | a,d,c           | true  | 1=a:7400/zone1 3=c:7400/zone3 4=d:7400/zone4
-      a,b,c | a,node2=d,c     | true  | 1=a:7400/zone1 2=d:7400/zone2 3=c:7400/zone3
-      a,b,c | a,node2=c,c     | true  | 1=a:7400/zone1 2=c:7401/zone3 3=c:7400/zone3
-      a,b   | a,node2=bob@b   | true  | 1=a:7400/zone1 2=b:7400/zone2
-      a,a,a | a,a             | true  | 1=a:7400/zone1 2=a:7401/zone1
-      a,a,a | node1=a,node3=a | true  | 1=a:7400/zone1 3=a:7402/zone1
-      """)
+          a,b,c | c,A,b           | false | 1=a:7400/zone1 2=b:7400/zone2 3=c:7400/zone3
+          a,b   | d,b,a           | false | 1=a:7400/zone1 2=b:7400/zone2 3=d:7400/zone3
+          a,b,a | b,b,a,a         | false | 1=a:7400/zone1 2=b:7400/zone2 3=a:7401/zone1 4=b:7401/zone2
+          a,b,c | a,c             | true  | 1=a:7400/zone1 3=c:7400/zone3
+          a,b,c | a,d,c           | true  | 1=a:7400/zone1 3=c:7400/zone3 4=d:7400/zone4
+          a,b,c | a,node2=d,c     | true  | 1=a:7400/zone1 2=d:7400/zone2 3=c:7400/zone3
+          a,b,c | a,node2=c,c     | true  | 1=a:7400/zone1 2=c:7401/zone3 3=c:7400/zone3
+          a,b   | a,node2=bob@b   | true  | 1=a:7400/zone1 2=b:7400/zone2
+          a,a,a | a,a             | true  | 1=a:7400/zone1 2=a:7401/zone1
+          a,a,a | node1=a,node3=a | true  | 1=a:7400/zone1 3=a:7402/zone1
+          """)
   void aNodeKeepsItsHostPortAndZone(String first, String second, boolean force, String expected)
       throws IOException {
     start(first);
@@ -76,15 +71,15 @@ final class HostAssignmentTest {
       delimiter = '|',
       textBlock =
           """
-      on   | b,a,c                 | false | --on lacks a, where node3 has its chunks
-      on   | a,d,a,c               | false | --on lacks b, where node2 has its chunks
-      on   | a,node2=d,a,c         | false | node2 has its data on b, not on d
-      on   | a,bob@b,a,c           | true  | node2 has its data on b, not on bob@b
-      on   | d,e,f,g               | true  | this cluster is on a,b,a,c
-      on   | b,a,c                 | true  | a has several nodes
-      on   | node1=a,node1=b,a,c   | true  | names node1 twice
-      port | 7500                  | false | listen from port 7400
-      """)
+          on   | b,a,c                 | false | --on lacks a, where node3 has its chunks
+          on   | a,d,a,c               | false | --on lacks b, where node2 has its chunks
+          on   | a,node2=d,a,c         | false | node2 has its data on b, not on d
+          on   | a,bob@b,a,c           | true  | node2 has its data on b, not on bob@b
+          on   | d,e,f,g               | true  | this cluster is on a,b,a,c
+          on   | b,a,c                 | true  | a has several nodes
+          on   | node1=a,node1=b,a,c   | true  | names node1 twice
+          port | 7500                  | false | listen from port 7400
+          """)
   void aMoveThatWasNotAskedForIsRefused(String option, String value, boolean force, String problem)
       throws IOException {
     start("a,b,a,c");

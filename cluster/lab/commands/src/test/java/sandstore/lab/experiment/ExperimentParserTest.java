@@ -92,28 +92,28 @@ final class ExperimentParserTest {
       quoteCharacter = '"',
       textBlock =
           """
-      150-155ms 150-200ms | ""                     | line 1: vary needs a name and at least two values
-      150-200ms           | 150-155ms              | line 1: a value is listed twice
-      150-200ms           | 300-150ms              | line 2: with 300-150ms:
-      vary timeout        | vary seed              | line 1: the name seed is in use
-      $timeout            | $timeuot               | line 2: no line vary declares $timeuot
-      --nodes 5           | --nodes $trial         | line 2: $trial has a value only in a trial
-      --nodes 5           | --nodes 99             | line 2: with 150-155ms:
-      --nodes 5           | --rules sh             | an experiment cannot run up --rules
-      trials 30           | trials 1001            | line 3: trials needs a number from 1 to 1000
-      trials 30           | ""                     | line 4: measure belongs to a trial
-      kill leader         | kil leader             | line 4:
-      kill leader         | kill node6             | line 4: the cluster has no node6
-      leader != ''        | leadr != ''            | line 4:
-      leader != ''        | leader != 'x           | line 4: a quote
-      term - start.term   | leader                 | line 5: a measure is a number
-      term - start.term   | bench.p99              | line 5: no line of the trial runs bench
-      measure terms       | measure downtime_ms    | line 5: the name downtime_ms is in use
-      start all           | experiment run tail    | line 6: an experiment cannot run experiment
-      start all           | put /etc/hosts         | line 6: an experiment cannot use a local file outside
-      start all           | slow all <-> all fast  | line 6:
-      up raft --nodes 5 --election-timeout $timeout | status | line 2: no line starts a cluster
-      """)
+          150-155ms 150-200ms | ""                     | line 1: vary needs a name and at least two values
+          150-200ms           | 150-155ms              | line 1: a value is listed twice
+          150-200ms           | 300-150ms              | line 2: with 300-150ms:
+          vary timeout        | vary seed              | line 1: the name seed is in use
+          $timeout            | $timeuot               | line 2: no line vary declares $timeuot
+          --nodes 5           | --nodes $trial         | line 2: $trial has a value only in a trial
+          --nodes 5           | --nodes 99             | line 2: with 150-155ms:
+          --nodes 5           | --rules sh             | an experiment cannot run up --rules
+          trials 30           | trials 1001            | line 3: trials needs a number from 1 to 1000
+          trials 30           | ""                     | line 4: measure belongs to a trial
+          kill leader         | kil leader             | line 4:
+          kill leader         | kill node6             | line 4: the cluster has no node6
+          leader != ''        | leadr != ''            | line 4:
+          leader != ''        | leader != 'x           | line 4: a quote
+          term - start.term   | leader                 | line 5: a measure is a number
+          term - start.term   | bench.p99              | line 5: no line of the trial runs bench
+          measure terms       | measure downtime_ms    | line 5: the name downtime_ms is in use
+          start all           | experiment run tail    | line 6: an experiment cannot run experiment
+          start all           | put /etc/hosts         | line 6: an experiment cannot use a local file outside
+          start all           | slow all <-> all fast  | line 6:
+          up raft --nodes 5 --election-timeout $timeout | status | line 2: no line starts a cluster
+          """)
   void aMistakeIsReportedWithItsLineBeforeANodeStarts(String right, String wrong, String message)
       throws IOException {
     Files.writeString(folder.resolve("mine.experiment"), SCRIPT.replace(right, wrong));

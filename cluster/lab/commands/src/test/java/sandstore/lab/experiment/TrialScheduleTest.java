@@ -38,18 +38,16 @@ final class TrialScheduleTest {
         slots.stream().collect(Collectors.groupingBy(TrialSchedule.Slot::variant)).values();
     assertThat(
             byVariant.stream()
-                .map(
-                    own ->
-                        own.stream()
-                            .map(slot -> List.of(slot.round(), slot.trial(), slot.seed()))
-                            .toList())
+                .map(own ->
+                    own.stream()
+                        .map(slot -> List.of(slot.round(), slot.trial(), slot.seed()))
+                        .toList())
                 .distinct())
         .hasSize(1);
     assertThat(byVariant)
-        .allSatisfy(
-            own ->
-                assertThat(own.stream().map(TrialSchedule.Slot::cluster).distinct())
-                    .hasSize(clustersOfAVariant));
+        .allSatisfy(own ->
+            assertThat(own.stream().map(TrialSchedule.Slot::cluster).distinct())
+                .hasSize(clustersOfAVariant));
     assertThat(Iterables.getLast(slots).round()).isGreaterThanOrEqualTo(Difference.MIN_PAIRS);
   }
 

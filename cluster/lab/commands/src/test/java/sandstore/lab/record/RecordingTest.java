@@ -93,12 +93,11 @@ class RecordingTest {
     }
     AtomicBoolean stop = new AtomicBoolean();
     Thread load =
-        new Thread(
-            () -> {
-              while (!stop.get()) {
-                addEvent();
-              }
-            });
+        new Thread(() -> {
+          while (!stop.get()) {
+            addEvent();
+          }
+        });
     load.start();
     try {
       for (int i = 0; i < 5; i++) {

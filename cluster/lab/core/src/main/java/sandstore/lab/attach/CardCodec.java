@@ -53,10 +53,9 @@ final class CardCodec {
         .forEach(choice -> sent.setChosen(choice.letter()));
     card.checklist().forEach(tick -> sent.addChecklist(piece(tick.state().name(), tick.label())));
     card.verdict()
-        .ifPresent(
-            verdict ->
-                sent.setVerdict(piece(verdict.ruling().name(), verdict.headline()))
-                    .setEvidence(verdict.evidence()));
+        .ifPresent(verdict ->
+            sent.setVerdict(piece(verdict.ruling().name(), verdict.headline()))
+                .setEvidence(verdict.evidence()));
     card.picture().parts().forEach(part -> sent.addParts(part.word()));
     card.picture().marks().forEach(mark -> sent.addMarks(mark.words()));
     card.picture().sketch().ifPresent(sketch -> sent.setSketch(SketchCodec.encode(sketch)));
@@ -82,19 +81,16 @@ final class CardCodec {
             .text(sent.getText())
             .choices(
                 sent.getChoicesList().stream()
-                    .map(
-                        choice ->
-                            new Card.Option(
-                                choice.getKind(),
-                                choice.getText(),
-                                choice.getKind().equals(sent.getChosen())))
+                    .map(choice ->
+                        new Card.Option(
+                            choice.getKind(),
+                            choice.getText(),
+                            choice.getKind().equals(sent.getChosen())))
                     .toList())
             .checklist(
                 sent.getChecklistList().stream()
-                    .map(
-                        tick ->
-                            new Card.Tick(
-                                named(tick.getKind(), Card.TickState.OPEN), tick.getText()))
+                    .map(tick ->
+                        new Card.Tick(named(tick.getKind(), Card.TickState.OPEN), tick.getText()))
                     .toList())
             .notice(sent.getNotice())
             .suggestion(sheet.getSuggests())

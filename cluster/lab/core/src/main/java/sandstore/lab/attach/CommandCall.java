@@ -56,10 +56,8 @@ final class CommandCall implements StreamObserver<RunRequest> {
       return;
     }
     if (confined) {
-      startThread(
-          () ->
-              new LocalConfinedSession(lab)
-                  .run(typed.getLine(), typed.getOnlyLooks(), this::reply));
+      startThread(() ->
+          new LocalConfinedSession(lab).run(typed.getLine(), typed.getOnlyLooks(), this::reply));
       return;
     }
     Path folder;
@@ -77,13 +75,12 @@ final class CommandCall implements StreamObserver<RunRequest> {
     var current =
         new CurrentFolder(
             typed.getFolderCluster(), typed.getStoreFolder(), typed.getPreviousFolder());
-    startThread(
-        () ->
-            lab.runFrom(
-                new CommandSource(folder, access, this::reply)
-                    .in(current)
-                    .on(CommandSource.Surface.of(typed.getHasPrompt(), typed.getShowsCards())),
-                typed.getLine()));
+    startThread(() ->
+        lab.runFrom(
+            new CommandSource(folder, access, this::reply)
+                .in(current)
+                .on(CommandSource.Surface.of(typed.getHasPrompt(), typed.getShowsCards())),
+            typed.getLine()));
   }
 
   private void startThread(Supplier<CommandResult> line) {

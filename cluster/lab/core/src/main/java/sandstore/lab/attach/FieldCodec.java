@@ -22,10 +22,8 @@ final class FieldCodec {
    */
   static List<Field> of(Map<?, ?> fields) {
     List<Field> all = new ArrayList<>(fields.size());
-    fields.forEach(
-        (name, value) ->
-            all.add(
-                Field.newBuilder().setName(String.valueOf(name)).setValue(value(value)).build()));
+    fields.forEach((name, value) ->
+        all.add(Field.newBuilder().setName(String.valueOf(name)).setValue(value(value)).build()));
     return all;
   }
 

@@ -47,19 +47,17 @@ final class SketchCodec {
         decode(sent.getYou()),
         decode(sent.getOther()),
         sent.getMessagesList().stream()
-            .map(
-                message ->
-                    new CardSketch.Exchange(
-                        message.getIncoming(), message.getLabel(), message.getDetail()))
+            .map(message ->
+                new CardSketch.Exchange(
+                    message.getIncoming(), message.getLabel(), message.getDetail()))
             .toList(),
         sent.getLogsList().stream()
-            .map(
-                log ->
-                    new CardSketch.LogStrip(
-                        log.getLabel(),
-                        log.getFirst(),
-                        List.copyOf(log.getTermsList()),
-                        log.getCommitted()))
+            .map(log ->
+                new CardSketch.LogStrip(
+                    log.getLabel(),
+                    log.getFirst(),
+                    List.copyOf(log.getTermsList()),
+                    log.getCommitted()))
             .toList(),
         sent.getDescription());
   }

@@ -20,12 +20,11 @@ public record CardPiece(String kind, String text) {
         .ifPresent(sketch -> pieces.add(new CardPiece("PROSE", sketch.description())));
     StringBuilder text = new StringBuilder();
     card.verdict()
-        .ifPresent(
-            verdict ->
-                text.append(verdict.headline())
-                    .append("\n\n")
-                    .append(verdict.evidence())
-                    .append("\n\n"));
+        .ifPresent(verdict ->
+            text.append(verdict.headline())
+                .append("\n\n")
+                .append(verdict.evidence())
+                .append("\n\n"));
     text.append(card.text());
     card.choices()
         .forEach(choice -> text.append("\n\n**" + choice.letter() + "**  " + choice.text()));

@@ -74,11 +74,10 @@ public record ForcedRecovery(
     List<NodeId> lost = cluster.nodes().stream().filter(node -> !survivors.contains(node)).toList();
     List<NodeId> quarantined =
         lost.stream()
-            .filter(
-                node ->
-                    (view.hasNode(node, NodeView::hasBadMetadata)
-                            && Files.isDirectory(home.folder(node)))
-                        || home.nodes().keptChunks(node).exist())
+            .filter(node ->
+                (view.hasNode(node, NodeView::hasBadMetadata)
+                        && Files.isDirectory(home.folder(node)))
+                    || home.nodes().keptChunks(node).exist())
             .toList();
     var request =
         InspectRequest.newBuilder()
@@ -219,13 +218,12 @@ public record ForcedRecovery(
       home.nodes().keptChunks(node).setAside();
     }
     TreeMap<NodeId, NodeList.Member> members = new TreeMap<>(stateFile.nodeList().members());
-    members.replaceAll(
-        (node, member) ->
-            plan.lost().contains(node)
-                ? member.asEvicted()
-                : node.equals(plan.source())
-                    ? member.withVote(true)
-                    : member.withVote(false).joiningAs(NodeList.PendingRole.VOTER));
+    members.replaceAll((node, member) ->
+        plan.lost().contains(node)
+            ? member.asEvicted()
+            : node.equals(plan.source())
+                ? member.withVote(true)
+                : member.withVote(false).joiningAs(NodeList.PendingRole.VOTER));
     stateFile.change(before -> new NodeList(members));
     for (NodeId node : plan.lost()) {
       home.nodes().retire(node, stateFile.nodeList().member(node).generation());

@@ -118,13 +118,12 @@ public final class PathRedactor {
     StringBuilder regex = new StringBuilder(folder.lastIndexOf('/') == 0 ? "(?<![\\w)~])" : "");
     folder
         .codePoints()
-        .forEach(
-            c -> {
-              String literal = Pattern.quote(Character.toString(c));
-              boolean plain = c == '/' || Character.isLetterOrDigit(c);
-              String entity = "&<>\"'".indexOf(c) >= 0 ? "&#?\\w+;|" : "";
-              regex.append(plain ? literal : "(?:" + entity + "\\\\?" + literal + ")");
-            });
+        .forEach(c -> {
+          String literal = Pattern.quote(Character.toString(c));
+          boolean plain = c == '/' || Character.isLetterOrDigit(c);
+          String entity = "&<>\"'".indexOf(c) >= 0 ? "&#?\\w+;|" : "";
+          regex.append(plain ? literal : "(?:" + entity + "\\\\?" + literal + ")");
+        });
     return Pattern.compile(regex + "(?![\\p{L}\\d_-]|\\.[\\p{L}\\d])");
   }
 

@@ -54,10 +54,9 @@ public final class DiskTask {
     return lines.stream()
         .map(PLACE::matcher)
         .filter(Matcher::matches)
-        .map(
-            m ->
-                new DiskDamage.Place(
-                    m.group(3), Long.parseLong(m.group(1)), Long.parseLong(m.group(2))))
+        .map(m ->
+            new DiskDamage.Place(
+                m.group(3), Long.parseLong(m.group(1)), Long.parseLong(m.group(2))))
         .toList();
   }
 

@@ -193,10 +193,8 @@ public record NodeFolders(LabHome home) {
     return String.valueOf(entry.getFileName()).matches("[0-9]+")
         && Files.isDirectory(entry)
         && list(entry).stream()
-            .allMatch(
-                copy ->
-                    Files.isDirectory(copy)
-                        && new NodeId(String.valueOf(copy.getFileName())).isNode());
+            .allMatch(copy ->
+                Files.isDirectory(copy) && new NodeId(String.valueOf(copy.getFileName())).isNode());
   }
 
   private static List<Path> list(Path folder) throws IOException {

@@ -89,13 +89,8 @@ public final class OrphanReaper {
     StringBuilder lines = new StringBuilder();
     recorded
         .values()
-        .forEach(
-            identity ->
-                lines
-                    .append(identity.line())
-                    .append(" home=")
-                    .append(home.identity())
-                    .append('\n'));
+        .forEach(identity ->
+            lines.append(identity.line()).append(" home=").append(home.identity()).append('\n'));
 
     try {
       LabHome.replaceTransient(file, lines.toString().getBytes(StandardCharsets.US_ASCII));

@@ -51,10 +51,9 @@ public final class S3Endpoint {
   public static S3Endpoint start(AutoCloseable lab) {
     return ServiceLoader.load(Starter.class, S3Endpoint.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "no server was started: sandstore-serve is not on the class path"))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "no server was started: sandstore-serve is not on the class path"))
         .start(lab);
   }
 

@@ -23,10 +23,8 @@ final class ConditionErrorText {
   /** All names that are known everywhere, for the hint. */
   static final String KNOWN =
       names()
-          .filter(
-              n ->
-                  !n.name().equals(SeenExpressions.FUNCTION)
-                      && !n.name().equals(SeenExpressions.LAST))
+          .filter(n ->
+              !n.name().equals(SeenExpressions.FUNCTION) && !n.name().equals(SeenExpressions.LAST))
           .map(n -> n.name() + (ConditionNames.FUNCTIONS.contains(n) ? "(..)" : ""))
           .collect(Collectors.joining(", ", "known names: ", ""));
 

@@ -95,12 +95,11 @@ final class ConditionValues {
     values.put("health", () -> health(view));
     values.put("unsafe", () -> SafetySetting.off(view).stream().map(SafetySetting::word).toList());
     Map<String, Object> computed = new LinkedHashMap<>();
-    values.forEach(
-        (name, value) -> {
-          if (wanted.test(name)) {
-            computed.put(name, value.get());
-          }
-        });
+    values.forEach((name, value) -> {
+      if (wanted.test(name)) {
+        computed.put(name, value.get());
+      }
+    });
     return computed;
   }
 
@@ -168,10 +167,9 @@ final class ConditionValues {
 
   private static boolean healthy(ClusterView view) {
     return view.leader()
-            .filter(
-                leader ->
-                    view.nodes().values().stream()
-                        .allMatch(node -> node.equals(leader) || follows(node, leader)))
+            .filter(leader ->
+                view.nodes().values().stream()
+                    .allMatch(node -> node.equals(leader) || follows(node, leader)))
             .isPresent()
         && view.underReplicated().equals(OptionalLong.of(0));
   }

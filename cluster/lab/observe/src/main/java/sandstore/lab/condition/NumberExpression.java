@@ -52,11 +52,10 @@ public final class NumberExpression {
     try {
       return compiled
           .evaluate(compiled.values(view, past), CompiledExpression.functions(view, jobs, past))
-          .map(
-              value ->
-                  value instanceof Number number
-                      ? number.doubleValue()
-                      : value.equals(true) ? 1.0 : 0.0)
+          .map(value ->
+              value instanceof Number number
+                  ? number.doubleValue()
+                  : value.equals(true) ? 1.0 : 0.0)
           .filter(Double::isFinite);
     } catch (CelEvaluationException e) {
       return Optional.empty();

@@ -73,9 +73,8 @@ public final class ChunkEvents {
   public static boolean isPlain(ChunkRead read) {
     return !read.getHedged()
         && read.getRequestsList().stream()
-            .allMatch(
-                request ->
-                    request.getProblem().isEmpty()
-                        && request.getReason() != ReplicaRequest.Reason.SILENCE);
+            .allMatch(request ->
+                request.getProblem().isEmpty()
+                    && request.getReason() != ReplicaRequest.Reason.SILENCE);
   }
 }

@@ -53,14 +53,13 @@ public final class FileHistory {
     List<LabEvent> reports = new ArrayList<>();
     timeline
         .available()
-        .forEach(
-            at -> {
-              see(at);
-              LeaderLog.of(at, () -> timeline.viewAt(at.order())).ifPresent(this::add);
-              if (index(at.event()) > 0) {
-                reports.add(at);
-              }
-            });
+        .forEach(at -> {
+          see(at);
+          LeaderLog.of(at, () -> timeline.viewAt(at.order())).ifPresent(this::add);
+          if (index(at.event()) > 0) {
+            reports.add(at);
+          }
+        });
     reports.sort(Comparator.comparingLong(at -> index(at.event())));
     StoreContents survey = timeline.viewAt(timeline.last()).contents();
     long surveyed = survey.stamp().getAppliedIndex();

@@ -69,11 +69,10 @@ public final class Decisions {
         .available()
         .map(LabEvent::event)
         .filter(event -> answers(event, RequestKind.VOTE))
-        .forEach(
-            event ->
-                reasons
-                    .computeIfAbsent(event.getRuleApplied().getTerm(), term -> new ArrayList<>())
-                    .add(EventSentence.of(event)));
+        .forEach(event ->
+            reasons
+                .computeIfAbsent(event.getRuleApplied().getTerm(), term -> new ArrayList<>())
+                .add(EventSentence.of(event)));
     reasons.replaceAll((term, sentences) -> sentences.stream().distinct().sorted().toList());
     return reasons;
   }
@@ -84,14 +83,13 @@ public final class Decisions {
    */
   public static List<LabEvent> refusedPreVotes(Stream<LabEvent> events) {
     Map<String, LabEvent> latest = new TreeMap<>();
-    events.forEachOrdered(
-        at -> {
-          if (at.event().hasElectionStarted()) {
-            latest.clear();
-          } else if (answers(at.event(), RequestKind.PRE_VOTE)) {
-            latest.put(at.event().getRuleApplied().getPeer() + " " + at.event().getNode(), at);
-          }
-        });
+    events.forEachOrdered(at -> {
+      if (at.event().hasElectionStarted()) {
+        latest.clear();
+      } else if (answers(at.event(), RequestKind.PRE_VOTE)) {
+        latest.put(at.event().getRuleApplied().getPeer() + " " + at.event().getNode(), at);
+      }
+    });
     return latest.values().stream()
         .filter(at -> !at.event().getRuleApplied().getAccepted())
         .toList();

@@ -21,12 +21,11 @@ public final class ExperimentChart {
         Style.sanitize(event.getMeasure()),
         Enums.getIfPresent(ChartUnit.class, event.getUnit()).or(ChartUnit.NUMBER),
         event.getVariantsList().stream()
-            .map(
-                variant ->
-                    new DotPlot.Row(
-                        Style.sanitize(variant.getName()),
-                        new Samples(variant.getSamplesList()),
-                        variant.getFailed()))
+            .map(variant ->
+                new DotPlot.Row(
+                    Style.sanitize(variant.getName()),
+                    new Samples(variant.getSamplesList()),
+                    variant.getFailed()))
             .toList());
   }
 

@@ -144,12 +144,11 @@ public final class PlacementPicture {
       List<String> there =
           nodes.stream()
               .filter(n -> row.marks.get(nodes.indexOf(n)) == mark)
-              .map(
-                  n ->
-                      n.name()
-                          + (row.fragments.get(nodes.indexOf(n)).isEmpty()
-                              ? ""
-                              : " (fragment " + row.fragments.get(nodes.indexOf(n)) + ")"))
+              .map(n ->
+                  n.name()
+                      + (row.fragments.get(nodes.indexOf(n)).isEmpty()
+                          ? ""
+                          : " (fragment " + row.fragments.get(nodes.indexOf(n)) + ")"))
               .toList();
       if (!there.isEmpty()) {
         words.add(mark.legend + ": " + String.join(", ", there));

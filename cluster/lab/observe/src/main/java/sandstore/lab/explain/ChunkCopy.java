@@ -40,11 +40,10 @@ record ChunkCopy(String node, int fragment, Fate fate, @Nullable LabEvent event)
   static Collection<ChunkCopy> of(EventStory story, ChunkId chunk, List<LabEvent> events) {
     Map<String, ChunkCopy> copies = new TreeMap<>();
     events.forEach(at -> follow(copies, at));
-    copies.replaceAll(
-        (key, copy) ->
-            copy.event == null
-                ? copy
-                : story.wipeAfter(copy.node, copy.event).map(copy::wiped).orElse(copy));
+    copies.replaceAll((key, copy) ->
+        copy.event == null
+            ? copy
+            : story.wipeAfter(copy.node, copy.event).map(copy::wiped).orElse(copy));
     compareWithSurvey(copies, chunk, story.view().contents());
     return copies.values();
   }
@@ -105,17 +104,16 @@ record ChunkCopy(String node, int fragment, Fate fate, @Nullable LabEvent event)
           new ChunkCopy(copy.getNode(), copy.getFragment(), fate, null));
     }
     listed.forEach(copies::putIfAbsent);
-    copies.replaceAll(
-        (key, copy) -> {
-          ChunkCopy found =
-              listed.getOrDefault(key, new ChunkCopy(copy.node, copy.fragment, Fate.MISSING, null));
-          boolean isNewer =
-              copy.event != null
-                  && copy.event.order() <= survey.stamp().getAfterOrder()
-                  && survey.stamp().getAnsweredList().contains(copy.node)
-                  && !survey.stamp().getTooLarge();
-          return isNewer && copy.isOnDisk() != found.isOnDisk() ? found : copy;
-        });
+    copies.replaceAll((key, copy) -> {
+      ChunkCopy found =
+          listed.getOrDefault(key, new ChunkCopy(copy.node, copy.fragment, Fate.MISSING, null));
+      boolean isNewer =
+          copy.event != null
+              && copy.event.order() <= survey.stamp().getAfterOrder()
+              && survey.stamp().getAnsweredList().contains(copy.node)
+              && !survey.stamp().getTooLarge();
+      return isNewer && copy.isOnDisk() != found.isOnDisk() ? found : copy;
+    });
   }
 
   private boolean isOnDisk() {

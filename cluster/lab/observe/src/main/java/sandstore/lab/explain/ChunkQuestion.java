@@ -126,12 +126,10 @@ public final class ChunkQuestion extends Question {
         intact.add(node + (whole ? "" : " (" + code.label(copy.fragment()) + ")"));
         story.view().abilities(node).whyNot(NodeAbility.COUNT_AS_COPY).stream()
             .limit(1)
-            .forEach(
-                cause ->
-                    gone.add(
-                        "%s, so its %s does not count as healthy"
-                            .formatted(
-                                cause.describe(List.of(node)), whole ? "copy" : "fragment")));
+            .forEach(cause ->
+                gone.add(
+                    "%s, so its %s does not count as healthy"
+                        .formatted(cause.describe(List.of(node)), whole ? "copy" : "fragment")));
       }
     }
     if (copies.stream().anyMatch(copy -> copy.fragment() != 0)) {

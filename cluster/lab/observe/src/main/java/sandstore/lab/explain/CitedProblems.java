@@ -60,10 +60,8 @@ final class CitedProblems {
         MAX_CITED_RULES);
     view.nodeFaults().stream()
         .filter(NodeFault::isFault)
-        .forEach(
-            rule ->
-                story.citeNewest(
-                    e -> e.getFaultSet().getNodeRule().getNode().equals(rule.getNode())));
+        .forEach(rule ->
+            story.citeNewest(e -> e.getFaultSet().getNodeRule().getNode().equals(rule.getNode())));
     return story.problems();
   }
 }

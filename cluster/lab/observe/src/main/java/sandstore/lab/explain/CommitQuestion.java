@@ -72,12 +72,9 @@ public final class CommitQuestion extends Question {
       story
           .citeNewest(CommitQuestion::interruptsLeadership)
           .filter(at -> at.event().hasLeaderStepped())
-          .ifPresent(
-              at ->
-                  story.citeNewest(
-                      by(
-                          new NodeId(at.event().getNode()),
-                          e -> e.getRuleApplied().getStepsDown())));
+          .ifPresent(at ->
+              story.citeNewest(
+                  by(new NodeId(at.event().getNode()), e -> e.getRuleApplied().getStepsDown())));
       return story.answer("there is no leader, and only a leader commits");
     }
     if (leader.get().lastIndex() < index) {
@@ -95,10 +92,8 @@ public final class CommitQuestion extends Question {
   private static long firstUncommitted(ClusterView view) {
     NodeView best =
         view.leader()
-            .or(
-                () ->
-                    view.nodes().values().stream()
-                        .max(Comparator.comparingLong(NodeView::commitIndex)))
+            .or(() ->
+                view.nodes().values().stream().max(Comparator.comparingLong(NodeView::commitIndex)))
             .orElse(null);
     if (best == null) {
       return 0;
@@ -112,18 +107,15 @@ public final class CommitQuestion extends Question {
       return committed + 1;
     }
     return view.nodes().values().stream()
-        .flatMapToLong(
-            node ->
-                LongStream.rangeClosed(
-                        Math.max(
-                            Math.max(node.commitIndex() + 1, node.firstIndex()), best.firstIndex()),
-                        node.lastIndex())
-                    .filter(
-                        i ->
-                            i > best.lastIndex()
-                                || LogTerms.termAt(node.terms(), i)
-                                    != LogTerms.termAt(best.terms(), i))
-                    .limit(1))
+        .flatMapToLong(node ->
+            LongStream.rangeClosed(
+                    Math.max(
+                        Math.max(node.commitIndex() + 1, node.firstIndex()), best.firstIndex()),
+                    node.lastIndex())
+                .filter(i ->
+                    i > best.lastIndex()
+                        || LogTerms.termAt(node.terms(), i) != LogTerms.termAt(best.terms(), i))
+                .limit(1))
         .min()
         .orElse(0);
   }
@@ -134,11 +126,10 @@ public final class CommitQuestion extends Question {
         entry
             .story()
             .view()
-            .nodeIds(
-                n ->
-                    n.firstIndex() <= entry.index()
-                        && entry.index() <= n.lastIndex()
-                        && entry.termAt(n) != entry.termAt(leader));
+            .nodeIds(n ->
+                n.firstIndex() <= entry.index()
+                    && entry.index() <= n.lastIndex()
+                    && entry.termAt(n) != entry.termAt(leader));
     entry.cite(others);
     return entry
         .story()

@@ -38,10 +38,9 @@ record EntryHolders(EventStory story, long index, String kind) {
     Optional<NodeId> leader = story.view().leader().map(NodeView::id);
     List<ConfigurationChanged> changes =
         story
-            .all(
-                e ->
-                    e.hasConfigurationChanged()
-                        && leader.map(id -> id.name().equals(e.getNode())).orElse(true))
+            .all(e ->
+                e.hasConfigurationChanged()
+                    && leader.map(id -> id.name().equals(e.getNode())).orElse(true))
             .stream()
             .map(e -> e.event().getConfigurationChanged())
             .toList();

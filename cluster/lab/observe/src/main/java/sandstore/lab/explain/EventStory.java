@@ -81,11 +81,10 @@ final class EventStory {
     long oldest = Math.max(from, timeline.first());
     return matching(LongStream.iterate(to, n -> n >= oldest, n -> n - 1), which)
         .findFirst()
-        .or(
-            () ->
-                Lists.reverse(retained).stream()
-                    .filter(e -> from <= e.order() && e.order() <= to && which.test(e.event()))
-                    .findFirst());
+        .or(() ->
+            Lists.reverse(retained).stream()
+                .filter(e -> from <= e.order() && e.order() <= to && which.test(e.event()))
+                .findFirst());
   }
 
   Optional<LabEvent> firstAfter(LabEvent begin, Predicate<Event> which) {
@@ -98,9 +97,8 @@ final class EventStory {
       wipes = all(e -> e.hasNodeWiped() && !e.getNodeWiped().getKeptChunks());
     }
     return wipes.stream()
-        .filter(
-            wipe ->
-                wipe.order() > copy.order() && wipe.event().getNodeWiped().getNode().equals(node))
+        .filter(wipe ->
+            wipe.order() > copy.order() && wipe.event().getNodeWiped().getNode().equals(node))
         .findFirst();
   }
 

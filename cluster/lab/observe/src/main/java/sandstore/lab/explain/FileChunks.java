@@ -101,11 +101,8 @@ final class FileChunks {
   String explain(Chunk chunk) {
     List<LabEvent> all = events.get(chunk.id());
     all.stream()
-        .filter(
-            at ->
-                at.event().hasChunkSent()
-                    || at.event().hasChunkWritten()
-                    || at.event().hasChunkLost())
+        .filter(at ->
+            at.event().hasChunkSent() || at.event().hasChunkWritten() || at.event().hasChunkLost())
         .forEach(at -> cite(at, chunk));
     story.citeSome(
         Lists.reverse(all).stream()
@@ -137,9 +134,8 @@ final class FileChunks {
         users.stream()
             .filter(user -> user.state() == ChunkUse.State.CURRENT)
             .map(TrackedVersion::path)
-            .filter(
-                path ->
-                    !path.equals(chunk.path()) || chunk.use().getState() != ChunkUse.State.CURRENT)
+            .filter(path ->
+                !path.equals(chunk.path()) || chunk.use().getState() != ChunkUse.State.CURRENT)
             .toList();
     if (others.isEmpty()) {
       return "";

@@ -64,13 +64,12 @@ public final class FileQuestion extends Question {
     file.lost().stream()
         .map(FileHistory.LostEntry::leader)
         .distinct()
-        .forEach(
-            leader -> {
-              story.cite(leader.begin());
-              details.add(
-                  "%s began to lead with a log that ends at entry %s, and lacks the lost entries below"
-                      .formatted(leader.begin().event().getNode(), leader.log().getLastIndex()));
-            });
+        .forEach(leader -> {
+          story.cite(leader.begin());
+          details.add(
+              "%s began to lead with a log that ends at entry %s, and lacks the lost entries below"
+                  .formatted(leader.begin().event().getNode(), leader.log().getLastIndex()));
+        });
     if (!file.lost().isEmpty() && story.view().leaders().size() > 1) {
       details.add("another node still leads, and may answer from the lost entries");
     }

@@ -102,11 +102,10 @@ final class FileStory {
   /** The entry that has removed or overwritten a version. */
   private static Optional<LabEvent> end(TrackedVersion version) {
     return lastChange(version)
-        .filter(
-            last ->
-                version.state() == State.REMOVED
-                    ? last.event().hasFileRemoved()
-                    : last.event().hasFileRenamed());
+        .filter(last ->
+            version.state() == State.REMOVED
+                ? last.event().hasFileRemoved()
+                : last.event().hasFileRenamed());
   }
 
   private static String fate(Optional<LabEvent> entry, String name) {

@@ -130,12 +130,11 @@ final class LeadershipPeriod {
         Lists.reverse(story.view().elections()).stream()
             .filter(e -> e.leader().equals(Optional.of(node)))
             .findFirst()
-            .map(
-                e ->
-                    node
-                        + " won the election for term "
-                        + e.term()
-                        + ", but the lab has dropped its events")
+            .map(e ->
+                node
+                    + " won the election for term "
+                    + e.term()
+                    + ", but the lab has dropped its events")
             .orElse(
                 "the lab has dropped its older events, and the later ones do not show "
                     + node

@@ -47,20 +47,18 @@ public final class NoLeaderQuestion extends Question {
     }
     story.citeRefusedPreVotes(candidate -> true);
     story
-        .all(
-            e ->
-                Decisions.answers(e, RequestKind.VOTE)
-                    && !e.getRuleApplied().getAccepted()
-                    && e.getRuleApplied().getTerm() == view.term())
+        .all(e ->
+            Decisions.answers(e, RequestKind.VOTE)
+                && !e.getRuleApplied().getAccepted()
+                && e.getRuleApplied().getTerm() == view.term())
         .forEach(story::cite);
     List<String> problems = new ArrayList<>(CitedProblems.now(story));
     quorum.ifPresent(problem -> problems.remove(problem.sentence()));
     long left =
-        view.nodeIds(
-                n ->
-                    view.voters().contains(n.id())
-                        && n.process() != NodeView.Process.EXITED
-                        && n.process() != NodeView.Process.QUARANTINED)
+        view.nodeIds(n ->
+                view.voters().contains(n.id())
+                    && n.process() != NodeView.Process.EXITED
+                    && n.process() != NodeView.Process.QUARANTINED)
             .size();
     ModeLimits limits = new ModeLimits(view);
     if (limits.canRecover()
@@ -72,12 +70,11 @@ public final class NoLeaderQuestion extends Question {
       limits
           .bestSurvivor()
           .filter(node -> !quorum.get().remedy().contains(ModeLimits.saveFrom(node)))
-          .ifPresent(
-              node ->
-                  problems.add(
-                      quorum.get().discards().isEmpty() ? problems.size() : 0,
-                      "to save the files that %s knows, perhaps without the latest changes: %s"
-                          .formatted(node, ModeLimits.saveFrom(node))));
+          .ifPresent(node ->
+              problems.add(
+                  quorum.get().discards().isEmpty() ? problems.size() : 0,
+                  "to save the files that %s knows, perhaps without the latest changes: %s"
+                      .formatted(node, ModeLimits.saveFrom(node))));
     }
     String stale =
         view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");

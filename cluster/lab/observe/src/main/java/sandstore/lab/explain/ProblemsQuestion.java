@@ -70,29 +70,27 @@ public final class ProblemsQuestion extends Question {
     return story
         .newest(ProblemsQuestion::isFailureOfTheStore)
         .filter(failed -> !hasFault(timeline.viewAt(failed.order())))
-        .filter(
-            failed ->
-                story
-                    .firstAfter(
-                        failed,
-                        e ->
-                            e.hasFaultCleared()
-                                || e.hasNodeSpawned()
-                                || e.hasNodeResumed()
-                                || e.getOperationOk().getKind().equals(command(failed.event())))
-                    .isEmpty());
+        .filter(failed ->
+            story
+                .firstAfter(
+                    failed,
+                    e ->
+                        e.hasFaultCleared()
+                            || e.hasNodeSpawned()
+                            || e.hasNodeResumed()
+                            || e.getOperationOk().getKind().equals(command(failed.event())))
+                .isEmpty());
   }
 
   /** Pending maintenance can last for weeks, and must not hide a failure. */
   private static boolean hasFault(ClusterView view) {
     return Problems.of(view).stream()
-        .anyMatch(
-            problem ->
-                switch (problem.kind()) {
-                  case UNCONFIRMED_RECOVERY -> false;
-                  case OLD_CERTIFICATES -> view.admin().getOldCertificates().getExpired();
-                  default -> true;
-                });
+        .anyMatch(problem ->
+            switch (problem.kind()) {
+              case UNCONFIRMED_RECOVERY -> false;
+              case OLD_CERTIFICATES -> view.admin().getOldCertificates().getExpired();
+              default -> true;
+            });
   }
 
   private static boolean isFailureOfTheStore(Event event) {

@@ -67,14 +67,13 @@ final class RaftCommitAnswer {
                       e.hasCommitAdvanced()
                           || e.hasEntriesAppended()
                           || e.getRuleApplied().getTerm() == leader.term()))
-          .filter(
-              at ->
-                  node.equals(leader.id())
-                      ? Decisions.applies(at.event(), RaftRule.TOO_FEW_COPIES)
-                          || Decisions.applies(at.event(), RaftRule.ENTRY_OF_EARLIER_TERM)
-                          || Decisions.applies(at.event(), RaftRule.QUEUED_REPLY)
-                          || Decisions.applies(at.event(), RaftRule.ABANDONED_REQUEST)
-                      : !have.contains(node) && Decisions.isTurningPoint(at.event()))
+          .filter(at ->
+              node.equals(leader.id())
+                  ? Decisions.applies(at.event(), RaftRule.TOO_FEW_COPIES)
+                      || Decisions.applies(at.event(), RaftRule.ENTRY_OF_EARLIER_TERM)
+                      || Decisions.applies(at.event(), RaftRule.QUEUED_REPLY)
+                      || Decisions.applies(at.event(), RaftRule.ABANDONED_REQUEST)
+                  : !have.contains(node) && Decisions.isTurningPoint(at.event()))
           .ifPresent(story::cite);
     }
   }

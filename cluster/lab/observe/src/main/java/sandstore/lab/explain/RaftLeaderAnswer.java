@@ -36,12 +36,11 @@ final class RaftLeaderAnswer {
     String how = "in term " + term + ": " + start + "; " + result(story, node, term, won);
     // The events of a voter can arrive before those of the candidate, and show its later log.
     Optional<LabEvent> first =
-        started.map(
-            at ->
-                story.all(e -> isVoteIn(e, term) && isVoteFor(e, node)).stream()
-                    .findFirst()
-                    .filter(vote -> vote.order() < at.order())
-                    .orElse(at));
+        started.map(at ->
+            story.all(e -> isVoteIn(e, term) && isVoteFor(e, node)).stream()
+                .findFirst()
+                .filter(vote -> vote.order() < at.order())
+                .orElse(at));
     return LeadershipPeriod.answer(story, node, won, how)
         .withDetails(
             first.map(at -> UnelectableNodes.in(story.viewBefore(at), node)).orElse(List.of()));
@@ -109,11 +108,10 @@ final class RaftLeaderAnswer {
   private static List<LabEvent> reasons(EventStory story, NodeId candidate, long term) {
     Map<String, LabEvent> first = new TreeMap<>();
     story
-        .all(
-            e ->
-                Decisions.answers(e, RequestKind.VOTE)
-                    && e.getRuleApplied().getTerm() == term
-                    && e.getRuleApplied().getPeer().equals(candidate.name()))
+        .all(e ->
+            Decisions.answers(e, RequestKind.VOTE)
+                && e.getRuleApplied().getTerm() == term
+                && e.getRuleApplied().getPeer().equals(candidate.name()))
         .forEach(at -> first.putIfAbsent(at.event().getNode(), at));
     return List.copyOf(first.values());
   }

@@ -113,18 +113,16 @@ public final class RequestQuestion extends Question {
 
   private static LabEvent find(String id, List<LabEvent> events, boolean dropped) {
     return events.stream()
-        .filter(
-            e ->
-                e.event().hasRequestServed()
-                    && (id.isEmpty() || e.event().getRequestServed().getId().equals(id)))
+        .filter(e ->
+            e.event().hasRequestServed()
+                && (id.isEmpty() || e.event().getRequestServed().getId().equals(id)))
         .max(Comparator.comparing(RequestQuestion::hadTrouble).thenComparingLong(LabEvent::order))
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "the lab has no event of "
-                        + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id))
-                        + (dropped ? "; it has dropped those of older requests" : ""),
-                    "events --all --node s3 lists the requests; under load, quick ones are only counted"));
+        .orElseThrow(() ->
+            new UsageException(
+                "the lab has no event of "
+                    + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id))
+                    + (dropped ? "; it has dropped those of older requests" : ""),
+                "events --all --node s3 lists the requests; under load, quick ones are only counted"));
   }
 
   /**
@@ -163,14 +161,13 @@ public final class RequestQuestion extends Question {
             e -> e.getFileCommitted().getIndex() == index || e.getFileRemoved().getIndex() == index)
         .stream()
         .findFirst()
-        .ifPresent(
-            change -> {
-              story.cite(change);
-              List<String> uploads = change.event().getFileCommitted().getUploadsList();
-              story.citeSome(
-                  story.all(e -> uploads.contains(e.getChunkStored().getId().getUpload())).stream(),
-                  MAX_CITED);
-            });
+        .ifPresent(change -> {
+          story.cite(change);
+          List<String> uploads = change.event().getFileCommitted().getUploadsList();
+          story.citeSome(
+              story.all(e -> uploads.contains(e.getChunkStored().getId().getUpload())).stream(),
+              MAX_CITED);
+        });
   }
 
   private static String details(RequestServed request) {

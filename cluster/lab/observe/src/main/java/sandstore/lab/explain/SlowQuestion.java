@@ -64,10 +64,9 @@ public final class SlowQuestion extends Question {
     }
     Timed last =
         Lists.reverse(operations).stream()
-            .filter(
-                o ->
-                    o.realMicros() >= UploadTimeText.SLOW_MICROS
-                        || o.end().event().getOperationOk().getRoundTrips() > 0)
+            .filter(o ->
+                o.realMicros() >= UploadTimeText.SLOW_MICROS
+                    || o.end().event().getOperationOk().getRoundTrips() > 0)
             .findFirst()
             .orElse(operations.get(operations.size() - 1));
     EventStory then = new EventStory(Questions.upTo(timeline, last.start().order()));
@@ -77,10 +76,9 @@ public final class SlowQuestion extends Question {
     then.citeSome(
         story.all(RetainedEvents::isCause).stream()
             .filter(e -> last.start().order() < e.order() && e.order() < last.end().order())
-            .filter(
-                e ->
-                    !e.event().getRpcHeld().getForClock()
-                        && !e.event().getRpcReleased().getMessage().getForClock()),
+            .filter(e ->
+                !e.event().getRpcHeld().getForClock()
+                    && !e.event().getRpcReleased().getMessage().getForClock()),
         MAX_CITED);
     OperationOk ok = last.end().event().getOperationOk();
     String parts =

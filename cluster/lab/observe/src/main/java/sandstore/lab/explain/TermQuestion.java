@@ -60,10 +60,9 @@ public final class TermQuestion extends Question {
           .withDetails(details);
     }
     view.voters()
-        .forEach(
-            voter -> {
-              var unused = story.whyUnreachable(voter, id);
-            });
+        .forEach(voter -> {
+          var unused = story.whyUnreachable(voter, id);
+        });
     story
         .newestIn(
             began.map(LabEvent::order).orElse(1L),

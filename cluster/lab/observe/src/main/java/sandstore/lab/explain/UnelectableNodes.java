@@ -35,33 +35,31 @@ final class UnelectableNodes {
       ends.put(voter, new LogPosition(node.lastIndex(), term));
     }
     List<String> lines = new ArrayList<>();
-    ends.forEach(
-        (node, end) -> {
-          if (node.equals(winner)) {
-            return;
-          }
-          List<NodeId> newer = List.copyOf(Maps.filterValues(ends, end::isOlderThan).keySet());
-          long possible =
-              ends.keySet().stream()
-                  .filter(
-                      other ->
-                          !newer.contains(other)
-                              && view.hasNode(other, NodeView::alive)
-                              && view.connected(node, other))
-                  .count();
-          if (!view.hasNode(node, NodeView::alive)) {
-            lines.add(node + " could not have won then: it was not running");
-          } else if (possible < view.majority()) {
-            String cause =
-                newer.isEmpty()
-                    ? "it reached too few voters"
-                    : "its log ended at %s, older than that of %s (%s)"
-                        .formatted(end, EntryHolders.names(newer), RaftRule.OLDER_LOG.source());
-            lines.add(
-                "%s could not have won then: %s; it could get %s of the %s needed votes"
-                    .formatted(node, cause, possible, view.majority()));
-          }
-        });
+    ends.forEach((node, end) -> {
+      if (node.equals(winner)) {
+        return;
+      }
+      List<NodeId> newer = List.copyOf(Maps.filterValues(ends, end::isOlderThan).keySet());
+      long possible =
+          ends.keySet().stream()
+              .filter(other ->
+                  !newer.contains(other)
+                      && view.hasNode(other, NodeView::alive)
+                      && view.connected(node, other))
+              .count();
+      if (!view.hasNode(node, NodeView::alive)) {
+        lines.add(node + " could not have won then: it was not running");
+      } else if (possible < view.majority()) {
+        String cause =
+            newer.isEmpty()
+                ? "it reached too few voters"
+                : "its log ended at %s, older than that of %s (%s)"
+                    .formatted(end, EntryHolders.names(newer), RaftRule.OLDER_LOG.source());
+        lines.add(
+            "%s could not have won then: %s; it could get %s of the %s needed votes"
+                .formatted(node, cause, possible, view.majority()));
+      }
+    });
     return lines.isEmpty() && ends.size() > 1
         ? List.of("every voter's log was new enough to win")
         : lines;

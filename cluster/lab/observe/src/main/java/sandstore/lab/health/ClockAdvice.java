@@ -48,16 +48,15 @@ public final class ClockAdvice {
   public static List<Held> heldByRules(ClusterView view) {
     HoldRules rules = HoldRules.of(view.heldMessages().rules());
     return view.heldMessages().held().stream()
-        .filter(
-            held -> {
-              RpcHeld message = held.message();
-              return (view.clock().isNormal() && !message.getForClock())
-                  || rules.matches(
-                      new Link(held.from(), held.to()),
-                      message.getKind(),
-                      message.getReply(),
-                      message.getDetail());
-            })
+        .filter(held -> {
+          RpcHeld message = held.message();
+          return (view.clock().isNormal() && !message.getForClock())
+              || rules.matches(
+                  new Link(held.from(), held.to()),
+                  message.getKind(),
+                  message.getReply(),
+                  message.getDetail());
+        })
         .toList();
   }
 

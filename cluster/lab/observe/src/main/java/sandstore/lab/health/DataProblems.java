@@ -33,14 +33,13 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
   private Stream<Problem> brokenInvariants() {
     return view.invariants().entrySet().stream()
         .filter(invariant -> invariant.getValue().broken())
-        .map(
-            invariant ->
-                new Problem(
-                        ProblemKind.BROKEN_INVARIANT,
-                        "invariant " + invariant.getKey() + " is broken",
-                        "the store has broken a guarantee: invariant " + invariant.getKey())
-                    .because(List.of(invariant.getValue().sentence()))
-                    .otherwise("\"invariants\" shows the evidence"));
+        .map(invariant ->
+            new Problem(
+                    ProblemKind.BROKEN_INVARIANT,
+                    "invariant " + invariant.getKey() + " is broken",
+                    "the store has broken a guarantee: invariant " + invariant.getKey())
+                .because(List.of(invariant.getValue().sentence()))
+                .otherwise("\"invariants\" shows the evidence"));
   }
 
   List<NodeId> lacking(Predicate<NodeAbilities> ability) {
@@ -56,9 +55,8 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
         view.sites().names().stream()
             .filter(name -> !name.equals(view.sites().proto().getWitness()))
             .min(
-                Comparator.comparingInt(
-                    name ->
-                        view.nodeIds(node -> view.sites().siteOf(node.id()).equals(name)).size()))
+                Comparator.comparingInt(name ->
+                    view.nodeIds(node -> view.sites().siteOf(node.id()).equals(name)).size()))
             .map(name -> " --site " + name)
             .orElse("");
     Problem explained = problem.because(List.of("the cluster has too few nodes"));
@@ -122,10 +120,9 @@ record DataProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Faul
   /** The leader counts a copy on a failing disk until a scrub has tried to read it. */
   private Stream<Problem> onFailingDisks(ReplicationCounted count) {
     List<NodeId> failing =
-        lacking(
-            node ->
-                !node.has(NodeCondition.DISK_FAILING)
-                    || !node.without(NodeCondition.DISK_FAILING).servesChunks());
+        lacking(node ->
+            !node.has(NodeCondition.DISK_FAILING)
+                || !node.without(NodeCondition.DISK_FAILING).servesChunks());
     if (!count.hasTolerance() || failing.size() <= count.getTolerance().getNodes()) {
       return Stream.empty();
     }

@@ -40,17 +40,14 @@ record FaultList(List<Problem> all) {
   FaultList forChunks(ClusterView view) {
     return new FaultList(
         all.stream()
-            .map(
-                fault ->
-                    fault.kind() != ProblemKind.CUT_LINKS
-                        ? fault
-                        : fault.on(
-                            fault.nodes().stream()
-                                .filter(
-                                    end ->
-                                        !end.isNode()
-                                            || view.abilities(end).has(NodeCondition.CUT_OFF))
-                                .toList()))
+            .map(fault ->
+                fault.kind() != ProblemKind.CUT_LINKS
+                    ? fault
+                    : fault.on(
+                        fault.nodes().stream()
+                            .filter(end ->
+                                !end.isNode() || view.abilities(end).has(NodeCondition.CUT_OFF))
+                            .toList()))
             .toList());
   }
 }

@@ -56,11 +56,8 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
       return Stream.empty();
     }
     List<NodeId> cutOff =
-        view.nodeIds(
-            node ->
-                abilities
-                    .getOrDefault(node.id(), NodeAbilities.HEALTHY)
-                    .has(NodeCondition.CUT_OFF));
+        view.nodeIds(node ->
+            abilities.getOrDefault(node.id(), NodeAbilities.HEALTHY).has(NodeCondition.CUT_OFF));
     List<NodeId> others = view.nodeIds(node -> !cutOff.contains(node.id()));
     boolean isPartition =
         !cutOff.isEmpty()
@@ -123,11 +120,10 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
             .map(rule -> List.of(rule.getFrom(), rule.getTo()))
             .collect(Collectors.toSet());
     return pairs.stream()
-        .map(
-            pair ->
-                pairs.contains(Lists.reverse(pair))
-                    ? String.join(" <-> ", new TreeSet<>(pair))
-                    : String.join(" -> ", pair))
+        .map(pair ->
+            pairs.contains(Lists.reverse(pair))
+                ? String.join(" <-> ", new TreeSet<>(pair))
+                : String.join(" -> ", pair))
         .distinct()
         .sorted()
         .toList();

@@ -58,19 +58,15 @@ public final class LastResort {
     List<Problem> marked = problems.stream().map(problem -> marked(problem, problems)).toList();
     boolean canSave =
         marked.stream()
-            .anyMatch(
-                problem ->
-                    problem.hasHarmlessRemedy()
-                        && problem.severity() != ProblemKind.Severity.NOTICE);
+            .anyMatch(problem ->
+                problem.hasHarmlessRemedy() && problem.severity() != ProblemKind.Severity.NOTICE);
     return marked.stream()
-        .map(
-            problem ->
-                canSave && !problem.discards().isEmpty()
-                    ? problem
-                        .advise(
-                            "only after the other remedies: " + problem.instruction(), List.of())
-                        .discarding(problem.discards())
-                    : problem)
+        .map(problem ->
+            canSave && !problem.discards().isEmpty()
+                ? problem
+                    .advise("only after the other remedies: " + problem.instruction(), List.of())
+                    .discarding(problem.discards())
+                : problem)
         .toList();
   }
 
@@ -82,25 +78,22 @@ public final class LastResort {
             join(
                 all.stream()
                     .filter(other -> !other.discards().isEmpty() && !other.remedy().isEmpty())
-                    .filter(
-                        other ->
-                            !Collections.disjoint(
-                                forEachNode(problem.remedy().stream()),
-                                forEachNode(
-                                    other.remedy().stream().skip(other.remedy().size() - 1L))))
+                    .filter(other ->
+                        !Collections.disjoint(
+                            forEachNode(problem.remedy().stream()),
+                            forEachNode(other.remedy().stream().skip(other.remedy().size() - 1L))))
                     .map(Problem::discards)));
   }
 
   /** Turns {@code start node1,node2} into two commands. */
   private static List<String> forEachNode(Stream<String> commands) {
     return commands
-        .flatMap(
-            command -> {
-              int target = command.lastIndexOf(' ') + 1;
-              return Splitter.on(',')
-                  .splitToStream(command.substring(target))
-                  .map(command.substring(0, target)::concat);
-            })
+        .flatMap(command -> {
+          int target = command.lastIndexOf(' ') + 1;
+          return Splitter.on(',')
+              .splitToStream(command.substring(target))
+              .map(command.substring(0, target)::concat);
+        })
         .toList();
   }
 }

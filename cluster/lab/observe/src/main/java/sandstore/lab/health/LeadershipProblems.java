@@ -51,9 +51,8 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
 
   /** A node that is starting may have a log that the lab has not seen yet. */
   private Stream<Problem> unreplicatedWrites() {
-    return view.nodeIds(
-                node ->
-                    !node.known() && node.term() == 0 && node.process() != NodeView.Process.EXITED)
+    return view.nodeIds(node ->
+            !node.known() && node.term() == 0 && node.process() != NodeView.Process.EXITED)
             .isEmpty()
         ? view.nodes().keySet().stream().flatMap(holder -> onlyAt(holder).stream())
         : Stream.empty();
@@ -64,21 +63,19 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
     return new FailoverForecast(view)
         .missingFrom(others, holder)
         .map(suffix -> "only " + holder + " has " + suffix.entries())
-        .map(
-            headline ->
-                Problem.fault(
-                        ProblemKind.UNREPLICATED_WRITES,
-                        headline,
-                        "acknowledged writes depend on one disk")
-                    .on(List.of(holder)));
+        .map(headline ->
+            Problem.fault(
+                    ProblemKind.UNREPLICATED_WRITES,
+                    headline,
+                    "acknowledged writes depend on one disk")
+                .on(List.of(holder)));
   }
 
   private boolean hasBackup(NodeView primary, String state) {
     return primary.replicators().entrySet().stream()
-        .anyMatch(
-            backup ->
-                backup.getValue().state().equals(state)
-                    && view.hasNode(backup.getKey(), NodeView::alive));
+        .anyMatch(backup ->
+            backup.getValue().state().equals(state)
+                && view.hasNode(backup.getKey(), NodeView::alive));
   }
 
   /** A restart quarantines the primary, so that a backup takes over if one is in sync. */
@@ -107,13 +104,11 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
         view.voters().isEmpty() ? List.copyOf(view.nodes().keySet()) : view.voters();
     long intact =
         voters.stream()
-            .filter(
-                voter ->
-                    !view.hasNode(
-                        voter,
-                        node ->
-                            NodeProblems.needsWipe(node)
-                                || NodeProblems.needsAdmission(node, view)))
+            .filter(voter ->
+                !view.hasNode(
+                    voter,
+                    node ->
+                        NodeProblems.needsWipe(node) || NodeProblems.needsAdmission(node, view)))
             .count();
     if (intact < voters.size() && intact <= voters.size() / 2) {
       return lostMajority(intact, voters.size());
@@ -125,20 +120,18 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
     }
     Problem problem =
         view.leader()
-            .map(
-                leader ->
-                    new Problem(
-                        ProblemKind.NO_LEADER,
-                        leader.id() + " leads, but reaches no majority",
-                        "reads and writes wait for an election: "
-                            + leader.id()
-                            + " leads, but reaches no majority"))
-            .orElseGet(
-                () ->
-                    new Problem(
-                        ProblemKind.NO_LEADER,
-                        "no leader",
-                        "reads and writes wait for an election: no node leads"))
+            .map(leader ->
+                new Problem(
+                    ProblemKind.NO_LEADER,
+                    leader.id() + " leads, but reaches no majority",
+                    "reads and writes wait for an election: "
+                        + leader.id()
+                        + " leads, but reaches no majority"))
+            .orElseGet(() ->
+                new Problem(
+                    ProblemKind.NO_LEADER,
+                    "no leader",
+                    "reads and writes wait for an election: no node leads"))
             .causedBy(
                 faults.of(ProblemKind.CUT_LINKS, ProblemKind.HELD_MESSAGES, ProblemKind.BAD_LINKS),
                 Problem.TO_FIX);
@@ -187,10 +180,9 @@ record LeadershipProblems(ClusterView view, FaultList faults) {
       String replace = "you will have to " + limits.replacement();
       return limits
           .bestSurvivor()
-          .map(
-              node ->
-                  problem.advise(
-                      replace + "; to save the files first", List.of(ModeLimits.saveFrom(node))))
+          .map(node ->
+              problem.advise(
+                  replace + "; to save the files first", List.of(ModeLimits.saveFrom(node))))
           .orElseGet(() -> problem.otherwise(replace));
     }
     boolean injected =

@@ -187,9 +187,8 @@ public final class LostWrites {
     drop(at.event().getNode(), state.getLastIndex() + 1, at, entry -> true);
     indexes
         .headMap(state.getLastIndex(), true)
-        .forEach(
-            (index, history) ->
-                hold(history, LogTerms.termAt(state.getTermsList(), index), at.event()));
+        .forEach((index, history) ->
+            hold(history, LogTerms.termAt(state.getTermsList(), index), at.event()));
   }
 
   private void drop(String node, long first, LabEvent cause, Predicate<HeldEntry> which) {

@@ -82,9 +82,8 @@ public record ModeLimits(ClusterView view) {
         .filter(
             node -> !controls(node) && command.runs("start", "stop", "restart", "resume", "wipe"))
         .findFirst()
-        .map(
-            node ->
-                "the lab cannot reach the host of %s; add %s.command to the cluster file, join again, and ask \"why\""
-                    .formatted(node, node));
+        .map(node ->
+            "the lab cannot reach the host of %s; add %s.command to the cluster file, join again, and ask \"why\""
+                .formatted(node, node));
   }
 }

@@ -282,15 +282,13 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
    */
   private Stream<Problem> behind() {
     return QuorumState.workingLeader(view).stream()
-        .flatMap(
-            leader ->
-                view.running().stream()
-                    .filter(
-                        node ->
-                            !node.leads()
-                                && view.connected(leader.id(), node.id())
-                                && !has(node.id(), NodeCondition.JOINING))
-                    .flatMap(node -> behind(leader, node.id()).stream()));
+        .flatMap(leader ->
+            view.running().stream()
+                .filter(node ->
+                    !node.leads()
+                        && view.connected(leader.id(), node.id())
+                        && !has(node.id(), NodeCondition.JOINING))
+                .flatMap(node -> behind(leader, node.id()).stream()));
   }
 
   private Optional<Problem> behind(NodeView leader, NodeId node) {

@@ -29,10 +29,9 @@ public final class Problems {
   /** The same for a caller that follows the events, and has the {@link LostWrites#headline}. */
   public static List<Problem> of(ClusterView view, Optional<String> lostWrites) {
     Optional<Problem> loss =
-        lostWrites.map(
-            headline ->
-                new Problem(ProblemKind.LOST_WRITES, headline, "the store " + headline)
-                    .otherwise("no command restores a lost write, so repeat it"));
+        lostWrites.map(headline ->
+            new Problem(ProblemKind.LOST_WRITES, headline, "the store " + headline)
+                .otherwise("no command restores a lost write, so repeat it"));
     return Stream.concat(loss.stream(), of(view).stream()).toList();
   }
 
@@ -105,10 +104,9 @@ public final class Problems {
     return switch (code) {
       case TIMEOUT, NO_LEADER, NOT_LEADER, LEADER_STEPPED_DOWN, UNREACHABLE, QUARANTINED ->
           withoutMajority(view)
-              .or(
-                  () ->
-                      stoppingWrites(view)
-                          .filter(problem -> problem.outage() == Problem.Outage.READS_AND_WRITES));
+              .or(() ->
+                  stoppingWrites(view)
+                      .filter(problem -> problem.outage() == Problem.Outage.READS_AND_WRITES));
       default -> Optional.empty();
     };
   }

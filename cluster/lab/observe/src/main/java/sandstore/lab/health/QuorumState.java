@@ -38,11 +38,10 @@ public record QuorumState(int voters, int running, int working) {
   /** The leader, if it can commit: in Raft, it must reach a majority. */
   static Optional<NodeView> workingLeader(ClusterView view) {
     return view.leader()
-        .filter(
-            leader ->
-                !view.runs(TopologyKind.RAFT)
-                    || view.voters().isEmpty()
-                    || reachedBy(leader.id(), view) >= view.majority());
+        .filter(leader ->
+            !view.runs(TopologyKind.RAFT)
+                || view.voters().isEmpty()
+                || reachedBy(leader.id(), view) >= view.majority());
   }
 
   /** The size of a majority. */

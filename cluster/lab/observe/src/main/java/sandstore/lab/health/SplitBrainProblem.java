@@ -62,13 +62,9 @@ record SplitBrainProblem(ClusterView view, FaultList faults, FailoverForecast fo
     List<NodeId> newer = view.nodeIds(node -> node.term() > term && !NodeProblems.needsWipe(node));
     return view.leader()
         .filter(primary -> !newer.isEmpty())
-        .map(
-            primary ->
-                risk("the primary "
-                        + primary.id()
-                        + " has an older term than "
-                        + English.and(newer))
-                    .on(newer));
+        .map(primary ->
+            risk("the primary " + primary.id() + " has an older term than " + English.and(newer))
+                .on(newer));
   }
 
   private Optional<Problem> lackingPrimary() {

@@ -22,10 +22,9 @@ record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Fau
 
   Stream<Problem> find(NodeView leader) {
     if (view.leaders().stream()
-        .noneMatch(
-            node ->
-                view.connected(NodeId.CLIENT, node.id())
-                    && (node.equals(leader) || !view.runs(TopologyKind.RAFT)))) {
+        .noneMatch(node ->
+            view.connected(NodeId.CLIENT, node.id())
+                && (node.equals(leader) || !view.runs(TopologyKind.RAFT)))) {
       return Stream.of(clientCutOff(leader.id()));
     }
     if (view.leaders().size() > 1 && !view.runs(TopologyKind.RAFT)) {
@@ -35,16 +34,15 @@ record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Fau
     FolderNeeds root = groups.isEmpty() ? FolderNeeds.getDefaultInstance() : groups.get(0);
     if (shortage(root).isEmpty() || acceptsSmallFiles(root)) {
       return groups.stream()
-          .flatMap(
-              group ->
-                  failing(
-                      group,
-                      Outage.SOME_WRITES,
-                      "writes "
-                          + (acceptsSmallFiles(group) ? "of large files " : "")
-                          + "to "
-                          + paths(List.of(group))
-                          + " fail"));
+          .flatMap(group ->
+              failing(
+                  group,
+                  Outage.SOME_WRITES,
+                  "writes "
+                      + (acceptsSmallFiles(group) ? "of large files " : "")
+                      + "to "
+                      + paths(List.of(group))
+                      + " fail"));
     }
     List<FolderNeeds> working = groups.stream().filter(group -> shortage(group).isEmpty()).toList();
     return failing(
@@ -56,10 +54,8 @@ record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Fau
     boolean reads =
         view.runs(TopologyKind.RAFT)
             && view.running().stream()
-                .anyMatch(
-                    node ->
-                        view.connected(NodeId.CLIENT, node.id())
-                            && view.connected(node.id(), leader));
+                .anyMatch(node ->
+                    view.connected(NodeId.CLIENT, node.id()) && view.connected(node.id(), leader));
     String headline = (reads ? "" : "reads and ") + WRITES_FAIL;
     return new Problem(
             ProblemKind.NO_WRITES,
@@ -72,13 +68,12 @@ record WriteProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities, Fau
   private Stream<Problem> failing(FolderNeeds group, Outage outage, String headline) {
     DataProblems data = new DataProblems(view, abilities, faults);
     return shortage(group).stream()
-        .map(
-            shortage ->
-                new Problem(ProblemKind.NO_WRITES, headline, headline + ": " + shortage)
-                    .stopping(outage)
-                    .causedBy(
-                        faults.refusingChunks(data.lacking(NodeAbilities::acceptsChunks)),
-                        Problem.TO_FIX))
+        .map(shortage ->
+            new Problem(ProblemKind.NO_WRITES, headline, headline + ": " + shortage)
+                .stopping(outage)
+                .causedBy(
+                    faults.refusingChunks(data.lacking(NodeAbilities::acceptsChunks)),
+                    Problem.TO_FIX))
         .map(problem -> problem.causes().isEmpty() ? data.needingMember(problem) : problem);
   }
 

@@ -37,14 +37,13 @@ final class EffectClauses {
     effects
         .by(process)
         .filter(event -> isReported(event) && !isImplied(event, effects))
-        .forEach(
-            event ->
-                changes.put(
-                    event.getKindCase()
-                        + event.getPeerSuspected().getPeer()
-                        + event.getPeerDead().getPeer()
-                        + event.getPeerAlive().getPeer(),
-                    change(event, role)));
+        .forEach(event ->
+            changes.put(
+                event.getKindCase()
+                    + event.getPeerSuspected().getPeer()
+                    + event.getPeerDead().getPeer()
+                    + event.getPeerAlive().getPeer(),
+                change(event, role)));
 
     Map<String, Set<String>> receivers = new LinkedHashMap<>();
     for (Held held : effects.sent(process)) {
@@ -58,10 +57,8 @@ final class EffectClauses {
             changes.values().stream().limit(MAX_CLAUSES),
             receivers.entrySet().stream()
                 .limit(MAX_CLAUSES)
-                .map(
-                    sent ->
-                        sent.getKey()
-                            .replace(MessagePhrases.RECEIVER, English.and(sent.getValue()))))
+                .map(sent ->
+                    sent.getKey().replace(MessagePhrases.RECEIVER, English.and(sent.getValue()))))
         .toList();
   }
 

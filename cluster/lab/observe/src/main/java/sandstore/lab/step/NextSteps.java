@@ -55,11 +55,10 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
         view.clock().timers().stream()
             .filter(timer -> runs(view, new NodeId(timer.getNode())))
             .map(timer -> timer(view, timer, now))
-            .filter(
-                timer ->
-                    !timer.routine()
-                        || timer.kind().equals("election")
-                        || timer.kind().equals("heartbeat"))
+            .filter(timer ->
+                !timer.routine()
+                    || timer.kind().equals("election")
+                    || timer.kind().equals("heartbeat"))
             .sorted(Comparator.comparing(Timer::routine).thenComparingLong(Timer::dueNanos))
             // Each pair of nodes has such a timer, so they would crowd out all others.
             .filter(timer -> !DETECTOR_KINDS.contains(timer.kind()) || listed.add(timer.kind()))
@@ -132,24 +131,20 @@ public record NextSteps(List<Held> messages, List<Timer> timers) {
     return switch (timer.getKind()) {
       case "ELECTION" ->
           view.leaders().stream()
-              .anyMatch(
-                  leader ->
-                      reached.test(leader.id())
-                          && view.hasNode(id, node -> node.term() <= leader.term()));
+              .anyMatch(leader ->
+                  reached.test(leader.id())
+                      && view.hasNode(id, node -> node.term() <= leader.term()));
       case "HEARTBEAT" ->
           view.running().stream()
-              .filter(
-                  other ->
-                      reached.test(other.id())
-                          && (timer.getPeer().isEmpty()
-                              || timer.getPeer().equals(other.id().name())))
-              .allMatch(
-                  other ->
-                      view.hasNode(
-                          id,
-                          node ->
-                              node.term() == other.term()
-                                  && node.commitIndex() <= other.commitIndex()));
+              .filter(other ->
+                  reached.test(other.id())
+                      && (timer.getPeer().isEmpty() || timer.getPeer().equals(other.id().name())))
+              .allMatch(other ->
+                  view.hasNode(
+                      id,
+                      node ->
+                          node.term() == other.term()
+                              && node.commitIndex() <= other.commitIndex()));
       case "STEP_DOWN" -> view.voters().stream().filter(reached).count() >= view.majority();
       case "SUSPICION", "DEATH" -> peerReached;
 

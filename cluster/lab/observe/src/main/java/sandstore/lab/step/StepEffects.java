@@ -91,9 +91,8 @@ public record StepEffects(List<Event> events, ClusterView view) {
           || has(node, EffectClauses::endsOperation)
           || awaitsMore(reply)
           || view.clock().timers().stream()
-              .anyMatch(
-                  timer ->
-                      timer.getKind().equals("RETRY") && !new NodeId(timer.getNode()).isNode());
+              .anyMatch(timer ->
+                  timer.getKind().equals("RETRY") && !new NodeId(timer.getNode()).isNode());
     }
     return switch (reply.message().getKind()) {
       case "WriteChunk", "ReadChunk", "Fetch", "GetFile", "ReadIndex" ->
@@ -132,12 +131,11 @@ public record StepEffects(List<Event> events, ClusterView view) {
         !request.message().getReply()
             && Set.of("Stat", "PlanUpload").contains(request.message().getKind());
     return replyTo(request)
-        .filter(
-            reply ->
-                onlyAsks
-                    && failure(reply).isEmpty()
-                    && obstacle(reply).isEmpty()
-                    && view.heldMessages().rules().isEmpty())
+        .filter(reply ->
+            onlyAsks
+                && failure(reply).isEmpty()
+                && obstacle(reply).isEmpty()
+                && view.heldMessages().rules().isEmpty())
         .flatMap(reply -> view.heldMessages().held(reply.id()));
   }
 
@@ -155,11 +153,10 @@ public record StepEffects(List<Event> events, ClusterView view) {
     }
     return events.stream()
         .map(Event::getRpcDropped)
-        .filter(
-            drop ->
-                drop.getId() == message.getId()
-                    && drop.getFrom().equals(message.getFrom())
-                    && drop.getReply() == message.getReply())
+        .filter(drop ->
+            drop.getId() == message.getId()
+                && drop.getFrom().equals(message.getFrom())
+                && drop.getReply() == message.getReply())
         .findFirst()
         .map(drop -> "the link loses it");
   }
@@ -173,11 +170,10 @@ public record StepEffects(List<Event> events, ClusterView view) {
 
   Optional<Held> replyTo(Held request) {
     return sent(request.to()).stream()
-        .filter(
-            held ->
-                held.message().getReply()
-                    && held.message().getId() == request.message().getId()
-                    && held.to().equals(request.from()))
+        .filter(held ->
+            held.message().getReply()
+                && held.message().getId() == request.message().getId()
+                && held.to().equals(request.from()))
         .findFirst();
   }
 
@@ -201,9 +197,8 @@ public record StepEffects(List<Event> events, ClusterView view) {
   private boolean awaitsMore(Held reply) {
     return view.heldMessages().held().stream()
         .map(Held::message)
-        .anyMatch(
-            other ->
-                other.getFrom().equals(reply.to().name())
-                    || (!reply.to().isNode() && other.getKind().equals(reply.message().getKind())));
+        .anyMatch(other ->
+            other.getFrom().equals(reply.to().name())
+                || (!reply.to().isNode() && other.getKind().equals(reply.message().getKind())));
   }
 }

@@ -89,17 +89,14 @@ public final class StepSummary {
         .filter(
             event -> Decisions.isAbout(event, held) && !event.getRuleApplied().getRule().isEmpty())
         // What an accepted heartbeat changes says more than why it is accepted.
-        .filter(
-            event ->
-                !held.message().getKind().equals("Heartbeat")
-                    || !event.getRuleApplied().getAccepted())
+        .filter(event ->
+            !held.message().getKind().equals("Heartbeat") || !event.getRuleApplied().getAccepted())
         .findFirst()
         .map(EventSentence::of)
-        .map(
-            reason ->
-                held.message().getReply() && !effects.view().admin().getOwnRaft()
-                    ? "on the reply of " + held.from() + ", " + reason
-                    : reason);
+        .map(reason ->
+            held.message().getReply() && !effects.view().admin().getOwnRaft()
+                ? "on the reply of " + held.from() + ", " + reason
+                : reason);
   }
 
   private static String reaction(Held held, StepEffects effects) {
@@ -157,12 +154,11 @@ public final class StepSummary {
         .filter(event -> event.getRuleApplied().getStepsDown())
         .findFirst()
         .map(EventSentence::of)
-        .orElseGet(
-            () ->
-                EffectClauses.name(process)
-                    + " "
-                    + English.and(EffectClauses.of(effects, process, Optional.empty()))
-                    + cause(process, fired, effects));
+        .orElseGet(() ->
+            EffectClauses.name(process)
+                + " "
+                + English.and(EffectClauses.of(effects, process, Optional.empty()))
+                + cause(process, fired, effects));
   }
 
   private static String cause(NodeId process, List<NextSteps.Timer> fired, StepEffects effects) {

@@ -63,13 +63,12 @@ final class Elections {
     if (!voters.isEmpty()) {
       all =
           all.stream()
-              .map(
-                  e ->
-                      e.term() == term
-                              && (e.voters().isEmpty()
-                                  || e.leader().orElse(candidate).equals(candidate))
-                          ? withVoters(e, voters)
-                          : e)
+              .map(e ->
+                  e.term() == term
+                          && (e.voters().isEmpty()
+                              || e.leader().orElse(candidate).equals(candidate))
+                      ? withVoters(e, voters)
+                      : e)
               .toList();
     }
   }
@@ -78,11 +77,10 @@ final class Elections {
   void setMissingVoters(NodeId candidate, long term, List<NodeId> voters) {
     all =
         all.stream()
-            .map(
-                e ->
-                    e.term() == term && e.voters().isEmpty() && hasCandidate(e, candidate)
-                        ? withVoters(e, voters)
-                        : e)
+            .map(e ->
+                e.term() == term && e.voters().isEmpty() && hasCandidate(e, candidate)
+                    ? withVoters(e, voters)
+                    : e)
             .toList();
   }
 

@@ -208,11 +208,9 @@ public record NodeView(
     Map<NodeId, Replicator> all = new TreeMap<>();
     state
         .getReplicatorsList()
-        .forEach(
-            r ->
-                all.put(
-                    new NodeId(r.getPeer()),
-                    new Replicator(r.getNext(), r.getMatch(), r.getState())));
+        .forEach(r ->
+            all.put(
+                new NodeId(r.getPeer()), new Replicator(r.getNext(), r.getMatch(), r.getState())));
     return all;
   }
 

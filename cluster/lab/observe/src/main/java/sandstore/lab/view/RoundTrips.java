@@ -19,15 +19,13 @@ public record RoundTrips(ClusterView view, NodeId client) {
             .map(NodeId::new)
             .toList();
     return steps.stream()
-        .map(
-            step ->
-                stale && step.getKind() == OperationStep.Kind.READ
-                    ? step.toBuilder().setKind(OperationStep.Kind.LOCAL_READ)
-                    : step.toBuilder())
-        .map(
-            step ->
-                step.setRoundTrips(count(step.getKind(), new NodeId(step.getNodes(0)), replicas))
-                    .build())
+        .map(step ->
+            stale && step.getKind() == OperationStep.Kind.READ
+                ? step.toBuilder().setKind(OperationStep.Kind.LOCAL_READ)
+                : step.toBuilder())
+        .map(step ->
+            step.setRoundTrips(count(step.getKind(), new NodeId(step.getNodes(0)), replicas))
+                .build())
         .toList();
   }
 
@@ -53,11 +51,10 @@ public record RoundTrips(ClusterView view, NodeId client) {
   private int toMajority(NodeId leader) {
     long near =
         view.voters().stream()
-            .filter(
-                voter ->
-                    !view.sites().areApart(leader, voter)
-                        && view.hasNode(voter, NodeView::alive)
-                        && view.connected(leader, voter))
+            .filter(voter ->
+                !view.sites().areApart(leader, voter)
+                    && view.hasNode(voter, NodeView::alive)
+                    && view.connected(leader, voter))
             .count();
     return near >= view.majority() ? 0 : 1;
   }

@@ -46,23 +46,21 @@ public record SiteLink(
   public static List<LinkRule> bySite(ClusterView view) {
     SiteMap sites = view.sites();
     return view.faults().stream()
-        .map(
-            rule -> {
-              String from = sites.siteOf(new NodeId(rule.getFrom()));
-              String to = sites.siteOf(new NodeId(rule.getTo()));
-              boolean onAll =
-                  !from.equals(to)
-                      && Lists.cartesianProduct(sites.nodesIn(from), sites.nodesIn(to)).stream()
-                          .allMatch(
-                              pair ->
-                                  view.faults()
-                                      .contains(
-                                          rule.toBuilder()
-                                              .setFrom(pair.get(0).name())
-                                              .setTo(pair.get(1).name())
-                                              .build()));
-              return onAll ? rule.toBuilder().setFrom(from).setTo(to).build() : rule;
-            })
+        .map(rule -> {
+          String from = sites.siteOf(new NodeId(rule.getFrom()));
+          String to = sites.siteOf(new NodeId(rule.getTo()));
+          boolean onAll =
+              !from.equals(to)
+                  && Lists.cartesianProduct(sites.nodesIn(from), sites.nodesIn(to)).stream()
+                      .allMatch(pair ->
+                          view.faults()
+                              .contains(
+                                  rule.toBuilder()
+                                      .setFrom(pair.get(0).name())
+                                      .setTo(pair.get(1).name())
+                                      .build()));
+          return onAll ? rule.toBuilder().setFrom(from).setTo(to).build() : rule;
+        })
         .distinct()
         .toList();
   }

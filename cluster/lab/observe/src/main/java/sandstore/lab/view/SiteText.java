@@ -65,22 +65,18 @@ public final class SiteText {
     Map<String, List<String>> byEffect = new LinkedHashMap<>();
     sites.names().stream()
         .filter(site -> !sites.nodesIn(site).isEmpty())
-        .forEach(
-            site ->
-                byEffect
-                    .computeIfAbsent(
-                        effect(sites, site, voters, abilities), effect -> new ArrayList<>())
-                    .add(site));
+        .forEach(site ->
+            byEffect
+                .computeIfAbsent(
+                    effect(sites, site, voters, abilities), effect -> new ArrayList<>())
+                .add(site));
     List<String> lines = new ArrayList<>();
-    byEffect.forEach(
-        (effect, lost) ->
-            lines.add(
-                "without "
-                    + (lost.size() == sites.names().size()
-                        ? "any one site"
-                        : String.join(" or ", lost))
-                    + ": "
-                    + effect));
+    byEffect.forEach((effect, lost) ->
+        lines.add(
+            "without "
+                + (lost.size() == sites.names().size() ? "any one site" : String.join(" or ", lost))
+                + ": "
+                + effect));
     if (sites.names().size() == 2) {
       lines.add("two sites cannot both have a majority; a witness in a third site breaks the tie");
     }

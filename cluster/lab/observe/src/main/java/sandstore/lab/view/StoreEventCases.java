@@ -39,9 +39,8 @@ final class StoreEventCases {
       view.before()
           .nodeFault(node.id)
           .filter(NodeRule::getDiskFull)
-          .ifPresent(
-              rule ->
-                  view.nodeRule(rule.toBuilder().setDiskLeft(space.getFreeBytes()).build(), true));
+          .ifPresent(rule ->
+              view.nodeRule(rule.toBuilder().setDiskLeft(space.getFreeBytes()).build(), true));
     } else {
       node.edit().setDiskFull(space.getFull());
     }
@@ -149,10 +148,9 @@ final class StoreEventCases {
     return count.getBelievedAliveList().stream()
         .map(NodeId::new)
         .filter(n -> !n.equals(counter))
-        .allMatch(
-            n ->
-                view.before().hasNode(n, known -> runsAsCounted(known, count))
-                    && !view.before().blocks(n, counter));
+        .allMatch(n ->
+            view.before().hasNode(n, known -> runsAsCounted(known, count))
+                && !view.before().blocks(n, counter));
   }
 
   private static boolean runsAsCounted(NodeView node, ReplicationCounted count) {

@@ -160,10 +160,8 @@ final class ViewDraft {
   private RepairState withoutEnded(RepairState before) {
     RepairState now = before.without(work -> !continues(work));
     return now.awaited()
-            .filter(
-                wait ->
-                    !directsRepair(wait.by())
-                        || wait.nodes().stream().noneMatch(nodes::containsKey))
+            .filter(wait ->
+                !directsRepair(wait.by()) || wait.nodes().stream().noneMatch(nodes::containsKey))
             .isPresent()
         ? now.withAwaited(Optional.empty())
         : now;

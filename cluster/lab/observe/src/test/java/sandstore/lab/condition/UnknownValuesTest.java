@@ -181,10 +181,8 @@ class UnknownValuesTest {
       return value;
     }
     Map<Object, Object> all = new LinkedHashMap<>();
-    map.forEach(
-        (name, inner) ->
-            all.put(
-                name, inner == ConditionValues.UNKNOWN ? any(name, random) : known(inner, random)));
+    map.forEach((name, inner) ->
+        all.put(name, inner == ConditionValues.UNKNOWN ? any(name, random) : known(inner, random)));
     return all;
   }
 

@@ -87,11 +87,10 @@ class EventFeedTest {
     new LocalEvents(NodeId.CLIENT, slow).report(invoked(1));
     List<Long> found = new CopyOnWriteArrayList<>();
     Thread settling =
-        new Thread(
-            () -> {
-              slow.settle(Duration.ofMinutes(1));
-              found.add(slow.view().operations().invoked());
-            });
+        new Thread(() -> {
+          slow.settle(Duration.ofMinutes(1));
+          found.add(slow.view().operations().invoked());
+        });
     settling.start();
     await().until(() -> settling.getState() == Thread.State.TIMED_WAITING);
     assertThat(found).isEmpty();
@@ -122,15 +121,14 @@ class EventFeedTest {
     LocalEvents client = new LocalEvents(NodeId.CLIENT, feed);
     int many = 30_000;
     try (AutoCloseable handle =
-        viewListeners.add(
-            (e, view) -> {
-              heard.incrementAndGet();
-              try {
-                release.await();
-              } catch (InterruptedException stop) {
-                Thread.currentThread().interrupt();
-              }
-            })) {
+        viewListeners.add((e, view) -> {
+          heard.incrementAndGet();
+          try {
+            release.await();
+          } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+          }
+        })) {
       for (int i = 0; i < many; i++) {
         client.report(invoked(i));
       }
@@ -154,16 +152,15 @@ class EventFeedTest {
     EventLog log = new EventLog(3, ClusterView.EMPTY);
     BlockingQueue<Long> seen = new LinkedBlockingQueue<>();
     Thread follower =
-        new Thread(
-            () -> {
-              try {
-                for (long upTo = 0; ; upTo++) {
-                  log.awaitAfter(upTo, 1).forEach(e -> seen.add(e.order()));
-                }
-              } catch (InterruptedException enough) {
-                seen.add(-1L);
-              }
-            });
+        new Thread(() -> {
+          try {
+            for (long upTo = 0; ; upTo++) {
+              log.awaitAfter(upTo, 1).forEach(e -> seen.add(e.order()));
+            }
+          } catch (InterruptedException enough) {
+            seen.add(-1L);
+          }
+        });
     follower.start();
     for (long order = 1; order <= 2; order++) {
       log.add(new LabEvent(order, 0, Event.getDefaultInstance()), ClusterView.EMPTY);

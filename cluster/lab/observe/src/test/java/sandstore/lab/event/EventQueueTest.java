@@ -18,12 +18,11 @@ class EventQueueTest {
 
   @BeforeEach
   void becomeIdle() {
-    queue.setSource(
-        defer -> {
-          deferrals.add(defer);
-          onNodes.forEach(queue::put);
-          onNodes.clear();
-        });
+    queue.setSource(defer -> {
+      deferrals.add(defer);
+      onNodes.forEach(queue::put);
+      onNodes.clear();
+    });
     now += EventQueue.PERIOD.toNanos();
   }
 

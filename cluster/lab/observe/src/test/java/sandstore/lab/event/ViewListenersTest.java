@@ -15,13 +15,12 @@ final class ViewListenersTest {
     var listeners = new ViewListeners();
     var next = new CompletableFuture<Long>();
     AutoCloseable subscription =
-        listeners.add(
-            (event, view) -> {
-              if (event.order() == 1) {
-                throw new IllegalStateException("a bug");
-              }
-              next.complete(event.order());
-            });
+        listeners.add((event, view) -> {
+          if (event.order() == 1) {
+            throw new IllegalStateException("a bug");
+          }
+          next.complete(event.order());
+        });
     try (subscription) {
       listeners.publish(new LabEvent(1, 0, Event.getDefaultInstance()), ClusterView.EMPTY);
       listeners.publish(new LabEvent(2, 0, Event.getDefaultInstance()), ClusterView.EMPTY);

@@ -140,7 +140,8 @@ class EventSentenceTest {
             NOTE: node2 is drained: no chunk depends on it any more
             ROUTINE: node3 ended: killed by the lab
             LOUD: node3 ended: exit status 3: disk full
-            NOTE: put /a (operation 7) may have happened: no answer in time""");
+            NOTE: put /a (operation 7) may have happened: no answer in time\
+            """);
   }
 
   private static List<Event.Builder> story() {

@@ -82,11 +82,10 @@ class PicturesTest {
     List<ChunkRef> chunks = IntStream.range(0, 6).mapToObj(PicturesTest::chunk).toList();
     Map<NodeId, Map<ChunkKey, Condition>> stored = new HashMap<>();
     nodes.subList(0, 3).forEach(n -> stored.put(n, new HashMap<>()));
-    chunks.forEach(
-        c -> {
-          put(stored, 1, c, Condition.STORED);
-          put(stored, 2, c, Condition.STORED);
-        });
+    chunks.forEach(c -> {
+      put(stored, 1, c, Condition.STORED);
+      put(stored, 2, c, Condition.STORED);
+    });
     put(stored, 2, chunks.get(3), Condition.CORRUPT);
     put(stored, 2, chunks.get(4), Condition.MISSING);
     put(stored, 3, chunks.get(4), Condition.STORED);

@@ -100,10 +100,8 @@ final class PastEventsTest {
   @Test
   void anOldFailureIsNotExplainedByAnEmptyState() {
     failover();
-    play(
-        t ->
-            t.lab(
-                Event.newBuilder().setOperationFailed(OperationFailed.newBuilder().setPath("/f"))));
+    play(t ->
+        t.lab(Event.newBuilder().setOperationFailed(OperationFailed.newBuilder().setPath("/f"))));
     load(RING);
 
     assertThat(why("failed").says()).contains("/f did not happen");

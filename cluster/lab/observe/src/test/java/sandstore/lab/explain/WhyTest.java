@@ -121,13 +121,12 @@ class WhyTest {
   @Test
   void aVotersLogCountsAsItWasBeforeItsVote() {
     List<Event> events =
-        eventsOf(
-            trace -> {
-              trace.up("raft", 3).wins(1, 1, 2, 3);
-              trace.appended(1, 1, 2, 1, 1).appended(2, 1, 2, 1, 1).appended(3, 1, 1, 1, 1);
-              trace.term(3, 2).votes(3, 2, 2).appended(3, 2, 2, 2, 1); // these arrive early
-              trace.wins(2, 2, 1);
-            });
+        eventsOf(trace -> {
+          trace.up("raft", 3).wins(1, 1, 2, 3);
+          trace.appended(1, 1, 2, 1, 1).appended(2, 1, 2, 1, 1).appended(3, 1, 1, 1, 1);
+          trace.term(3, 2).votes(3, 2, 2).appended(3, 2, 2, 2, 1); // these arrive early
+          trace.wins(2, 2, 1);
+        });
     assertThat(ask(new LeaderQuestion(), "node2", events).details())
         .singleElement()
         .asString()
@@ -154,16 +153,15 @@ class WhyTest {
   @Test
   void itDidNotWin() {
     List<Event> events =
-        eventsOf(
-            trace ->
-                trace
-                    .up("raft", 5)
-                    .wins(1, 1, 2, 3, 4, 5)
-                    .exited(1)
-                    .campaigns(4, 2)
-                    .campaigns(5, 2)
-                    .term(3, 2)
-                    .votes(3, 2, 5));
+        eventsOf(trace ->
+            trace
+                .up("raft", 5)
+                .wins(1, 1, 2, 3, 4, 5)
+                .exited(1)
+                .campaigns(4, 2)
+                .campaigns(5, 2)
+                .term(3, 2)
+                .votes(3, 2, 5));
     assertThat(ask(new LeaderQuestion(), "node4", events).says())
         .isEqualTo(
             "node4 started an election for term 2 and has not won: it got 1 vote and needed 3;"
@@ -228,15 +226,14 @@ class WhyTest {
   @Test
   void aMajorityOfCopiesOfAnEarlierTermIsNoCommit() {
     List<Event> events =
-        eventsOf(
-            trace ->
-                trace
-                    .up("raft", 3)
-                    .wins(1, 1, 2, 3)
-                    .appended(1, 1, 1, 1, 1)
-                    .wins(2, 2, 3)
-                    .wins(1, 3, 3)
-                    .appended(3, 1, 1, 1, 1));
+        eventsOf(trace ->
+            trace
+                .up("raft", 3)
+                .wins(1, 1, 2, 3)
+                .appended(1, 1, 1, 1, 1)
+                .wins(2, 2, 3)
+                .wins(1, 3, 3)
+                .appended(3, 1, 1, 1, 1));
     assertThat(ask(new CommitQuestion(), "committed 1", events).says())
         .isEqualTo(
             "node1, node3 have entry 1, which is a majority; but it is of term 1, and a leader"
@@ -271,11 +268,10 @@ class WhyTest {
   @Test
   void whatABackupHasAppliedMayNotBeAcknowledged() {
     List<Event> events =
-        eventsOf(
-            trace -> {
-              aPrimaryWaits(trace);
-              trace.appended(2, 2, 2, 2, 1).committed(2, 2);
-            });
+        eventsOf(trace -> {
+          aPrimaryWaits(trace);
+          trace.appended(2, 2, 2, 2, 1).committed(2, 2);
+        });
     assertThat(ask(new CommitQuestion(), "committed 2", events).says())
         .isEqualTo(
             "node1, node2 have entry 2, and no other node is in sync; node1 does not know that yet");
@@ -381,23 +377,20 @@ class WhyTest {
   @Test
   void theTermNamesTheCandidateThatDeposedTheLeaderAndTheMessenger() {
     List<Event> events =
-        eventsOf(
-            trace ->
-                trace
-                    .up("raft", 3)
-                    .wins(1, 1, 2, 3)
-                    .campaigns(3, 2)
-                    .term(2, 2)
-                    .node(
-                        1,
-                        Event.newBuilder().setLeaderStepped(LeaderStepped.newBuilder().setTerm(1)))
-                    .term(1, 2)
-                    .node(
-                        1,
-                        Event.newBuilder()
-                            .setRuleApplied(
-                                RuleApplied.newBuilder().setPeer("node2").setStepsDown(true)))
-                    .wins(2, 3, 1));
+        eventsOf(trace ->
+            trace
+                .up("raft", 3)
+                .wins(1, 1, 2, 3)
+                .campaigns(3, 2)
+                .term(2, 2)
+                .node(1, Event.newBuilder().setLeaderStepped(LeaderStepped.newBuilder().setTerm(1)))
+                .term(1, 2)
+                .node(
+                    1,
+                    Event.newBuilder()
+                        .setRuleApplied(
+                            RuleApplied.newBuilder().setPeer("node2").setStepsDown(true)))
+                .wins(2, 3, 1));
     assertThat(ask(new TermQuestion(), "node2", events).details())
         .containsExactly(
             "node3 deposed node1, the leader of term 1, with its election for term 2; node1 learned that term from node2");

@@ -217,15 +217,14 @@ final class ProblemsTest {
 
   private static void requireNoAdvice(AdminState.Builder mode, String refused) {
     stories()
-        .forEach(
-            (name, trace) -> {
-              ClusterView attached = ViewCodec.view(ViewCodec.of(with(trace, mode).view()), 1);
-              for (Problem problem : Problems.of(attached)) {
-                assertThat(problem.recommendation())
-                    .as(name)
-                    .doesNotContainPattern("\\b(" + refused + ")\\b");
-              }
-            });
+        .forEach((name, trace) -> {
+          ClusterView attached = ViewCodec.view(ViewCodec.of(with(trace, mode).view()), 1);
+          for (Problem problem : Problems.of(attached)) {
+            assertThat(problem.recommendation())
+                .as(name)
+                .doesNotContainPattern("\\b(" + refused + ")\\b");
+          }
+        });
   }
 
   @Test
@@ -240,12 +239,11 @@ final class ProblemsTest {
     pending.getOldCertificatesBuilder().addOwners("node1").setRenewal("certs keys --renew node1");
     stories.put("pending maintenance", with(healthy(), pending));
     StringBuilder text = new StringBuilder();
-    stories.forEach(
-        (name, trace) -> {
-          text.append("# ").append(name).append('\n');
-          ProblemText.lines(Problems.of(trace.view()))
-              .forEach(line -> text.append(Style.strip(line)).append('\n'));
-        });
+    stories.forEach((name, trace) -> {
+      text.append("# ").append(name).append('\n');
+      ProblemText.lines(Problems.of(trace.view()))
+          .forEach(line -> text.append(Style.strip(line)).append('\n'));
+    });
     GoldenFile.verify("health/problems", text.toString());
   }
 

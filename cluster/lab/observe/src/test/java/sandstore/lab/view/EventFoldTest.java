@@ -46,7 +46,8 @@ class EventFoldTest {
             node1 running leader term 1 voted node1 log 1..3 [1:t1] committed 2 applied 2
             node2 running follower term 1 voted node1 follows node1 log 1..2 [1:t1] committed 0 applied 0
             node3 running follower term 1 voted node1 follows node1 log empty from 1 committed 0 applied 0
-            election term 1: node1 <- node1 node2 node3, won by node1""");
+            election term 1: node1 <- node1 node2 node3, won by node1\
+            """);
   }
 
   @Test
@@ -61,7 +62,8 @@ class EventFoldTest {
             node2 running leader term 2 voted node2 log empty from 1 committed 0 applied 0
             node3 running follower term 2 voted node2 follows node2 log empty from 1 committed 0 applied 0
             election term 1: node1 <- node1 node2 node3, won by node1
-            election term 2: node2 <- node2 node3, won by node2""");
+            election term 2: node2 <- node2 node3, won by node2\
+            """);
   }
 
   @Test

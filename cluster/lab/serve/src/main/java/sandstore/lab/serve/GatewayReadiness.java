@@ -26,25 +26,21 @@ final class GatewayReadiness {
 
   /** Empty if the answers show a working cluster. Open connections outlast a certificate. */
   Optional<String> problem(Map<NodeId, HelloResponse> answers, Instant now) {
-    answers.forEach(
-        (node, hello) ->
-            nodeExpiries.put(node, Instant.ofEpochMilli(hello.getCertificateExpiryMillis())));
+    answers.forEach((node, hello) ->
+        nodeExpiries.put(node, Instant.ofEpochMilli(hello.getCertificateExpiryMillis())));
     Hellos.leader(answers)
-        .ifPresent(
-            leader ->
-                leader
-                    .getValue()
-                    .getRemovedList()
-                    .forEach(name -> nodeExpiries.remove(new NodeId(name))));
+        .ifPresent(leader ->
+            leader
+                .getValue()
+                .getRemovedList()
+                .forEach(name -> nodeExpiries.remove(new NodeId(name))));
     boolean led = Hellos.leader(answers).isPresent();
     if (led && answers.values().stream().filter(HelloResponse::getReady).count() >= neededNodes) {
       return Optional.empty();
     }
     return expired(now)
-        .or(
-            () ->
-                Optional.of(
-                    led ? "too few nodes are ready to store a chunk" : "no leader answers"));
+        .or(() ->
+            Optional.of(led ? "too few nodes are ready to store a chunk" : "no leader answers"));
   }
 
   /** Names a certificate that has expired, and the remedy. */
@@ -53,9 +49,8 @@ final class GatewayReadiness {
             Stream.of(Map.entry(Deployment.GATEWAY, ownExpiry)), nodeExpiries.entrySet().stream())
         .filter(expiry -> expiry.getValue().isBefore(now))
         .findFirst()
-        .map(
-            expiry ->
-                "the certificate of %s expired at %s; renew it with certs DIR --renew all, deploy again, and restart %s"
-                    .formatted(expiry.getKey(), expiry.getValue(), expiry.getKey()));
+        .map(expiry ->
+            "the certificate of %s expired at %s; renew it with certs DIR --renew all, deploy again, and restart %s"
+                .formatted(expiry.getKey(), expiry.getValue(), expiry.getKey()));
   }
 }

@@ -290,11 +290,10 @@ public final class RunningServer implements LabServer {
         .cluster()
         .flatMap(RunningServer::uploads)
         .filter(folder -> folder.getFilesBelow() > 0)
-        .ifPresent(
-            folder ->
-                lines.add(
-                    "unfinished S3 uploads: %s of the files above (%s); rm -r /%%uploads deletes them"
-                        .formatted(folder.getFilesBelow(), ByteSizes.of(folder.getBytesBelow()))));
+        .ifPresent(folder ->
+            lines.add(
+                "unfinished S3 uploads: %s of the files above (%s); rm -r /%%uploads deletes them"
+                    .formatted(folder.getFilesBelow(), ByteSizes.of(folder.getBytesBelow()))));
     return lines;
   }
 
@@ -309,13 +308,8 @@ public final class RunningServer implements LabServer {
       return cluster
           .view()
           .leader()
-          .map(
-              leader ->
-                  cluster
-                      .calls()
-                      .metadata(leader.id(), Duration.ofSeconds(2))
-                      .stat(request)
-                      .getInfo());
+          .map(leader ->
+              cluster.calls().metadata(leader.id(), Duration.ofSeconds(2)).stat(request).getInfo());
     } catch (StatusRuntimeException noFolderOrNoAnswer) {
       return Optional.empty();
     }

@@ -214,17 +214,15 @@ final class AwsSdkTest {
     var chunk =
         store.manifest("/" + bucket + "/k", Call.DEFAULT).getManifest().getChunks(0).getId();
 
-    s3.copyObject(
-        r ->
-            r.sourceBucket(bucket).sourceKey("k").destinationBucket(bucket).destinationKey("copy"));
-    s3.copyObject(
-        r ->
-            r.sourceBucket(bucket)
-                .sourceKey("k")
-                .destinationBucket(bucket)
-                .destinationKey("k")
-                .metadataDirective("REPLACE")
-                .metadata(Map.of("n", "2")));
+    s3.copyObject(r ->
+        r.sourceBucket(bucket).sourceKey("k").destinationBucket(bucket).destinationKey("copy"));
+    s3.copyObject(r ->
+        r.sourceBucket(bucket)
+            .sourceKey("k")
+            .destinationBucket(bucket)
+            .destinationKey("k")
+            .metadataDirective("REPLACE")
+            .metadata(Map.of("n", "2")));
     s3.putObjectTagging(r -> r.bucket(bucket).key("k").tagging(t -> t.tagSet(List.of())));
 
     var copy =
@@ -246,22 +244,17 @@ final class AwsSdkTest {
     new Random(1).nextBytes(first);
     put("source", "hello");
     String id =
-        s3.createMultipartUpload(
-                r ->
-                    r.bucket(bucket)
-                        .key("big")
-                        .checksumAlgorithm("CRC32")
-                        .checksumType("FULL_OBJECT"))
+        s3.createMultipartUpload(r ->
+                r.bucket(bucket).key("big").checksumAlgorithm("CRC32").checksumType("FULL_OBJECT"))
             .uploadId();
-    s3.uploadPartCopy(
-        r ->
-            r.sourceBucket(bucket)
-                .sourceKey("source")
-                .copySourceRange("bytes=1-3")
-                .destinationBucket(bucket)
-                .destinationKey("big")
-                .uploadId(id)
-                .partNumber(10_000));
+    s3.uploadPartCopy(r ->
+        r.sourceBucket(bucket)
+            .sourceKey("source")
+            .copySourceRange("bytes=1-3")
+            .destinationBucket(bucket)
+            .destinationKey("big")
+            .uploadId(id)
+            .partNumber(10_000));
     s3.uploadPart(
         r -> r.bucket(bucket).key("big").uploadId(id).partNumber(2), RequestBody.fromBytes(first));
     assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads().get(0).uploadId())
@@ -274,13 +267,12 @@ final class AwsSdkTest {
             .listPartsPaginator(r -> r.bucket(bucket).key("big").uploadId(id).maxParts(1))
             .parts()
             .stream()
-            .map(
-                p ->
-                    CompletedPart.builder()
-                        .partNumber(p.partNumber())
-                        .eTag(p.eTag())
-                        .checksumCRC32(p.checksumCRC32())
-                        .build())
+            .map(p ->
+                CompletedPart.builder()
+                    .partNumber(p.partNumber())
+                    .eTag(p.eTag())
+                    .checksumCRC32(p.checksumCRC32())
+                    .build())
             .toList();
     fails("InvalidPartOrder", () -> complete(id, Lists.reverse(parts)));
     fails("InvalidPart", () -> complete(id, List.of(parts.get(0).toBuilder().eTag("0").build())));
@@ -288,12 +280,11 @@ final class AwsSdkTest {
     String etag = complete(id, parts);
 
     var page =
-        s3.getObjectAttributes(
-                r ->
-                    r.bucket(bucket)
-                        .key("big")
-                        .objectAttributesWithStrings("ObjectParts")
-                        .partNumberMarker(1))
+        s3.getObjectAttributes(r ->
+                r.bucket(bucket)
+                    .key("big")
+                    .objectAttributesWithStrings("ObjectParts")
+                    .partNumberMarker(1))
             .objectParts();
     assertThat(page.totalPartsCount()).isEqualTo(2);
     assertThat(page.parts())
@@ -335,10 +326,9 @@ final class AwsSdkTest {
   void aPresignedAddressAllowsOneRequestAndIsInNoEvent() throws IOException {
     URL url =
         presigner
-            .presignPutObject(
-                p ->
-                    p.signatureDuration(Duration.ofMinutes(5))
-                        .putObjectRequest(r -> r.bucket(bucket).key("a b")))
+            .presignPutObject(p ->
+                p.signatureDuration(Duration.ofMinutes(5))
+                    .putObjectRequest(r -> r.bucket(bucket).key("a b")))
             .url();
     var host = Map.of("host", url.getAuthority());
 
@@ -395,13 +385,12 @@ final class AwsSdkTest {
     s3.deleteObject(r -> r.bucket(bucket).key("a/k").versionId(two));
     assertThat(get("a/k")).isEqualTo("one");
     putVersion("a/k", "three");
-    s3.copyObject(
-        r ->
-            r.sourceBucket(bucket)
-                .sourceKey("a/k")
-                .sourceVersionId(one)
-                .destinationBucket(bucket)
-                .destinationKey("a/k"));
+    s3.copyObject(r ->
+        r.sourceBucket(bucket)
+            .sourceKey("a/k")
+            .sourceVersionId(one)
+            .destinationBucket(bucket)
+            .destinationKey("a/k"));
     assertThat(get("a/k")).isEqualTo("one");
   }
 
@@ -437,10 +426,9 @@ final class AwsSdkTest {
     for (String version : Lists.reverse(expected)) {
       String[] parts = version.split(" ", 2);
       assertThat(
-              s3.deleteObjects(
-                      r ->
-                          r.bucket(bucket)
-                              .delete(d -> d.objects(o -> o.key(parts[0]).versionId(parts[1]))))
+              s3.deleteObjects(r ->
+                      r.bucket(bucket)
+                          .delete(d -> d.objects(o -> o.key(parts[0]).versionId(parts[1]))))
                   .errors())
           .isEmpty();
     }
@@ -496,10 +484,9 @@ final class AwsSdkTest {
     fails(
         "NotImplemented",
         () ->
-            s3.putBucketVersioning(
-                r ->
-                    r.bucket(bucket)
-                        .versioningConfiguration(v -> v.status("Enabled").mfaDelete("Enabled"))));
+            s3.putBucketVersioning(r ->
+                r.bucket(bucket)
+                    .versioningConfiguration(v -> v.status("Enabled").mfaDelete("Enabled"))));
     fails(
         "NotImplemented",
         () -> s3.putObject(r -> r.bucket(bucket).key("k").acl("public-read"), RequestBody.empty()));

@@ -159,12 +159,11 @@ final class BadRequestsTest {
         Map.of(2, "EntityTooSmall", 10_000, "InvalidPart", 10_001, "MalformedXML").entrySet()) {
       XmlWriter list = XmlWriter.of("CompleteMultipartUpload");
       IntStream.rangeClosed(1, refusal.getKey())
-          .forEach(
-              i ->
-                  list.begin("Part")
-                      .add("PartNumber", i)
-                      .add("ETag", "d41d8cd98f00b204e9800998ecf8427e")
-                      .end());
+          .forEach(i ->
+              list.begin("Part")
+                  .add("PartNumber", i)
+                  .add("ETag", "d41d8cd98f00b204e9800998ecf8427e")
+                  .end());
       hasCode(lab.s3("POST", upload, list.finish()), refusal.getValue());
     }
   }

@@ -134,16 +134,15 @@ class EdgeFaultsTest {
 
   /** The status; 0 if the connection closed without one. */
   private static CompletableFuture<Integer> put() {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            HttpURLConnection request = lab.server().client().open("PUT", "/demo/k", Map.of());
-            SignedClient.send(
-                request, new ByteArrayInputStream("after".getBytes(UTF_8)), 5, bytes -> {});
-            return request.getResponseCode();
-          } catch (IOException closed) {
-            return 0;
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        HttpURLConnection request = lab.server().client().open("PUT", "/demo/k", Map.of());
+        SignedClient.send(
+            request, new ByteArrayInputStream("after".getBytes(UTF_8)), 5, bytes -> {});
+        return request.getResponseCode();
+      } catch (IOException closed) {
+        return 0;
+      }
+    });
   }
 }

@@ -193,11 +193,10 @@ enum Entrance {
     Thread thread = begin(work);
     return new Running(
         () -> !thread.isAlive(),
-        Optional.of(
-            () -> {
-              thread.interrupt();
-              thread.join();
-            }));
+        Optional.of(() -> {
+          thread.interrupt();
+          thread.join();
+        }));
   }
 
   private static CompletableFuture<?> submit(
@@ -228,18 +227,16 @@ enum Entrance {
         .getOutputStream()
         .write((line + " HTTP/1.0\r\n" + head + "\r\n\r\n" + body).getBytes(UTF_8));
     Thread reader =
-        begin(
-            () -> {
-              try (socket) {
-                return socket.getInputStream().readAllBytes();
-              }
-            });
+        begin(() -> {
+          try (socket) {
+            return socket.getInputStream().readAllBytes();
+          }
+        });
     return new Running(
         () -> !reader.isAlive(),
-        Optional.of(
-            () -> {
-              socket.close();
-              reader.join();
-            }));
+        Optional.of(() -> {
+          socket.close();
+          reader.join();
+        }));
   }
 }

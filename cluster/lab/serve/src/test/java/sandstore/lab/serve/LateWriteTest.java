@@ -187,11 +187,10 @@ final class LateWriteTest {
       older.join();
       Thread newer = new Thread(() -> clients.run(lines.getValue()));
       newer.start();
-      poll(
-          () -> {
-            cluster.heldMessages().deliver(held().stream().filter(h -> !h.equals(late)).toList());
-            return !newer.isAlive();
-          });
+      poll(() -> {
+        cluster.heldMessages().deliver(held().stream().filter(h -> !h.equals(late)).toList());
+        return !newer.isAlive();
+      });
       lab.ok("heal; s3 put s3://late/x --text after; rm --versions /late/x");
       assertThat(lab.s3("GET", "/late?versioning", "").body()).contains("Enabled");
     }
@@ -277,17 +276,15 @@ final class LateWriteTest {
       running.giveUp().get().close();
       return;
     }
-    poll(
-        () -> {
-          cluster
-              .heldMessages()
-              .drop(
-                  held().stream()
-                      .filter(
-                          held -> held.holder().equals(NodeId.CLIENT) || held.message().getReply())
-                      .toList());
-          return running.ended().getAsBoolean();
-        });
+    poll(() -> {
+      cluster
+          .heldMessages()
+          .drop(
+              held().stream()
+                  .filter(held -> held.holder().equals(NodeId.CLIENT) || held.message().getReply())
+                  .toList());
+      return running.ended().getAsBoolean();
+    });
   }
 
   private void finish(
@@ -295,13 +292,12 @@ final class LateWriteTest {
       throws Exception {
     var running =
         entrance.orPromptFor(change).start(clients, change, place, text, Entrance.PATIENT);
-    poll(
-        () -> {
-          cluster
-              .heldMessages()
-              .deliver(held().stream().filter(held -> !late.contains(held.id())).toList());
-          return running.ended().getAsBoolean();
-        });
+    poll(() -> {
+      cluster
+          .heldMessages()
+          .deliver(held().stream().filter(held -> !late.contains(held.id())).toList());
+      return running.ended().getAsBoolean();
+    });
   }
 
   private static void settle(StoreClient client) throws InterruptedException {

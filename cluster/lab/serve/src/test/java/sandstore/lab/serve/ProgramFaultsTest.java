@@ -84,11 +84,10 @@ final class ProgramFaultsTest {
   void aQuickRequestCitesTheFaultsOnItsPath() {
     lab.ok("slow s3 -> node1 23ms");
     await()
-        .untilAsserted(
-            () -> { // the server only counts quick requests while many arrive
-              String id = lab.s3("HEAD", "/demo", "").header("x-amz-request-id");
-              assertThat(lab.ok("why request " + id)).containsPattern("s3 -> node1.*23 ms");
-            });
+        .untilAsserted(() -> { // the server only counts quick requests while many arrive
+          String id = lab.s3("HEAD", "/demo", "").header("x-amz-request-id");
+          assertThat(lab.ok("why request " + id)).containsPattern("s3 -> node1.*23 ms");
+        });
   }
 
   private static List<String> outcomes(String faults) throws IOException {

@@ -63,15 +63,14 @@ final class PrometheusTest {
     lab.ok("pause " + node);
 
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(page())
-                    .contains(names)
-                    .contains(
-                        "sandstore_node_up{node=\"" + node + "\"} 0",
-                        "sandstore_has_leader 1",
-                        "sandstore_problems{problem=\"node_down\",severity=\"degraded\"} 1",
-                        "sandstore_problems{problem=\"no_majority\",severity=\"unavailable\"} 0"));
+        .untilAsserted(() ->
+            assertThat(page())
+                .contains(names)
+                .contains(
+                    "sandstore_node_up{node=\"" + node + "\"} 0",
+                    "sandstore_has_leader 1",
+                    "sandstore_problems{problem=\"node_down\",severity=\"degraded\"} 1",
+                    "sandstore_problems{problem=\"no_majority\",severity=\"unavailable\"} 0"));
     assertThat(page("accept", "application/openmetrics-text")).endsWith("# EOF\n");
     lab.ok("resume " + node);
   }
@@ -119,8 +118,7 @@ final class PrometheusTest {
         URI.create("http://127.0.0.1:" + port + "/api/v1/query?query=" + UriText.encode(query));
     Awaitility.await(query)
         .ignoreExceptions()
-        .until(
-            () ->
-                Resources.toString(address.toURL(), StandardCharsets.UTF_8).contains("\"value\""));
+        .until(() ->
+            Resources.toString(address.toURL(), StandardCharsets.UTF_8).contains("\"value\""));
   }
 }

@@ -16,9 +16,9 @@ import sandstore.lab.syntax.LineLimits;
 final class RemoteEndingsTest {
   private static final String PUT =
       """
-    {"jsonrpc":"2.0","id":1,"method":"tools/call",
-     "params":{"name":"put","arguments":{"remote":"/m","text":"hello"}}}
-    """;
+      {"jsonrpc":"2.0","id":1,"method":"tools/call",
+       "params":{"name":"put","arguments":{"remote":"/m","text":"hello"}}}
+      """;
 
   @TempDir private Path folder;
 

@@ -114,7 +114,8 @@ final class RestApiTest {
     String schedule =
 """
 {"version": 1, "steps": [{"at": 0, "lasts": 1, "nemesis": "kills", "end": [],
-  "begin": ["heal\\n\\nsample 1KiB ../escaped"]}]}""";
+  "begin": ["heal\\n\\nsample 1KiB ../escaped"]}]}\
+""";
     lab.api("api", "PUT", "/files/s.json", schedule);
 
     assertThat(run("api", "get /s.json; nemesis replay s.json").body()).contains("is not allowed");
@@ -125,14 +126,11 @@ final class RestApiTest {
     String stored = idOf(lab.api("api", "PUT", "/files/event?secret=1", "hello"));
     String missing = idOf(lab.api("api", "GET", "/files/missing", ""));
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(lab.ok("why request " + stored + "; why request " + missing))
-                    .contains(
-                        "PutFile /event, got 201",
-                        "1 chunk, using node1",
-                        "GetFile /missing, got 404")
-                    .doesNotContain("secret"));
+        .untilAsserted(() ->
+            assertThat(lab.ok("why request " + stored + "; why request " + missing))
+                .contains(
+                    "PutFile /event, got 201", "1 chunk, using node1", "GetFile /missing, got 404")
+                .doesNotContain("secret"));
   }
 
   private static String idOf(ServedLab.Answer answer) {

@@ -54,10 +54,9 @@ final class UnusedServerTest {
 
     assertThat(lab.waitFor()).isZero();
     assertThat(loaded)
-        .filteredOn(
-            name ->
-                name.matches(".*(\\.serve\\.|gateway|httpserver|prometheus).*")
-                    && !name.contains("Test"))
+        .filteredOn(name ->
+            name.matches(".*(\\.serve\\.|gateway|httpserver|prometheus).*")
+                && !name.contains("Test"))
         .containsExactlyInAnyOrder(
             ServeCommand.class.getName(), S3Command.class.getName(), InjectCommand.class.getName());
   }

@@ -141,14 +141,13 @@ public final class DotPlotLines {
     StringBuilder line = new StringBuilder(background);
     row.samples()
         .interval()
-        .ifPresent(
-            interval -> {
-              int low = columnOf(interval.low());
-              int high = columnOf(interval.high());
-              line.replace(low, high, line.substring(low, high).replace(' ', '─'));
-              line.setCharAt(low, '├');
-              line.setCharAt(high, '┤');
-            });
+        .ifPresent(interval -> {
+          int low = columnOf(interval.low());
+          int high = columnOf(interval.high());
+          line.replace(low, high, line.substring(low, high).replace(' ', '─'));
+          line.setCharAt(low, '├');
+          line.setCharAt(high, '┤');
+        });
     if (!row.samples().isEmpty()) {
       line.setCharAt(columnOf(row.samples().median()), '┼');
     }

@@ -22,14 +22,13 @@ public final class TextTable {
     String widened =
         PLACEHOLDER
             .matcher(layout)
-            .replaceAll(
-                place -> {
-                  String cell = String.valueOf(next.next());
-                  int styles = cell.length() - Style.strip(cell).length();
-                  return place.group(2).isEmpty()
-                      ? "$0"
-                      : "%$1" + (Integer.parseInt(place.group(2)) + styles) + "$3";
-                });
+            .replaceAll(place -> {
+              String cell = String.valueOf(next.next());
+              int styles = cell.length() - Style.strip(cell).length();
+              return place.group(2).isEmpty()
+                  ? "$0"
+                  : "%$1" + (Integer.parseInt(place.group(2)) + styles) + "$3";
+            });
     return String.format(Locale.ROOT, widened, cells);
   }
 

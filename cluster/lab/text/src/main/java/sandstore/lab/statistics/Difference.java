@@ -35,9 +35,8 @@ public record Difference(Samples pairs) {
   /** The difference is real if its interval excludes zero. */
   public Verdict verdict() {
     return interval()
-        .map(
-            range ->
-                range.low() > 0 ? Verdict.HIGHER : range.high() < 0 ? Verdict.LOWER : Verdict.NOISE)
+        .map(range ->
+            range.low() > 0 ? Verdict.HIGHER : range.high() < 0 ? Verdict.LOWER : Verdict.NOISE)
         .orElse(Verdict.UNDECIDED);
   }
 }

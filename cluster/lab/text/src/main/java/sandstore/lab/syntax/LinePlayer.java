@@ -56,10 +56,9 @@ public interface LinePlayer<L extends ScriptLine> {
     CompletableFuture<CommandResult> result = new CompletableFuture<>();
     Thread thread =
         new DaemonThreads("line")
-            .newThread(
-                () -> {
-                  var unused = result.completeAsync(line, Runnable::run);
-                });
+            .newThread(() -> {
+              var unused = result.completeAsync(line, Runnable::run);
+            });
     thread.start();
     try {
       CompletableFuture.anyOf(result, limit).get();

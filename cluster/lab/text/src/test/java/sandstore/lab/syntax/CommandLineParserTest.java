@@ -59,11 +59,10 @@ class CommandLineParserTest {
     GOLDEN
         .lines()
         .filter(line -> line.startsWith("> "))
-        .forEach(
-            line -> {
-              out.add(line);
-              CommandLineParser.parse(line.substring(2)).forEach(s -> out.add(describe(s)));
-            });
+        .forEach(line -> {
+          out.add(line);
+          CommandLineParser.parse(line.substring(2)).forEach(s -> out.add(describe(s)));
+        });
     assertThat(String.join("\n", out) + "\n").isEqualTo(GOLDEN);
   }
 

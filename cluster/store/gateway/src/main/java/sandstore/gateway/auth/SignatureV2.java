@@ -131,12 +131,11 @@ final class SignatureV2 {
   private static String subresources(Map<String, String> query) {
     StringJoiner signed = new StringJoiner("&", "?", "").setEmptyValue("");
     new TreeMap<>(query)
-        .forEach(
-            (name, value) -> {
-              if (SUBRESOURCES.contains(name) || name.startsWith("response-")) {
-                signed.add(value.isEmpty() ? name : name + "=" + value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (SUBRESOURCES.contains(name) || name.startsWith("response-")) {
+            signed.add(value.isEmpty() ? name : name + "=" + value);
+          }
+        });
     return UriText.asHeader(signed.toString());
   }
 

@@ -92,11 +92,10 @@ public final class HttpListener implements AutoCloseable {
     Exchange exchange = new Exchange(connection, guard);
     try {
       new Caller(exchange::isAbandoned)
-          .serve(
-              () -> {
-                handler.handle(exchange);
-                return exchange;
-              })
+          .serve(() -> {
+            handler.handle(exchange);
+            return exchange;
+          })
           .finish();
     } catch (InterruptedException e) {
       throw new IOException("the server stops", e);

@@ -78,12 +78,11 @@ public record Validators(String etag, long modifiedMillis) {
         .matcher(list)
         .results()
         .map(MatchResult::group)
-        .anyMatch(
-            one ->
-                one.equals("*")
-                    || etag.equals(one)
-                    || etag.equals('"' + one + '"')
-                    || (weakly && one.equals("W/" + etag)));
+        .anyMatch(one ->
+            one.equals("*")
+                || etag.equals(one)
+                || etag.equals('"' + one + '"')
+                || (weakly && one.equals("W/" + etag)));
   }
 
   /**

@@ -60,11 +60,10 @@ public enum ChecksumAlgorithm {
   public static Optional<ChecksumAlgorithm> in(Map<String, String> headers) {
     List<String> names =
         headers.keySet().stream()
-            .filter(
-                name ->
-                    name.startsWith(PREFIX)
-                        && !List.of("type", "mode", "algorithm")
-                            .contains(name.substring(PREFIX.length())))
+            .filter(name ->
+                name.startsWith(PREFIX)
+                    && !List.of("type", "mode", "algorithm")
+                        .contains(name.substring(PREFIX.length())))
             .toList();
     S3Error.INVALID_REQUEST.unless(names.size() <= 1, "Send only one x-amz-checksum header.");
     return names.stream().findFirst().flatMap(ChecksumAlgorithm::named);

@@ -123,14 +123,13 @@ final class Buckets {
         UploadFolders.children(
             request.store, UploadFolders.of(request.target.bucket()), request.call);
     ObjectChange change = ObjectChange.removeBucket(request.target.folder());
-    return request.commit(
-        r -> {
-          r.objects.send(change);
-          for (FileInfo upload : uploads) {
-            UploadFolders.tidy(r.store, upload.getPath());
-          }
-          return S3Response.NO_CONTENT;
-        });
+    return request.commit(r -> {
+      r.objects.send(change);
+      for (FileInfo upload : uploads) {
+        UploadFolders.tidy(r.store, upload.getPath());
+      }
+      return S3Response.NO_CONTENT;
+    });
   }
 
   /** A setting that has its default value. */

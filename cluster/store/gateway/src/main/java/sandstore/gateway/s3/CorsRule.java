@@ -94,12 +94,11 @@ record CorsRule(
     String text = given.toLowerCase(Locale.ROOT);
     return patterns.stream()
         .map(pattern -> pattern.toLowerCase(Locale.ROOT).split("\\*", 2))
-        .anyMatch(
-            parts ->
-                parts.length == 1
-                    ? text.equals(parts[0])
-                    : text.startsWith(parts[0])
-                        && text.substring(parts[0].length()).endsWith(parts[1]));
+        .anyMatch(parts ->
+            parts.length == 1
+                ? text.equals(parts[0])
+                : text.startsWith(parts[0])
+                    && text.substring(parts[0].length()).endsWith(parts[1]));
   }
 
   /** The headers of the answer to a request that this rule admits. */

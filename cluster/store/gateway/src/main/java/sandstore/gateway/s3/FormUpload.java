@@ -59,9 +59,8 @@ record FormUpload(Map<String, String> fields, InputStream file) {
   /** Replaces the headers of the request by the fields, because no signature covers the headers. */
   void applyTo(S3Request request) {
     request.headers.clear();
-    fields.forEach(
-        (name, value) ->
-            request.headers.put(name.equals("acl") ? "x-amz-acl" : name, UriText.asHeader(value)));
+    fields.forEach((name, value) ->
+        request.headers.put(name.equals("acl") ? "x-amz-acl" : name, UriText.asHeader(value)));
   }
 
   static S3Response put(S3Request request) throws IOException, InterruptedException {

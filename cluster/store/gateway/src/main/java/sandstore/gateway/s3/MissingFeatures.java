@@ -53,14 +53,13 @@ final class MissingFeatures {
   private MissingFeatures() {}
 
   static void refuseOptions(S3Request request) {
-    request.headers.forEach(
-        (name, value) -> {
-          if ((name.startsWith("x-amz-") && REFUSED_HEADER.matcher(name).lookingAt())
-              || (ONLY.containsKey(name)
-                  && ONLY.get(name).stream().noneMatch(value::equalsIgnoreCase))) {
-            throw missing("this use of " + name);
-          }
-        });
+    request.headers.forEach((name, value) -> {
+      if ((name.startsWith("x-amz-") && REFUSED_HEADER.matcher(name).lookingAt())
+          || (ONLY.containsKey(name)
+              && ONLY.get(name).stream().noneMatch(value::equalsIgnoreCase))) {
+        throw missing("this use of " + name);
+      }
+    });
     if (request.target.key().isEmpty()
         && !request.exchange.onlyReads()
         && WriteConditions.arePresent(request)) {

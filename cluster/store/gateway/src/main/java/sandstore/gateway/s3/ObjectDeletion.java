@@ -34,14 +34,13 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional, boole
     if (!deletion.id.isEmpty()) {
       request.backend.allowAll();
     }
-    return request.commit(
-        r -> {
-          try {
-            return S3Response.of(204, deletion.headers(r.objects.send(deletion.change)));
-          } catch (DefiniteFailure e) {
-            return S3Response.of(204, deletion.headers(e));
-          }
-        });
+    return request.commit(r -> {
+      try {
+        return S3Response.of(204, deletion.headers(r.objects.send(deletion.change)));
+      } catch (DefiniteFailure e) {
+        return S3Response.of(204, deletion.headers(e));
+      }
+    });
   }
 
   /**

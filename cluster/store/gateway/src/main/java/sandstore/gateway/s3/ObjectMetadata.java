@@ -104,10 +104,9 @@ final class ObjectMetadata {
 
   static XmlWriter addChecksum(XmlWriter xml, Map<String, String> attributes) {
     ChecksumAlgorithm.in(attributes)
-        .ifPresent(
-            a ->
-                xml.add(a.element(), attributes.get(a.header()))
-                    .add("ChecksumType", attributes.get(CHECKSUM_TYPE)));
+        .ifPresent(a ->
+            xml.add(a.element(), attributes.get(a.header()))
+                .add("ChecksumType", attributes.get(CHECKSUM_TYPE)));
     return xml;
   }
 }

@@ -74,12 +74,8 @@ final class ObjectTags {
   static XmlWriter document(Map<String, String> attributes) {
     XmlWriter xml = XmlWriter.of("Tagging").begin("TagSet");
     Maps.filterKeys(attributes, ObjectTags::isTag)
-        .forEach(
-            (name, value) ->
-                xml.begin("Tag")
-                    .add("Key", name.substring(PREFIX.length()))
-                    .add("Value", value)
-                    .end());
+        .forEach((name, value) ->
+            xml.begin("Tag").add("Key", name.substring(PREFIX.length())).add("Value", value).end());
     return xml;
   }
 

@@ -28,13 +28,12 @@ final class RequestIdentity {
     // Another client means another start of the cluster, which may have other data.
     Hasher hash = Hashing.sha256().newHasher().putInt(System.identityHashCode(request.store));
     add(hash, id);
-    request.headers.forEach(
-        (name, value) -> {
-          if (affectsResult(name)) {
-            add(hash, name);
-            add(hash, value);
-          }
-        });
+    request.headers.forEach((name, value) -> {
+      if (affectsResult(name)) {
+        add(hash, name);
+        add(hash, value);
+      }
+    });
     return hash.hash().toString();
   }
 

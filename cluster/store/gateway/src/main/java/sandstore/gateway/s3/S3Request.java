@@ -84,12 +84,11 @@ final class S3Request {
     this.copies = copies;
     target
         .query()
-        .forEach(
-            (name, value) -> {
-              if (name.matches("(?i)x-amz-[a-z0-9_.-]+")) {
-                headers.put(name.toLowerCase(Locale.ROOT), UriText.asHeader(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.matches("(?i)x-amz-[a-z0-9_.-]+")) {
+            headers.put(name.toLowerCase(Locale.ROOT), UriText.asHeader(value));
+          }
+        });
     headers.putAll(exchange.headers());
     takesLong = headers.containsKey("x-amz-copy-source") && exchange.length() == 0;
   }
@@ -124,11 +123,10 @@ final class S3Request {
   /** Sends a change, and answers with a response that does not depend on its result. */
   S3Response commit(ObjectChange change, S3Response response)
       throws IOException, InterruptedException {
-    return commit(
-        request -> {
-          request.objects.send(change);
-          return response;
-        });
+    return commit(request -> {
+      request.objects.send(change);
+      return response;
+    });
   }
 
   /** Uploads bytes that come from the store. It may wait for other copies. */

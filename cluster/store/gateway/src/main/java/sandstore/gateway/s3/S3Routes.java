@@ -122,11 +122,8 @@ final class S3Routes {
   private static String subresource(Exchange exchange, S3Target target) {
     return target.query().keySet().stream()
         .filter(name -> !ARGUMENT.matcher(name).matches())
-        .filter(
-            name ->
-                !exchange.onlyReads()
-                    || name.equals("uploadId")
-                    || target.parameter(name).isEmpty())
+        .filter(name ->
+            !exchange.onlyReads() || name.equals("uploadId") || target.parameter(name).isEmpty())
         .collect(Collectors.joining("&"));
   }
 }

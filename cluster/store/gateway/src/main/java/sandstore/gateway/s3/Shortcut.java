@@ -46,19 +46,18 @@ final class Shortcut {
       Answer answer,
       S3Request.Action usual)
       throws IOException, InterruptedException {
-    return request.commit(
-        r -> {
-          FileInfo object;
-          try {
-            object = r.objects.send(change);
-          } catch (DefiniteFailure e) {
-            if (!declined.test(e)) {
-              throw e;
-            }
-            r.commit = null; // the change is settled
-            return usual.run(r);
-          }
-          return answer.of(r, object);
-        });
+    return request.commit(r -> {
+      FileInfo object;
+      try {
+        object = r.objects.send(change);
+      } catch (DefiniteFailure e) {
+        if (!declined.test(e)) {
+          throw e;
+        }
+        r.commit = null; // the change is settled
+        return usual.run(r);
+      }
+      return answer.of(r, object);
+    });
   }
 }

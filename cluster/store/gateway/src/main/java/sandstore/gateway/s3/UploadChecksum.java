@@ -89,18 +89,13 @@ final class UploadChecksum {
         listed.lastKey() == listed.size(),
         "With a composite checksum, the parts must be numbered 1, 2, 3 without a gap.");
     ByteArrayOutputStream checksums = new ByteArrayOutputStream();
-    listed.forEach(
-        (number, part) -> {
-          String checksum = part.textOf(algorithm.element());
-          S3Error.INVALID_REQUEST.unless(
-              !checksum.isEmpty(),
-              "The upload began with "
-                  + algorithm
-                  + ". List that checksum for part "
-                  + number
-                  + ".");
-          checksums.writeBytes(Base64.getDecoder().decode(checksum));
-        });
+    listed.forEach((number, part) -> {
+      String checksum = part.textOf(algorithm.element());
+      S3Error.INVALID_REQUEST.unless(
+          !checksum.isEmpty(),
+          "The upload began with " + algorithm + ". List that checksum for part " + number + ".");
+      checksums.writeBytes(Base64.getDecoder().decode(checksum));
+    });
     return checksums.toByteArray();
   }
 }

@@ -100,14 +100,12 @@ final class UploadCompletion {
   private void requireSameClaims(FileInfo object) {
     requireLength(object.getLength());
     ChecksumAlgorithm.in(request.headers)
-        .ifPresent(
-            algorithm -> {
-              String stored = ObjectMetadata.of(object).getOrDefault(algorithm.header(), "");
-              S3Error.BAD_DIGEST.unless(
-                  List.of(stored, stored.split("-", 2)[0])
-                      .contains(request.header(algorithm.header())),
-                  "The upload was completed with another checksum. Nothing changed.");
-            });
+        .ifPresent(algorithm -> {
+          String stored = ObjectMetadata.of(object).getOrDefault(algorithm.header(), "");
+          S3Error.BAD_DIGEST.unless(
+              List.of(stored, stored.split("-", 2)[0]).contains(request.header(algorithm.header())),
+              "The upload was completed with another checksum. Nothing changed.");
+        });
   }
 
   private void requireLength(long length) {
@@ -144,9 +142,8 @@ final class UploadCompletion {
     }
     List<FileInfo> sources =
         parts.entrySet().stream()
-            .map(
-                part ->
-                    part.getValue().toBuilder().setPath(upload.part(part.getKey()).path()).build())
+            .map(part ->
+                part.getValue().toBuilder().setPath(upload.part(part.getKey()).path()).build())
             .toList();
     return Shortcut.join(
         request,
@@ -163,23 +160,21 @@ final class UploadCompletion {
           .forEach(part -> parts.put(MultipartUpload.number(part.getKey()), part.getInfo()));
     } while (page.getMore());
     parts.keySet().retainAll(listed.keySet());
-    listed.forEach(
-        (number, element) -> {
-          FileInfo part = parts.get(number);
-          S3Error.INVALID_PART.unless(
-              part != null && matches(element, part),
-              "Part " + number + " is missing, or has another ETag or checksum.");
-        });
+    listed.forEach((number, element) -> {
+      FileInfo part = parts.get(number);
+      S3Error.INVALID_PART.unless(
+          part != null && matches(element, part),
+          "Part " + number + " is missing, or has another ETag or checksum.");
+    });
   }
 
   private static boolean matches(XmlElement listed, FileInfo part) {
     Map<String, String> stored = ObjectMetadata.of(part);
     return unquoted(listed.textOf("ETag")).equals(unquoted(ObjectMetadata.etag(part)))
         && Stream.of(ChecksumAlgorithm.values())
-            .allMatch(
-                a ->
-                    List.of("", stored.getOrDefault(a.header(), ""))
-                        .contains(listed.textOf(a.element())));
+            .allMatch(a ->
+                List.of("", stored.getOrDefault(a.header(), ""))
+                    .contains(listed.textOf(a.element())));
   }
 
   /** Uploads the joined parts again, and commits them. */

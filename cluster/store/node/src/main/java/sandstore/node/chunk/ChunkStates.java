@@ -108,14 +108,13 @@ public final class ChunkStates {
   /** Like {@link #list}, from memory alone. It opens no file, so it detects no damage. */
   public Stream<ChunkState> listKnown() {
     return keys().stream()
-        .map(
-            key ->
-                ChunkState.newBuilder()
-                    .setId(key.toProto())
-                    .setCondition(
-                        inventory.find(key) == null
-                            ? conditionWithoutFile(key)
-                            : ChunkState.Condition.STORED)
-                    .build());
+        .map(key ->
+            ChunkState.newBuilder()
+                .setId(key.toProto())
+                .setCondition(
+                    inventory.find(key) == null
+                        ? conditionWithoutFile(key)
+                        : ChunkState.Condition.STORED)
+                .build());
   }
 }

@@ -197,11 +197,10 @@ public final class ChunkStore {
   void place(Map<Path, StoredChunk> byTemporary) {
     List<StoredChunk> renamed = new ArrayList<>();
     try {
-      byTemporary.forEach(
-          (temporary, chunk) -> {
-            rename(temporary, chunk);
-            renamed.add(chunk);
-          });
+      byTemporary.forEach((temporary, chunk) -> {
+        rename(temporary, chunk);
+        renamed.add(chunk);
+      });
     } finally {
       if (!renamed.isEmpty()) {
         forceNames(renamed);

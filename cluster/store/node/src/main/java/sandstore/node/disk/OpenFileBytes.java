@@ -130,12 +130,10 @@ final class OpenFileBytes {
   }
 
   private boolean hasOverwrittenAfter(long sequence) {
-    return unsyncedWriteRecorder.ask(
-        state -> {
-          var body = state.dirtyFile(file);
-          return body != null
-              && body.overwritten().stream().anyMatch(old -> old.sequence() > sequence);
-        });
+    return unsyncedWriteRecorder.ask(state -> {
+      var body = state.dirtyFile(file);
+      return body != null && body.overwritten().stream().anyMatch(old -> old.sequence() > sequence);
+    });
   }
 
   synchronized void forceFailed() {

@@ -112,12 +112,11 @@ final class LogEntries {
 
   /** Makes entries readable. They must be durable in the newest segment. */
   void add(List<RecordLog.Entry> entries, Segment.Written written) throws IOException {
-    change(
-        () -> {
-          segments.getLast().publish(written);
-          entries.forEach(e -> terms.add(e.index(), e.term()));
-          last = entries.get(entries.size() - 1).index();
-        });
+    change(() -> {
+      segments.getLast().publish(written);
+      entries.forEach(e -> terms.add(e.index(), e.term()));
+      last = entries.get(entries.size() - 1).index();
+    });
   }
 
   /**
@@ -127,26 +126,24 @@ final class LogEntries {
    */
   List<Segment> hideAfter(long kept) throws IOException {
     List<Segment> gone = new ArrayList<>();
-    change(
-        () -> {
-          last = kept;
-          terms.keepTo(kept);
-          while (!segments.isEmpty() && segments.getLast().first() > kept) {
-            gone.add(segments.removeLast());
-          }
-        });
+    change(() -> {
+      last = kept;
+      terms.keepTo(kept);
+      while (!segments.isEmpty() && segments.getLast().first() > kept) {
+        gone.add(segments.removeLast());
+      }
+    });
     return gone;
   }
 
   /** Cuts the newest segment's file behind the last entry, and forces it. */
   void cut() throws IOException {
-    change(
-        () -> {
-          if (!segments.isEmpty()) {
-            segments.getLast().hideAfter(last);
-            segments.getLast().trim();
-          }
-        });
+    change(() -> {
+      if (!segments.isEmpty()) {
+        segments.getLast().hideAfter(last);
+        segments.getLast().trim();
+      }
+    });
   }
 
   /**
@@ -156,17 +153,16 @@ final class LogEntries {
    */
   List<Segment> hideBefore(long firstKept) throws IOException {
     List<Segment> gone = new ArrayList<>();
-    change(
-        () -> {
-          first = firstKept;
-          terms.keepFrom(firstKept);
-          if (firstKept > last) {
-            terms.clear();
-          }
-          while (!segments.isEmpty() && segments.getFirst().last() < firstKept) {
-            gone.add(segments.removeFirst());
-          }
-        });
+    change(() -> {
+      first = firstKept;
+      terms.keepFrom(firstKept);
+      if (firstKept > last) {
+        terms.clear();
+      }
+      while (!segments.isEmpty() && segments.getFirst().last() < firstKept) {
+        gone.add(segments.removeFirst());
+      }
+    });
     return gone;
   }
 
@@ -177,25 +173,23 @@ final class LogEntries {
    */
   Deque<Segment> clear(long nextIndex) throws IOException {
     Deque<Segment> gone = new ArrayDeque<>(segments);
-    change(
-        () -> {
-          segments.clear();
-          terms.clear();
-          first = nextIndex;
-          last = nextIndex - 1;
-        });
+    change(() -> {
+      segments.clear();
+      terms.clear();
+      first = nextIndex;
+      last = nextIndex - 1;
+    });
     return gone;
   }
 
   /** Closes the segments. Reads then find no entries, but {@link #last} keeps its value. */
   void close() throws IOException {
-    change(
-        () -> {
-          for (Segment segment : segments) {
-            segment.close();
-          }
-          segments.clear();
-          first = last + 1;
-        });
+    change(() -> {
+      for (Segment segment : segments) {
+        segment.close();
+      }
+      segments.clear();
+      first = last + 1;
+    });
   }
 }

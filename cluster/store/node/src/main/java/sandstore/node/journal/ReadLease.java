@@ -53,13 +53,11 @@ public final class ReadLease {
     }
     return journal
         .readLinearizable()
-        .thenApply(
-            confirmed -> {
-              if (state.getRole() == Role.LEADER) {
-                lease.accumulateAndGet(
-                    new Lease(state.getTerm(), now + lengthMillis), Lease::later);
-              }
-              return confirmed;
-            });
+        .thenApply(confirmed -> {
+          if (state.getRole() == Role.LEADER) {
+            lease.accumulateAndGet(new Lease(state.getTerm(), now + lengthMillis), Lease::later);
+          }
+          return confirmed;
+        });
   }
 }

@@ -175,18 +175,16 @@ public final class RecordLog implements Closeable {
    * @throws IllegalArgumentException when they do not; nothing is written then
    */
   public void append(List<Entry> fresh) throws IOException {
-    change(
-        () -> {
-          if (fresh.isEmpty()) {
-            return;
-          }
-          checkOrder(fresh);
-          Segment.Written written = tail().write(fresh);
-          Entry newest = fresh.get(fresh.size() - 1);
-          durable.update(
-              new Range(generation(), firstIndex(), newest.index(), newest.term(), stamp()));
-          entries.add(fresh, written);
-        });
+    change(() -> {
+      if (fresh.isEmpty()) {
+        return;
+      }
+      checkOrder(fresh);
+      Segment.Written written = tail().write(fresh);
+      Entry newest = fresh.get(fresh.size() - 1);
+      durable.update(new Range(generation(), firstIndex(), newest.index(), newest.term(), stamp()));
+      entries.add(fresh, written);
+    });
   }
 
   /** The number last given to {@link #stamp(long)}; 0 at first. */
@@ -199,11 +197,10 @@ public final class RecordLog implements Closeable {
    * detect an old copy of that file.
    */
   public void stamp(long newStamp) throws IOException {
-    change(
-        () -> {
-          Range p = durable.range();
-          durable.force(new Range(p.generation(), p.first(), p.last(), p.lastTerm(), newStamp));
-        });
+    change(() -> {
+      Range p = durable.range();
+      durable.force(new Range(p.generation(), p.first(), p.last(), p.lastTerm(), newStamp));
+    });
   }
 
   /** The total size of the segments. */
@@ -239,16 +236,15 @@ public final class RecordLog implements Closeable {
 
   /** Removes the entries after {@code lastKept}. */
   public void truncateSuffix(long lastKept) throws IOException {
-    change(
-        () -> {
-          long kept = Math.max(lastKept, firstIndex() - 1);
-          if (kept >= lastIndex()) {
-            return;
-          }
-          durable.force(range(firstIndex(), kept));
-          deleteAndForce(entries.hideAfter(kept));
-          entries.cut();
-        });
+    change(() -> {
+      long kept = Math.max(lastKept, firstIndex() - 1);
+      if (kept >= lastIndex()) {
+        return;
+      }
+      durable.force(range(firstIndex(), kept));
+      deleteAndForce(entries.hideAfter(kept));
+      entries.cut();
+    });
   }
 
   /** Removes the entries before {@code firstKept}. Past the end, this is a {@link #reset}. */
@@ -257,24 +253,22 @@ public final class RecordLog implements Closeable {
       reset(firstKept);
       return;
     }
-    change(
-        () -> {
-          if (firstKept <= firstIndex()) {
-            return;
-          }
-          durable.force(range(firstKept, lastIndex()));
-          deleteAndForce(entries.hideBefore(firstKept));
-        });
+    change(() -> {
+      if (firstKept <= firstIndex()) {
+        return;
+      }
+      durable.force(range(firstKept, lastIndex()));
+      deleteAndForce(entries.hideBefore(firstKept));
+    });
   }
 
   /** Removes all entries. The next entry gets this index. */
   public void reset(long nextIndex) throws IOException {
-    change(
-        () -> {
-          durable.force(new Range(generation() + 1, nextIndex, nextIndex - 1, 0, stamp()));
-          delete(entries.clear(nextIndex));
-          disk.forceFolder(folder);
-        });
+    change(() -> {
+      durable.force(new Range(generation() + 1, nextIndex, nextIndex - 1, 0, stamp()));
+      delete(entries.clear(nextIndex));
+      disk.forceFolder(folder);
+    });
   }
 
   private void delete(Collection<Segment> gone) throws IOException {

@@ -93,31 +93,29 @@ final class FailureDetector {
 
   List<Change> tick(long nowMillis) {
     List<Change> changes = new ArrayList<>();
-    peers.forEach(
-        (id, peer) -> {
-          long silent = nowMillis - Math.max(peer.heardMillis, countsFromMillis);
-          if (silent >= deadMillis) {
-            changes.addAll(become(id, peer, Health.DEAD, silent));
-          } else if (silent >= suspectMillis && peer.health != Health.HEALTH_UNKNOWN) {
-            changes.addAll(become(id, peer, Health.SUSPECT, silent));
-          }
-        });
+    peers.forEach((id, peer) -> {
+      long silent = nowMillis - Math.max(peer.heardMillis, countsFromMillis);
+      if (silent >= deadMillis) {
+        changes.addAll(become(id, peer, Health.DEAD, silent));
+      } else if (silent >= suspectMillis && peer.health != Health.HEALTH_UNKNOWN) {
+        changes.addAll(become(id, peer, Health.SUSPECT, silent));
+      }
+    });
     return changes;
   }
 
   /** When each peer's health gets worse if it stays silent. */
   List<NamedTimer> timeouts() {
     List<NamedTimer> timers = new ArrayList<>();
-    peers.forEach(
-        (id, peer) -> {
-          boolean alive = peer.health == Health.ALIVE;
-          long due =
-              Math.max(peer.heardMillis, countsFromMillis) + (alive ? suspectMillis : deadMillis);
-          if (peer.health != Health.DEAD) {
-            var kind = alive ? NamedTimer.Kind.SUSPICION : NamedTimer.Kind.DEATH;
-            timers.add(new NamedTimer(kind, id.name(), TimeUnit.MILLISECONDS.toNanos(due)));
-          }
-        });
+    peers.forEach((id, peer) -> {
+      boolean alive = peer.health == Health.ALIVE;
+      long due =
+          Math.max(peer.heardMillis, countsFromMillis) + (alive ? suspectMillis : deadMillis);
+      if (peer.health != Health.DEAD) {
+        var kind = alive ? NamedTimer.Kind.SUSPICION : NamedTimer.Kind.DEATH;
+        timers.add(new NamedTimer(kind, id.name(), TimeUnit.MILLISECONDS.toNanos(due)));
+      }
+    });
     return timers;
   }
 

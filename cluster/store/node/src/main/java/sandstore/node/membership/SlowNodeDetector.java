@@ -92,16 +92,14 @@ final class SlowNodeDetector {
       node.dropUpTo(nowMillis - WINDOW_MILLIS - 1);
     }
     List<Change> changes = new ArrayList<>();
-    nodes.forEach(
-        (id, node) -> {
-          if (node.slow ? recovered(node, nowMillis) : becameSlow(id, node, nowMillis)) {
-            node.slow = !node.slow;
-            node.changedMillis = nowMillis;
-            long p99 =
-                node.waits.values().stream().mapToLong(SlowNodeDetector::p99).max().orElse(0);
-            changes.add(new Change(id, node.slow, p99, node.limitMicros));
-          }
-        });
+    nodes.forEach((id, node) -> {
+      if (node.slow ? recovered(node, nowMillis) : becameSlow(id, node, nowMillis)) {
+        node.slow = !node.slow;
+        node.changedMillis = nowMillis;
+        long p99 = node.waits.values().stream().mapToLong(SlowNodeDetector::p99).max().orElse(0);
+        changes.add(new Change(id, node.slow, p99, node.limitMicros));
+      }
+    });
     return changes;
   }
 

@@ -87,9 +87,8 @@ final class ApplyRestore {
             .map(OlderVersion::file)
             .filter(file -> version == 0 || file.version() == version)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    notFound(path + " has no older version" + (version == 0 ? "" : " " + version)));
+            .orElseThrow(() ->
+                notFound(path + " has no older version" + (version == 0 ? "" : " " + version)));
     makeFolders(draft, path.parent());
     FileVersion before = ApplyCommitFile.current(draft, path);
     if (draft.hasExactVersions && before == null && version == 0 && !older.get(0).isRemovedFile()) {

@@ -95,10 +95,8 @@ record CheckedPath(List<String> names) {
     StringBuilder out = new StringBuilder();
     path.codePoints()
         .limit(60)
-        .forEach(
-            c ->
-                out.appendCodePoint(
-                    ObjectKeys.isAllowedInName(c) && Character.isDefined(c) ? c : '?'));
+        .forEach(c ->
+            out.appendCodePoint(ObjectKeys.isAllowedInName(c) && Character.isDefined(c) ? c : '?'));
     return path.codePointCount(0, path.length()) > 60 ? out + ".." : out.toString();
   }
 

@@ -38,11 +38,10 @@ public final class EqualFiles {
         tree.contents()
             .from(new ContentIndex.Key(scope, length, sha256, Long.MIN_VALUE, Long.MIN_VALUE))
             .limit(2)
-            .filter(
-                key ->
-                    key.scope() == scope
-                        && key.length() == length
-                        && (sha256.isEmpty() || key.sha256().equals(sha256)))
+            .filter(key ->
+                key.scope() == scope
+                    && key.length() == length
+                    && (sha256.isEmpty() || key.sha256().equals(sha256)))
             .count();
   }
 
@@ -57,12 +56,10 @@ public final class EqualFiles {
         .from(ContentIndex.Key.of(scope, commit, Long.MIN_VALUE))
         .limit(limit)
         .filter(key -> key.equals(ContentIndex.Key.of(scope, commit, key.content())))
-        .map(
-            key ->
-                new Candidate(
-                    key.content(),
-                    chunks.current(
-                        Objects.requireNonNull(index.contents().get(key)).file().chunks())))
+        .map(key ->
+            new Candidate(
+                key.content(),
+                chunks.current(Objects.requireNonNull(index.contents().get(key)).file().chunks())))
         .toList();
   }
 

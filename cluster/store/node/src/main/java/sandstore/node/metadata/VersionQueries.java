@@ -61,22 +61,20 @@ public final class VersionQueries {
         Stream.concat(
                 Stream.ofNullable(VersionTable.current(tree, key)),
                 versions.readable(key).stream().map(OlderVersion::file))
-            .filter(
-                f ->
-                    request.getEtag() == 0
-                        ? f.version() == request.getVersion()
-                        : f.etag() == request.getEtag())
+            .filter(f ->
+                request.getEtag() == 0
+                    ? f.version() == request.getVersion()
+                    : f.etag() == request.getEtag())
             .findFirst()
             .or(() -> safe(key).filter(safe -> safe.version() == request.getVersion()))
-            .orElseThrow(
-                () ->
-                    new DefiniteFailure(
-                        Failure.Code.NOT_FOUND,
-                        path
-                            + " has no version "
-                            + (request.getEtag() == 0
-                                ? Long.toString(request.getVersion())
-                                : "with etag " + request.getEtag())));
+            .orElseThrow(() ->
+                new DefiniteFailure(
+                    Failure.Code.NOT_FOUND,
+                    path
+                        + " has no version "
+                        + (request.getEtag() == 0
+                            ? Long.toString(request.getVersion())
+                            : "with etag " + request.getEtag())));
     return chunks.manifest(tree.described(path, file), file);
   }
 
@@ -190,11 +188,10 @@ public final class VersionQueries {
         (at, other) -> addOwner(owners, names, at.toString(), other, 0));
     versions
         .files()
-        .forEach(
-            (key, history) ->
-                history
-                    .versions()
-                    .forEach(v -> addOwner(owners, names, key, v.file(), v.file().version())));
+        .forEach((key, history) ->
+            history
+                .versions()
+                .forEach(v -> addOwner(owners, names, key, v.file(), v.file().version())));
     return owners.build();
   }
 

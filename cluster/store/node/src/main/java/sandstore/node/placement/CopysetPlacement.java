@@ -99,10 +99,9 @@ public final class CopysetPlacement implements PlacementPolicy {
     // Only the number of nodes in each zone matters, and it is usually the same.
     return !sizes(zones).equals(sizes(otherZones))
         && IntStream.rangeClosed(1, zones.size())
-            .anyMatch(
-                needed ->
-                    FaultTolerance.of(zones, needed).zones()
-                        < FaultTolerance.of(otherZones, needed).zones());
+            .anyMatch(needed ->
+                FaultTolerance.of(zones, needed).zones()
+                    < FaultTolerance.of(otherZones, needed).zones());
   }
 
   private static List<Integer> sizes(List<String> zones) {

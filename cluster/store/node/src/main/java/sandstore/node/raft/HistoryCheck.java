@@ -262,11 +262,9 @@ final class HistoryCheck {
     Set<NodeId> peers = new HashSet<>(settings.others());
     peers.addAll(known.keySet());
     RejoinCheck.askEach(channels, peers, request(), TIMEOUT)
-        .forEach(
-            (peer, answer) -> {
-              var unused =
-                  answer.thenAcceptAsync(said -> judge(peer, said, known.get(peer)), executor);
-            });
+        .forEach((peer, answer) -> {
+          var unused = answer.thenAcceptAsync(said -> judge(peer, said, known.get(peer)), executor);
+        });
     var unusedTimer =
         channels.clock().schedule(() -> asking.set(false), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -77,13 +77,12 @@ final class HistoryFile {
   private void saveAndPause() {
     boolean saved = save();
     CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
-        .execute(
-            () -> {
-              busy.set(false);
-              if (saved) {
-                saveSoon();
-              }
-            });
+        .execute(() -> {
+          busy.set(false);
+          if (saved) {
+            saveSoon();
+          }
+        });
   }
 
   private synchronized boolean save() {

@@ -94,14 +94,13 @@ final class PeerClient implements RpcClient {
       throws InterruptedException, RemotingException {
     CompletableFuture<Object> reply = new CompletableFuture<>();
     InvokeCallback callback =
-        new DirectCallback(
-            (result, error) -> {
-              if (error == null) {
-                reply.complete(result);
-              } else {
-                reply.completeExceptionally(error);
-              }
-            });
+        new DirectCallback((result, error) -> {
+          if (error == null) {
+            reply.complete(result);
+          } else {
+            reply.completeExceptionally(error);
+          }
+        });
     invokeAsync(endpoint, request, context, callback, timeoutMillis);
     try {
       ClusterClock clock = Objects.requireNonNull(connections).channels().clock();
@@ -143,14 +142,13 @@ final class PeerClient implements RpcClient {
         var unused =
             sender
                 .send(append)
-                .whenComplete(
-                    (reply, error) -> {
-                      if (own.replies().isHandling()) {
-                        callback.complete(reply, error);
-                      } else {
-                        deliver(own, callback, reply, error);
-                      }
-                    });
+                .whenComplete((reply, error) -> {
+                  if (own.replies().isHandling()) {
+                    callback.complete(reply, error);
+                  } else {
+                    deliver(own, callback, reply, error);
+                  }
+                });
         return;
       }
     }

@@ -102,13 +102,12 @@ final class PeerService {
     }
     if (!(request instanceof AppendEntriesRequest append && explainer.isRoutine(append))) {
       long id = CallerId.rpcId();
-      executor.execute(
-          () ->
-              explainer.handle(
-                  caller,
-                  id,
-                  request,
-                  onReply -> processor.handleRequest(call.notifying(onReply), request)));
+      executor.execute(() ->
+          explainer.handle(
+              caller,
+              id,
+              request,
+              onReply -> processor.handleRequest(call.notifying(onReply), request)));
     } else if (nonBlocking.test(append)) {
       processor.handleRequest(call, request);
     } else {

@@ -99,14 +99,13 @@ record RaftGroup(
   private static CompletableFuture<Void> change(Consumer<Closure> change) {
     CompletableFuture<Void> future = new CompletableFuture<>();
     try {
-      change.accept(
-          status -> {
-            if (status.isOk()) {
-              future.complete(null);
-            } else {
-              future.completeExceptionally(ConfigurationOutcome.classify(status));
-            }
-          });
+      change.accept(status -> {
+        if (status.isOk()) {
+          future.complete(null);
+        } else {
+          future.completeExceptionally(ConfigurationOutcome.classify(status));
+        }
+      });
     } catch (IllegalArgumentException | IllegalStateException e) {
       return refused("raft refuses: " + e.getMessage());
     }

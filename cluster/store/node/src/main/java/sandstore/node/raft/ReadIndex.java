@@ -180,11 +180,10 @@ final class ReadIndex {
     private void answered(Status status, long index) {
       if (status.isOk()) {
         if (end(List.of(), waiters.size())) {
-          executor.execute(
-              () -> {
-                Reading reading = read.apply(index);
-                waiters.forEach(w -> w.reading().complete(reading));
-              });
+          executor.execute(() -> {
+            Reading reading = read.apply(index);
+            waiters.forEach(w -> w.reading().complete(reading));
+          });
         }
         return;
       }

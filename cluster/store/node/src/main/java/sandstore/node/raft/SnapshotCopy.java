@@ -84,21 +84,20 @@ final class SnapshotCopy extends SnapshotCopier {
 
   @Override
   public void start() {
-    executor.execute(
-        () -> {
-          try {
-            copied.complete(fetch());
-          } catch (CopyFailedException | RuntimeException e) {
-            fail(RaftError.EINTERNAL, "the snapshot could not be copied: " + ErrorText.of(e));
-          } catch (InterruptedException e) {
-            fail(RaftError.ECANCELED, "the copying was interrupted");
-            Thread.currentThread().interrupt();
-          } catch (IOException e) {
-            fail(RaftError.EIO, "the copy could not be kept: " + ErrorText.of(e));
-          } finally {
-            copied.complete(null);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        copied.complete(fetch());
+      } catch (CopyFailedException | RuntimeException e) {
+        fail(RaftError.EINTERNAL, "the snapshot could not be copied: " + ErrorText.of(e));
+      } catch (InterruptedException e) {
+        fail(RaftError.ECANCELED, "the copying was interrupted");
+        Thread.currentThread().interrupt();
+      } catch (IOException e) {
+        fail(RaftError.EIO, "the copy could not be kept: " + ErrorText.of(e));
+      } finally {
+        copied.complete(null);
+      }
+    });
   }
 
   private void fail(RaftError code, String why) {

@@ -42,12 +42,11 @@ final class StagedEntries {
     }
     service.addMethod(
         RaftMethod.STAGE_ENTRIES.descriptor(),
-        ServerCalls.<Message, Message>asyncUnaryCall(
-            (piece, reply) -> {
-              int bytes = staged.add((StageEntriesRequest) piece);
-              reply.onNext(StageEntriesResponse.newBuilder().setStagedBytes(bytes).build());
-              reply.onCompleted();
-            }));
+        ServerCalls.<Message, Message>asyncUnaryCall((piece, reply) -> {
+          int bytes = staged.add((StageEntriesRequest) piece);
+          reply.onNext(StageEntriesResponse.newBuilder().setStagedBytes(bytes).build());
+          reply.onCompleted();
+        }));
     return service.build();
   }
 

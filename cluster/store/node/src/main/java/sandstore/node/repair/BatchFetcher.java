@@ -88,18 +88,17 @@ record BatchFetcher(ChunkStore store, Channels channels, Runnable beforeFinish) 
   private List<ChunkId> write(Map<FetchRequest, ByteString> chunks) {
     Map<ChunkKey, ChunkWriter> writers = new LinkedHashMap<>();
     try {
-      chunks.forEach(
-          (order, bytes) -> {
-            ChunkRef chunk = order.getChunk();
-            ChunkKey key = ChunkKey.of(chunk.getId());
-            if (!store.has(key)) {
-              ChunkWriter writer =
-                  store.begin(
-                      key, chunk.getLength(), new ChunkOrigin(order.getFrom(0), order.getReason()));
-              writers.put(key, writer);
-              writer.write(0, bytes.asReadOnlyByteBuffer(), chunk.getCrc32C());
-            }
-          });
+      chunks.forEach((order, bytes) -> {
+        ChunkRef chunk = order.getChunk();
+        ChunkKey key = ChunkKey.of(chunk.getId());
+        if (!store.has(key)) {
+          ChunkWriter writer =
+              store.begin(
+                  key, chunk.getLength(), new ChunkOrigin(order.getFrom(0), order.getReason()));
+          writers.put(key, writer);
+          writer.write(0, bytes.asReadOnlyByteBuffer(), chunk.getCrc32C());
+        }
+      });
       beforeFinish.run();
       ChunkWriter.finishAll(List.copyOf(writers.values()));
     } finally {

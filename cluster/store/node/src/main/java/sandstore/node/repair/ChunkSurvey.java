@@ -37,13 +37,12 @@ final class ChunkSurvey {
   static void addAll(
       RepairQueue queue, Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
     Map<ReplicaList, Boolean> needsRepair = new HashMap<>();
-    namespace.forEachChunk(
-        chunk -> {
-          if (needsRepair.computeIfAbsent(chunk.list(), now::needsRepair)) {
-            ReportedReplicas.Copies known = reported.of(chunk.name().toKey());
-            queue.add(chunk, new RepairPlanner(chunk, known, now).margin());
-          }
-        });
+    namespace.forEachChunk(chunk -> {
+      if (needsRepair.computeIfAbsent(chunk.list(), now::needsRepair)) {
+        ReportedReplicas.Copies known = reported.of(chunk.name().toKey());
+        queue.add(chunk, new RepairPlanner(chunk, known, now).margin());
+      }
+    });
     addFaulty(queue, namespace, reported, now);
   }
 

@@ -50,16 +50,14 @@ final class DrainProgress {
   static long boundToSite(Namespace namespace, NodeId node, NodeAvailability now) {
     return namespace
         .replicaCounts()
-        .chunks(
-            list ->
-                list.redundancy().isCoded()
-                    && list.has(node)
-                    && !list.lags(now.sites())
-                    && now.nodes().keySet().stream()
-                        .filter(free -> now.stays(free) && !list.has(free))
-                        .allMatch(
-                            free ->
-                                list.moved(list.nodes().indexOf(node), free).lags(now.sites())));
+        .chunks(list ->
+            list.redundancy().isCoded()
+                && list.has(node)
+                && !list.lags(now.sites())
+                && now.nodes().keySet().stream()
+                    .filter(free -> now.stays(free) && !list.has(free))
+                    .allMatch(
+                        free -> list.moved(list.nodes().indexOf(node), free).lags(now.sites())));
   }
 
   /** How many fragments on a node could not move, because no live node is without one. */
@@ -68,12 +66,11 @@ final class DrainProgress {
         now.nodes().keySet().stream().filter(n -> now.abilities(n).acceptsChunks()).toList();
     return namespace
         .replicaCounts()
-        .chunks(
-            list ->
-                list.redundancy().isCoded()
-                    && list.has(node)
-                    && free.stream().filter(n -> !list.has(n)).count()
-                        < list.nodes().size() - list.count(n -> now.counts(n) && !n.equals(node)));
+        .chunks(list ->
+            list.redundancy().isCoded()
+                && list.has(node)
+                && free.stream().filter(n -> !list.has(n)).count()
+                    < list.nodes().size() - list.count(n -> now.counts(n) && !n.equals(node)));
   }
 
   /** Forgets the drains of all other nodes. */

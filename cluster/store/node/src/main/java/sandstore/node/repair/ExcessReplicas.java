@@ -86,10 +86,9 @@ final class ExcessReplicas {
     var unused =
         journal
             .readLinearizable() // confirms that this node still leads, and has applied every entry
-            .thenCompose(
-                fresh ->
-                    new ReplicaAudit(peers, now.cluster())
-                        .findSound(Lists.transform(extras, Extra::chunk), true))
+            .thenCompose(fresh ->
+                new ReplicaAudit(peers, now.cluster())
+                    .findSound(Lists.transform(extras, Extra::chunk), true))
             .thenComposeAsync(sound -> dropAll(extras, sound, now, reported), thread)
             .whenCompleteAsync(
                 (done, problem) -> {

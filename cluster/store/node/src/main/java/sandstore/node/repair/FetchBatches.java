@@ -81,16 +81,15 @@ final class FetchBatches {
       var unused =
           peers
               .fetch(target, LIMIT_MILLIS, request)
-              .whenComplete(
-                  (response, problem) -> {
-                    if (problem == null) {
-                      complete(orders, Set.copyOf(response.getStoredList()));
-                    } else {
-                      // One failure is enough to make the leader avoid the target.
-                      orders.get(0).result().completeExceptionally(problem);
-                      complete(orders, Set.of());
-                    }
-                  });
+              .whenComplete((response, problem) -> {
+                if (problem == null) {
+                  complete(orders, Set.copyOf(response.getStoredList()));
+                } else {
+                  // One failure is enough to make the leader avoid the target.
+                  orders.get(0).result().completeExceptionally(problem);
+                  complete(orders, Set.of());
+                }
+              });
     }
   }
 

@@ -94,13 +94,12 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     return useful.stream()
         .filter(held -> helps)
         .min(Comparator.comparing(held -> now.avoid().contains(held.getValue())))
-        .map(
-            held ->
-                move(
-                    held.getKey() - 1,
-                    held.getValue(),
-                    List.of(held.getValue()),
-                    reasons().returned(held.getValue())));
+        .map(held ->
+            move(
+                held.getKey() - 1,
+                held.getValue(),
+                List.of(held.getValue()),
+                reasons().returned(held.getValue())));
   }
 
   private RepairAction move(int position, NodeId to, List<NodeId> sources, CopyReason reason) {

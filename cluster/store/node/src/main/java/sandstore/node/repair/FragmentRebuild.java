@@ -134,12 +134,9 @@ final class FragmentRebuild {
         }
         bytesRead += (long) bytes * sources.size();
         coder.compute(sources.stream().map(buffer).toList(), missing.stream().map(buffer).toList());
-        checked.forEach(
-            f ->
-                checksums.merge(
-                    f,
-                    Crc32c.of(buffer.apply(f)),
-                    (before, next) -> Crc32c.join(before, next, bytes)));
+        checked.forEach(f ->
+            checksums.merge(
+                f, Crc32c.of(buffer.apply(f)), (before, next) -> Crc32c.join(before, next, bytes)));
         target.write(at, buffer.apply(fragment));
       }
       return checksums;

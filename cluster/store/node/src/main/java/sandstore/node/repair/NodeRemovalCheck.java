@@ -26,19 +26,15 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
   List<Holding> holdings(ReportedReplicas reported) {
     ReplicaCounts counts = namespace.replicaCounts();
     return now.nodes().keySet().stream()
-        .map(
-            node ->
-                Holding.newBuilder()
-                    .setNode(node.name())
-                    .setChunks(counts.chunksOn(node))
-                    .setOnlyCopies(
-                        counts.chunks(
-                            list ->
-                                list.has(node)
-                                    && list.count(other -> true) <= list.redundancy().needed()))
-                    .setMissed(
-                        DrainProgress.chunksLeft(namespace, node, reported, now.leaving(node)))
-                    .build())
+        .map(node ->
+            Holding.newBuilder()
+                .setNode(node.name())
+                .setChunks(counts.chunksOn(node))
+                .setOnlyCopies(
+                    counts.chunks(list ->
+                        list.has(node) && list.count(other -> true) <= list.redundancy().needed()))
+                .setMissed(DrainProgress.chunksLeft(namespace, node, reported, now.leaving(node)))
+                .build())
         .toList();
   }
 
@@ -94,12 +90,11 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
     }
     return new ReplicaAudit(peers, now)
         .findSound(page, request.getReadBytes() && !refused)
-        .thenApply(
-            sound -> {
-              page.forEach(
-                  chunk -> count(response, chunk, node, sound.get(chunk.name().toProto()), after));
-              return response.build();
-            });
+        .thenApply(sound -> {
+          page.forEach(
+              chunk -> count(response, chunk, node, sound.get(chunk.name().toProto()), after));
+          return response.build();
+        });
   }
 
   private void count(

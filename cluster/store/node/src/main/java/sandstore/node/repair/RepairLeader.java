@@ -146,10 +146,9 @@ final class RepairLeader {
     leadsSinceNanos = OptionalLong.of(leadsSince);
     List<NodeId> unheard = withHealth(inputs.members().get(), Health.HEALTH_UNKNOWN);
     return cluster.nodes().keySet().stream()
-        .filter(
-            node ->
-                unheard.contains(node)
-                    || (cluster.abilities(node).countsAsCopy() && !reporters.contains(node)))
+        .filter(node ->
+            unheard.contains(node)
+                || (cluster.abilities(node).countsAsCopy() && !reporters.contains(node)))
         .allMatch(
             node -> nowNanos - askedNanos.getOrDefault(node, leadsSince) >= ALL_REPORTED_NANOS);
   }

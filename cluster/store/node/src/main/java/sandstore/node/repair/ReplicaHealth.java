@@ -106,9 +106,8 @@ final class ReplicaHealth {
         ChunkRisks.newBuilder()
             .setNoSpare(noSpare)
             .addAllAbsentHolders(NodeId.names(absentHolders));
-    unsaved.forEach(
-        (node, chunks) ->
-            risks.addUnsaved(UnsavedChunks.newBuilder().setNode(node.name()).setChunks(chunks)));
+    unsaved.forEach((node, chunks) ->
+        risks.addUnsaved(UnsavedChunks.newBuilder().setNode(node.name()).setChunks(chunks)));
     return risks.build();
   }
 

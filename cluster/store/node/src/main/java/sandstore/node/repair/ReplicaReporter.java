@@ -93,12 +93,11 @@ final class ReplicaReporter {
 
   private void compareAll(Namespace namespace, long nowNanos) {
     store.stored().forEach(chunk -> differences.found(chunk, nowNanos));
-    namespace.forEachChunk(
-        chunk -> {
-          if (chunk.replicas().contains(self) && !store.has(chunk.keyOn(self))) {
-            differences.damaged(chunk.keyOn(self));
-          }
-        });
+    namespace.forEachChunk(chunk -> {
+      if (chunk.replicas().contains(self) && !store.has(chunk.keyOn(self))) {
+        differences.damaged(chunk.keyOn(self));
+      }
+    });
     store.quarantined().forEach(differences::damaged);
   }
 
@@ -128,17 +127,16 @@ final class ReplicaReporter {
     var unused =
         calls
             .repair(leader, ANSWER_MILLIS, stub -> stub.report(report))
-            .whenComplete(
-                (response, problem) -> {
-                  if (response != null && leaderIndex < 0) {
-                    leaderIndex = response.getAppliedIndex();
-                  }
-                  if (problem != null) {
-                    sentTo = null; // a later tick sends it again
-                  } else {
-                    differences.acknowledged(report);
-                  }
-                  sending = false;
-                });
+            .whenComplete((response, problem) -> {
+              if (response != null && leaderIndex < 0) {
+                leaderIndex = response.getAppliedIndex();
+              }
+              if (problem != null) {
+                sentTo = null; // a later tick sends it again
+              } else {
+                differences.acknowledged(report);
+              }
+              sending = false;
+            });
   }
 }

@@ -109,9 +109,8 @@ final class ReplicationCount {
     found.getCopiesBuilder().addAllFolders(queries.folderNeeds());
     if (health.blocked().getNoSource() > 0) {
       found.setUnreadable(
-          queries.unreadableFiles(
-              chunk ->
-                  health.isReadable(chunk.list(), reported.of(chunk.name().toKey()).faulty())));
+          queries.unreadableFiles(chunk ->
+              health.isReadable(chunk.list(), reported.of(chunk.name().toKey()).faulty())));
     }
     nextSearchNanos = began + SEARCH_SHARE * (nanoTime.getAsLong() - began);
     paths = found.build();

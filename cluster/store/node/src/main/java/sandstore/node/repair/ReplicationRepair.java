@@ -340,20 +340,19 @@ final class ReplicationRepair {
     var unused =
         copies
             .begin(chunk, copy, sources(copy, now), now.fence(), batched)
-            .whenComplete(
-                (done, problem) -> {
-                  if (batched
-                      && problem != null
-                      && problem.getCause() instanceof CancellationException) {
-                    skipped.add(key);
-                    queue.addFirst(chunk, planner(chunk, now).margin());
-                  } else {
-                    ended(chunk, copy, problem, progress);
-                  }
-                  if (!batched || copies.batches().hasRoom()) {
-                    copyEnded.run();
-                  }
-                });
+            .whenComplete((done, problem) -> {
+              if (batched
+                  && problem != null
+                  && problem.getCause() instanceof CancellationException) {
+                skipped.add(key);
+                queue.addFirst(chunk, planner(chunk, now).margin());
+              } else {
+                ended(chunk, copy, problem, progress);
+              }
+              if (!batched || copies.batches().hasRoom()) {
+                copyEnded.run();
+              }
+            });
   }
 
   private void ended(

@@ -154,12 +154,11 @@ final class Scrubber {
     long left = all.getChunks();
     long bytesLeft = all.getBytes();
     List<PlacedChunk> chunks = new ArrayList<>();
-    namespace.forEachChunk(
-        chunk -> {
-          if (chunk.replicas().contains(self)) {
-            chunks.add(chunk);
-          }
-        });
+    namespace.forEachChunk(chunk -> {
+      if (chunk.replicas().contains(self)) {
+        chunks.add(chunk);
+      }
+    });
     for (PlacedChunk chunk : chunks) {
       while (!closed && !bucket.take(chunk.length(), bytesPerSecond, System.nanoTime())) {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

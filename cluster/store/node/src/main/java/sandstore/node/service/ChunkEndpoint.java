@@ -237,11 +237,10 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
             StatChunksResponse.newBuilder()
                 .addAllStates(
                     request.getIdsList().stream()
-                        .map(
-                            id ->
-                                request.getVerify()
-                                    ? store.states().verify(key(id))
-                                    : store.states().stat(key(id)))
+                        .map(id ->
+                            request.getVerify()
+                                ? store.states().verify(key(id))
+                                : store.states().stat(key(id)))
                         .toList())
                 .build());
   }

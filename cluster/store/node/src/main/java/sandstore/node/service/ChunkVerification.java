@@ -66,15 +66,14 @@ record ChunkVerification(
     }
     Map<String, Map<ChunkId, Integer>> sound = new HashMap<>();
     List<CompletableFuture<?>> answers = new ArrayList<>();
-    byNode.forEach(
-        (node, listed) -> {
-          Map<ChunkId, Integer> onNode = new ConcurrentHashMap<>();
-          sound.put(node, onNode);
-          for (List<ChunkRef> some : Lists.partition(listed, MAX_IDS)) {
-            var answer = peers.soundReplicas(new NodeId(node), ANSWER_MILLIS, some, false);
-            answers.add(answer.thenAccept(onNode::putAll));
-          }
-        });
+    byNode.forEach((node, listed) -> {
+      Map<ChunkId, Integer> onNode = new ConcurrentHashMap<>();
+      sound.put(node, onNode);
+      for (List<ChunkRef> some : Lists.partition(listed, MAX_IDS)) {
+        var answer = peers.soundReplicas(new NodeId(node), ANSWER_MILLIS, some, false);
+        answers.add(answer.thenAccept(onNode::putAll));
+      }
+    });
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(done -> with(commit, keepSound(chunks, sound, namespace, required)));
   }

@@ -77,25 +77,23 @@ final class ChunkWriteCall implements StreamObserver<WriteFrame> {
 
   @Override
   public void onNext(WriteFrame frame) {
-    run(
-        () -> {
-          if (frame.hasHeader()) {
-            begin(frame.getHeader());
-          } else {
-            receive(started(), frame.getData());
-          }
-        });
+    run(() -> {
+      if (frame.hasHeader()) {
+        begin(frame.getHeader());
+      } else {
+        receive(started(), frame.getData());
+      }
+    });
   }
 
   @Override
   public void onCompleted() {
-    run(
-        () -> {
-          IncomingChunk chunk = started().chunk();
-          check(started().missing() == 0, "only " + chunk.received() + " bytes came");
-          channels.reportTransfer(sender, self, chunk.received());
-          answer(chunk.finish());
-        });
+    run(() -> {
+      IncomingChunk chunk = started().chunk();
+      check(started().missing() == 0, "only " + chunk.received() + " bytes came");
+      channels.reportTransfer(sender, self, chunk.received());
+      answer(chunk.finish());
+    });
   }
 
   /** The caller has cancelled the call, or its deadline has passed. */

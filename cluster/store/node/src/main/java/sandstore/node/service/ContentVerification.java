@@ -60,12 +60,10 @@ final class ContentVerification {
     var states = running.computeIfAbsent(content.id(), id -> read(content.chunks()));
     return states
         .whenComplete((found, failure) -> running.remove(content.id(), states))
-        .thenApply(
-            found ->
-                content.chunks().stream()
-                    .allMatch(
-                        chunk ->
-                            isSound(chunk.toProto(), found.row(chunk.name().toProto()), sites)));
+        .thenApply(found ->
+            content.chunks().stream()
+                .allMatch(
+                    chunk -> isSound(chunk.toProto(), found.row(chunk.name().toProto()), sites)));
   }
 
   private boolean isSound(ChunkRef chunk, Map<NodeId, ChunkState> states, SiteGroups sites) {
@@ -98,16 +96,12 @@ final class ContentVerification {
         answers.add(
             peers
                 .stat(node, limit, request)
-                .thenAccept(
-                    answer ->
-                        answer
-                            .getStatesList()
-                            .forEach(
-                                state ->
-                                    found.put(
-                                        state.getId().toBuilder().clearFragment().build(),
-                                        node,
-                                        state))));
+                .thenAccept(answer ->
+                    answer
+                        .getStatesList()
+                        .forEach(state ->
+                            found.put(
+                                state.getId().toBuilder().clearFragment().build(), node, state))));
       }
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))

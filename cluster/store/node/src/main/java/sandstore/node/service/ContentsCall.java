@@ -34,26 +34,25 @@ final class ContentsCall {
 
   /** Sends all pages. It blocks while the caller is slow, so it needs a thread of its own. */
   void run(ContentsRequest request, Journal journal, ChunkStates chunks) {
-    reply.run(
-        () -> {
-          if (request.getMetadata()) {
-            addMetadata(journal.readLocal());
-          }
-          chunks.listKnown().forEach(this::addCopy);
-          for (LogItem item : journal.entries(0, LOG_ENTRIES)) {
-            if (item.getKind().equals(LogItemFormat.UNREADABLE)) {
-              continue; // another node can name this entry
-            }
-            EntrySummary summary = LogItemFormat.summary(item);
-            page.addEntriesBuilder()
-                .setIndex(item.getIndex())
-                .setTerm(item.getTerm())
-                .setSummary(summary)
-                .setText(EntrySummaries.label(summary));
-            count(2 * summary.getSerializedSize()); // the label is as long again
-          }
-          send();
-        });
+    reply.run(() -> {
+      if (request.getMetadata()) {
+        addMetadata(journal.readLocal());
+      }
+      chunks.listKnown().forEach(this::addCopy);
+      for (LogItem item : journal.entries(0, LOG_ENTRIES)) {
+        if (item.getKind().equals(LogItemFormat.UNREADABLE)) {
+          continue; // another node can name this entry
+        }
+        EntrySummary summary = LogItemFormat.summary(item);
+        page.addEntriesBuilder()
+            .setIndex(item.getIndex())
+            .setTerm(item.getTerm())
+            .setSummary(summary)
+            .setText(EntrySummaries.label(summary));
+        count(2 * summary.getSerializedSize()); // the label is as long again
+      }
+      send();
+    });
   }
 
   private void addMetadata(Journal.Reading reading) {
@@ -66,17 +65,16 @@ final class ContentsCall {
         });
     reading
         .namespace()
-        .forEachChunk(
-            placed -> {
-              ChunkRef ref = placed.toProto();
-              add(
-                  SurveyedChunk.newBuilder()
-                      .setId(ref.getId())
-                      .setData(ref.getData())
-                      .setParity(ref.getParity())
-                      .addAllListed(ref.getReplicasList())
-                      .build());
-            });
+        .forEachChunk(placed -> {
+          ChunkRef ref = placed.toProto();
+          add(
+              SurveyedChunk.newBuilder()
+                  .setId(ref.getId())
+                  .setData(ref.getData())
+                  .setParity(ref.getParity())
+                  .addAllListed(ref.getReplicasList())
+                  .build());
+        });
   }
 
   /** The caller adds the name of this node. */

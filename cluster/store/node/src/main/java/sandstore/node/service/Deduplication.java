@@ -84,14 +84,11 @@ final class Deduplication {
     }
     return sound
         .handle((shares, late) -> Optional.ofNullable(shares)) // empty after a timeout
-        .thenComposeAsync(
-            shares ->
-                shares.orElse(false)
-                    ? access.propose(
-                        operation.toBuilder()
-                            .setCommitFile(commit.toBuilder().setShares(id))
-                            .build())
-                    : search(operation, tried, shares.isPresent() ? rounds - 1 : 0));
+        .thenComposeAsync(shares ->
+            shares.orElse(false)
+                ? access.propose(
+                    operation.toBuilder().setCommitFile(commit.toBuilder().setShares(id)).build())
+                : search(operation, tried, shares.isPresent() ? rounds - 1 : 0));
   }
 
   private SiteGroups required(CommitFile commit) {
@@ -112,11 +109,10 @@ final class Deduplication {
     // The first commit can have ended since the search. The last round takes no turn.
     return CompletableFuture.completedFuture(operation)
         .thenCompose(own -> search(own, tried, 1))
-        .whenComplete(
-            (answer, failure) -> {
-              firstCommits.remove(key);
-              turn.complete(true);
-            });
+        .whenComplete((answer, failure) -> {
+          firstCommits.remove(key);
+          turn.complete(true);
+        });
   }
 
   private Optional<EqualFiles.Candidate> untried(CommitFile commit, Set<Long> tried) {

@@ -146,18 +146,17 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       return commit(bare);
     }
     return CompletableFuture.supplyAsync(() -> smallPuts.store(commit, caller), blocking)
-        .thenCompose(
-            stored -> {
-              if (stored.isEmpty() && !repeated) {
-                throw InlinePuts.decline();
-              }
-              return stored.isEmpty()
-                  ? commit(bare)
-                  : deduplication
-                      .propose(operation.toBuilder().setCommitFile(stored.get().commit()).build())
-                      .thenApply(
-                          answer -> answer.toBuilder().setWritten(stored.get().written()).build());
-            });
+        .thenCompose(stored -> {
+          if (stored.isEmpty() && !repeated) {
+            throw InlinePuts.decline();
+          }
+          return stored.isEmpty()
+              ? commit(bare)
+              : deduplication
+                  .propose(operation.toBuilder().setCommitFile(stored.get().commit()).build())
+                  .thenApply(
+                      answer -> answer.toBuilder().setWritten(stored.get().written()).build());
+        });
   }
 
   /** Only the leader may say that content is verified. */
@@ -225,16 +224,14 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     boolean coded =
         reading.namespace().replicaCounts().chunks(list -> list.redundancy().isCoded()) > 0;
     FaultToleranceCounts.count(reading.namespace(), alive, faulty, zones)
-        .forEach(
-            (faultTolerance, files) -> {
-              PromiseCount.Builder count =
-                  response.addCountsBuilder().setFiles(files).setCoded(coded);
-              if (faultTolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
-                count.setEmpty(true);
-              } else {
-                count.setNodes(faultTolerance.nodes()).setZones(faultTolerance.zones());
-              }
-            });
+        .forEach((faultTolerance, files) -> {
+          PromiseCount.Builder count = response.addCountsBuilder().setFiles(files).setCoded(coded);
+          if (faultTolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
+            count.setEmpty(true);
+          } else {
+            count.setNodes(faultTolerance.nodes()).setZones(faultTolerance.zones());
+          }
+        });
     return response.build();
   }
 
@@ -245,15 +242,14 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         () ->
             access
                 .readNonBlocking(request.getConsistency())
-                .thenCompose(
-                    now -> {
-                      Supplier<Manifest> manifest = () -> manifest(request, now.namespace());
-                      var answer = ManifestResponse.newBuilder().setStamp(access.stamp(now));
-                      return (request.getWithData()
-                              ? smallGets.withData(manifest)
-                              : CompletableFuture.supplyAsync(manifest, blocking))
-                          .thenApply(whole -> answer.setManifest(whole).build());
-                    }));
+                .thenCompose(now -> {
+                  Supplier<Manifest> manifest = () -> manifest(request, now.namespace());
+                  var answer = ManifestResponse.newBuilder().setStamp(access.stamp(now));
+                  return (request.getWithData()
+                          ? smallGets.withData(manifest)
+                          : CompletableFuture.supplyAsync(manifest, blocking))
+                      .thenApply(whole -> answer.setManifest(whole).build());
+                }));
   }
 
   private static Manifest manifest(ManifestRequest request, Namespace namespace) {

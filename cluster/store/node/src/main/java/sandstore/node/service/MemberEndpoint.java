@@ -82,12 +82,11 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
     }
     return group
         .configure(request.getStep(), node, request.getGeneration())
-        .thenApply(
-            done ->
-                ConfigureResponse.newBuilder()
-                    .addAllVoters(group.votes().voters())
-                    .addAllLearners(group.votes().learners())
-                    .build());
+        .thenApply(done ->
+            ConfigureResponse.newBuilder()
+                .addAllVoters(group.votes().voters())
+                .addAllLearners(group.votes().learners())
+                .build());
   }
 
   /**
@@ -114,11 +113,10 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
         () ->
             access
                 .read(request.getConsistency())
-                .thenCompose(
-                    now ->
-                        repair
-                            .holdings(now.namespace())
-                            .thenApply(holdings -> table(now.namespace(), holdings))));
+                .thenCompose(now ->
+                    repair
+                        .holdings(now.namespace())
+                        .thenApply(holdings -> table(now.namespace(), holdings))));
   }
 
   @Override

@@ -84,13 +84,12 @@ public record NamespaceAccess(
             .setFormat(home < StoragePolicy.FORMAT ? 0 : home);
     return versionLimit
         .propose(stamped.build())
-        .thenApply(
-            outcome ->
-                ProposeResponse.newBuilder()
-                    .setResult(outcome.result())
-                    .setIndex(outcome.index())
-                    .setTerm(outcome.term())
-                    .build());
+        .thenApply(outcome ->
+            ProposeResponse.newBuilder()
+                .setResult(outcome.result())
+                .setIndex(outcome.index())
+                .setTerm(outcome.term())
+                .build());
   }
 
   /**
@@ -205,14 +204,13 @@ public record NamespaceAccess(
     }
     return switches
         .readLinearizable()
-        .thenApply(
-            confirmed -> {
-              if (!ReadRule.mayAnswer(acceptsStale, ReadRule.Evidence.CONFIRMED)) {
-                throw new DefiniteFailure(
-                    Failure.Code.INTERNAL, "the read rule refuses a confirmed read");
-              }
-              return confirmed;
-            });
+        .thenApply(confirmed -> {
+          if (!ReadRule.mayAnswer(acceptsStale, ReadRule.Evidence.CONFIRMED)) {
+            throw new DefiniteFailure(
+                Failure.Code.INTERNAL, "the read rule refuses a confirmed read");
+          }
+          return confirmed;
+        });
   }
 
   /** Reads the namespace, and replies with the answer or the error. */

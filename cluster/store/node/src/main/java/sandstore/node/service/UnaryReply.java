@@ -34,19 +34,18 @@ public final class UnaryReply {
       return;
     }
     var unused =
-        future.whenComplete(
-            (reply, problem) -> {
-              try {
-                if (problem != null) {
-                  to.onError(Failures.toStatus(cause(problem)));
-                } else {
-                  to.onNext(reply);
-                  to.onCompleted();
-                }
-              } catch (IllegalStateException | StatusRuntimeException cancelled) {
-                to.onError(Status.CANCELLED.asRuntimeException());
-              }
-            });
+        future.whenComplete((reply, problem) -> {
+          try {
+            if (problem != null) {
+              to.onError(Failures.toStatus(cause(problem)));
+            } else {
+              to.onNext(reply);
+              to.onCompleted();
+            }
+          } catch (IllegalStateException | StatusRuntimeException cancelled) {
+            to.onError(Status.CANCELLED.asRuntimeException());
+          }
+        });
   }
 
   private static Throwable cause(Throwable problem) {

@@ -79,10 +79,8 @@ public record UploadPlanner(
                 .withIf(slow.contains(node), NodeCondition.SLOW)
                 .conditions()
                 .stream()
-                .filter(
-                    condition ->
-                        condition == NodeCondition.SLOW
-                            || !condition.allows(NodeAbility.ACCEPT_CHUNKS))
+                .filter(condition ->
+                    condition == NodeCondition.SLOW || !condition.allows(NodeAbility.ACCEPT_CHUNKS))
                 .findFirst()
                 .map(NodeCondition::label)
                 .orElse("");

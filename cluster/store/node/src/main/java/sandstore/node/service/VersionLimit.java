@@ -64,18 +64,16 @@ final class VersionLimit {
       proposal = new Proposal(proposals++, paths, new CompletableFuture<>());
       running.add(proposal);
     }
-    return failSafe(
-            () ->
-                isFarFromLimit(paths, others)
-                    ? switches.propose(operation)
-                    : afterEarlier(proposal, operation))
-        .whenComplete(
-            (outcome, failure) -> {
-              synchronized (running) {
-                running.remove(proposal);
-              }
-              proposal.ended().complete(null);
-            });
+    return failSafe(() ->
+            isFarFromLimit(paths, others)
+                ? switches.propose(operation)
+                : afterEarlier(proposal, operation))
+        .whenComplete((outcome, failure) -> {
+          synchronized (running) {
+            running.remove(proposal);
+          }
+          proposal.ended().complete(null);
+        });
   }
 
   private boolean isFarFromLimit(ChangedPaths paths, int others) {
@@ -119,11 +117,10 @@ final class VersionLimit {
     return switches
         .propose(
             operation.toBuilder().setOpenSession(Withdrawal.of(operation).getOpenSession()).build())
-        .thenApply(
-            outcome ->
-                Withdrawal.cameFirst(outcome.result())
-                    ? new Journal.Outcome(refusal(full.get()), outcome.index(), outcome.term())
-                    : outcome);
+        .thenApply(outcome ->
+            Withdrawal.cameFirst(outcome.result())
+                ? new Journal.Outcome(refusal(full.get()), outcome.index(), outcome.term())
+                : outcome);
   }
 
   private static OperationResult refusal(String path) {

@@ -28,11 +28,8 @@ final class FormatAgreement {
         answers.values().stream().mapToInt(HelloResponse::getFormat).reduce(format, Math::max);
     int known =
         others.stream()
-            .mapToInt(
-                node ->
-                    answers
-                        .getOrDefault(node, HelloResponse.getDefaultInstance())
-                        .getNewestFormat())
+            .mapToInt(node ->
+                answers.getOrDefault(node, HelloResponse.getDefaultInstance()).getNewestFormat())
             .reduce(newest, Math::min);
     return leads ? Math.max(used, known) : used;
   }

@@ -46,9 +46,8 @@ public final class StandaloneMain {
               line ->
                   System.out.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line));
       Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop"));
-      node.run(
-          reason ->
-              end(folder, FAIL_STOP, "the node has halted, to keep its guarantees: " + reason));
+      node.run(reason ->
+          end(folder, FAIL_STOP, "the node has halted, to keep its guarantees: " + reason));
     } catch (IOException e) {
       LoggerFactory.getLogger(StandaloneMain.class).error("refused to run", e);
       end(folder, REFUSED, FileErrors.describe(e));

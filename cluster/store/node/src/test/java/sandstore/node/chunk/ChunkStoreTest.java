@@ -188,11 +188,10 @@ class ChunkStoreTest {
       ChunkKey key = Bench.key(i);
       byte[] bytes = Bench.bytes(300_000 + i, i);
       work.add(
-          threads.submit(
-              () -> {
-                bench.put(key, bytes);
-                assertThat(bench.read(key, 0, bytes.length)).isEqualTo(bytes);
-              }));
+          threads.submit(() -> {
+            bench.put(key, bytes);
+            assertThat(bench.read(key, 0, bytes.length)).isEqualTo(bytes);
+          }));
     }
     for (Future<?> w : work) {
       w.get(30, TimeUnit.SECONDS);

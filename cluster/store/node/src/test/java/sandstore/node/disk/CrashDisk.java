@@ -300,14 +300,13 @@ public final class CrashDisk implements Disk {
   private static void move(Map<Path, Integer> of, Path from, Path to) {
     Map<Path, Integer> moved = new HashMap<>();
     of.entrySet()
-        .removeIf(
-            e -> {
-              boolean below = e.getKey().startsWith(from);
-              if (below) {
-                moved.put(to.resolve(from.relativize(e.getKey()).toString()), e.getValue());
-              }
-              return below;
-            });
+        .removeIf(e -> {
+          boolean below = e.getKey().startsWith(from);
+          if (below) {
+            moved.put(to.resolve(from.relativize(e.getKey()).toString()), e.getValue());
+          }
+          return below;
+        });
     of.putAll(moved);
   }
 

@@ -85,14 +85,13 @@ class FaultyDiskTest {
   void aWriteToASlowDiskContinuesWhenItIsHealed() {
     disk.setFault(new FaultyDisk.Fault(FaultyDisk.NO_LIMIT, 3_600_000, false));
     CompletableFuture<Void> writing =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                write("a", 1);
-              } catch (IOException e) {
-                throw new AssertionError(e);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try {
+            write("a", 1);
+          } catch (IOException e) {
+            throw new AssertionError(e);
+          }
+        });
     assertThat(writing).isNotDone();
     disk.setFault(FaultyDisk.Fault.NONE);
     writing.join();

@@ -50,40 +50,36 @@ public final class KilledDisk extends ForwardingDisk {
 
       @Override
       public void truncate(long size) throws IOException {
-        change(
-            () -> {
-              file.truncate(size);
-              return size;
-            });
+        change(() -> {
+          file.truncate(size);
+          return size;
+        });
       }
 
       @Override
       public void force() throws IOException {
-        change(
-            () -> {
-              file.force();
-              return true;
-            });
+        change(() -> {
+          file.force();
+          return true;
+        });
       }
     };
   }
 
   @Override
   public void rename(Path from, Path to) throws IOException {
-    change(
-        () -> {
-          disk.rename(from, to);
-          return to;
-        });
+    change(() -> {
+      disk.rename(from, to);
+      return to;
+    });
   }
 
   @Override
   public void forceFolder(Path folder) throws IOException {
-    change(
-        () -> {
-          disk.forceFolder(folder);
-          return folder;
-        });
+    change(() -> {
+      disk.forceFolder(folder);
+      return folder;
+    });
   }
 
   @Override

@@ -83,12 +83,11 @@ final class PowerModel {
 
   void forceFolder(String folder) {
     durable.keySet().removeIf(name -> name.startsWith(folder + "/"));
-    now.forEach(
-        (name, inode) -> {
-          if (name.startsWith(folder + "/")) {
-            durable.put(name, inode);
-          }
-        });
+    now.forEach((name, inode) -> {
+      if (name.startsWith(folder + "/")) {
+        durable.put(name, inode);
+      }
+    });
   }
 
   /** What these names have once the renaming under way is done. */

@@ -116,16 +116,15 @@ class RingFileTest {
       await()
           .atMost(Duration.ofSeconds(60))
           .pollInterval(Duration.ofMillis(10))
-          .until(
-              () -> {
-                List<Long> seen = Files.exists(file) ? numbers(foreign(file)) : List.of();
-                if (seen.isEmpty()) {
-                  return false;
-                }
-                long last = seen.get(seen.size() - 1);
-                assertThat(seen).isEqualTo(run(seen.get(0), last));
-                return reads.incrementAndGet() >= 20 && last > 20_000;
-              });
+          .until(() -> {
+            List<Long> seen = Files.exists(file) ? numbers(foreign(file)) : List.of();
+            if (seen.isEmpty()) {
+              return false;
+            }
+            long last = seen.get(seen.size() - 1);
+            assertThat(seen).isEqualTo(run(seen.get(0), last));
+            return reads.incrementAndGet() >= 20 && last > 20_000;
+          });
       writer.destroyForcibly();
       assertThat(writer.waitFor(10, TimeUnit.SECONDS)).isTrue();
       List<Long> left = numbers(foreign(file));

@@ -182,17 +182,16 @@ final class BackupRoleTest {
             .setPreviousView(previousView)
             .setLastIndex(last);
     LongStream.of(entries)
-        .forEach(
-            i ->
-                request.addEntries(
-                    BackupEntry.newBuilder()
-                        .setIndex(i)
-                        .setView(view)
-                        .setOperation(
-                            Operation.newBuilder()
-                                .setMakeFolder(MakeFolder.newBuilder().setPath("/f" + i))
-                                .build()
-                                .toByteString())));
+        .forEach(i ->
+            request.addEntries(
+                BackupEntry.newBuilder()
+                    .setIndex(i)
+                    .setView(view)
+                    .setOperation(
+                        Operation.newBuilder()
+                            .setMakeFolder(MakeFolder.newBuilder().setPath("/f" + i))
+                            .build()
+                            .toByteString())));
     return request.build();
   }
 }

@@ -184,18 +184,17 @@ class LocalJournalTest {
     for (int c = 0; c < clients; c++) {
       int client = c;
       running.add(
-          CompletableFuture.runAsync(
-              () -> {
-                long session = openSession(journal);
-                for (int i = 1; i <= each; i++) {
-                  Operation mkdir = mkdir(session, i, "/" + client + "-" + i);
-                  // Sent twice at once: both answers are the same.
-                  CompletableFuture<Outcome> one = journal.propose(mkdir);
-                  CompletableFuture<Outcome> two = journal.propose(mkdir);
-                  assertThat(one.join().result().hasFile()).isTrue();
-                  assertThat(two.join().result()).isEqualTo(one.join().result());
-                }
-              }));
+          CompletableFuture.runAsync(() -> {
+            long session = openSession(journal);
+            for (int i = 1; i <= each; i++) {
+              Operation mkdir = mkdir(session, i, "/" + client + "-" + i);
+              // Sent twice at once: both answers are the same.
+              CompletableFuture<Outcome> one = journal.propose(mkdir);
+              CompletableFuture<Outcome> two = journal.propose(mkdir);
+              assertThat(one.join().result().hasFile()).isTrue();
+              assertThat(two.join().result()).isEqualTo(one.join().result());
+            }
+          }));
     }
     running.forEach(CompletableFuture::join);
     assertThat(journal.readLocal().namespace().folders()).isEqualTo(clients * each);
@@ -212,13 +211,12 @@ class LocalJournalTest {
     long session = openSession(journal);
     AtomicLong answered = new AtomicLong();
     CompletableFuture<Void> writing =
-        CompletableFuture.runAsync(
-            () -> {
-              for (int i = 1; i <= 600; i++) {
-                journal.propose(mkdir(session, i, "/" + i)).join();
-                answered.set(i);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          for (int i = 1; i <= 600; i++) {
+            journal.propose(mkdir(session, i, "/" + i)).join();
+            answered.set(i);
+          }
+        });
     List<Long> promised = new ArrayList<>();
     for (int i = 0; i < 16; i++) {
       long next = 37L * i;

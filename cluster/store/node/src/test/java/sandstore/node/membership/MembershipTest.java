@@ -118,10 +118,9 @@ class MembershipTest {
       Thread speaks = new Thread(() -> signs.received(FROM_TWO), "speaks");
       speaks.start();
       await()
-          .until(
-              () ->
-                  speaks.getState() == Thread.State.BLOCKED
-                      || speaks.getState() == Thread.State.TERMINATED);
+          .until(() ->
+              speaks.getState() == Thread.State.BLOCKED
+                  || speaks.getState() == Thread.State.TERMINATED);
     }
     reported.add(event.getKindCase());
   }

@@ -27,10 +27,9 @@ final class SlowNodeTrackerTest {
     var tracker = new SlowNodeTracker(event -> {}, () -> SiteMap.NONE, ClusterClock.REAL);
     assertThat(tracker.reported(report.build()).getSlowList()).containsExactly("node2");
     await()
-        .untilAsserted(
-            () -> {
-              tracker.review();
-              assertThat(tracker.known()).isEmpty();
-            });
+        .untilAsserted(() -> {
+          tracker.review();
+          assertThat(tracker.known()).isEmpty();
+        });
   }
 }

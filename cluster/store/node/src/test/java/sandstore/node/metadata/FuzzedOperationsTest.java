@@ -102,23 +102,22 @@ final class FuzzedOperationsTest {
   private static void makePlausible(Operation.Builder operation, Anything anything) {
     operation
         .getAllFields()
-        .forEach(
-            (kind, value) -> {
-              if (value instanceof Message message) {
-                Message.Builder plain = message.toBuilder();
-                for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-                  if (Set.of("path", "from", "to").contains(field.getName())
-                      && !field.isRepeated()
-                      && field.getType() == FieldDescriptor.Type.STRING) {
-                    plain.setField(
-                        field, "/" + anything.below(4) + (anything.below(2) == 0 ? "" : "/a"));
-                  } else if (anything.below(4) > 0) {
-                    plain.clearField(field);
-                  }
-                }
-                operation.setField(kind, plain.build());
+        .forEach((kind, value) -> {
+          if (value instanceof Message message) {
+            Message.Builder plain = message.toBuilder();
+            for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+              if (Set.of("path", "from", "to").contains(field.getName())
+                  && !field.isRepeated()
+                  && field.getType() == FieldDescriptor.Type.STRING) {
+                plain.setField(
+                    field, "/" + anything.below(4) + (anything.below(2) == 0 ? "" : "/a"));
+              } else if (anything.below(4) > 0) {
+                plain.clearField(field);
               }
-            });
+            }
+            operation.setField(kind, plain.build());
+          }
+        });
   }
 
   @Test

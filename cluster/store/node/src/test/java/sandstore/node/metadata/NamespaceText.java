@@ -36,20 +36,18 @@ public final class NamespaceText {
     namespace
         .versions
         .files()
-        .forEach(
-            (path, history) ->
-                history
-                    .versions()
-                    .forEach(
-                        older -> {
-                          text.out
-                              .append(
-                                  older.removedIndex() == 0
-                                      ? "older "
-                                      : older.hasContent() ? "removed " : "marker ")
-                              .append(path);
-                          text.draw(older.file(), "  ");
-                        }));
+        .forEach((path, history) ->
+            history
+                .versions()
+                .forEach(older -> {
+                  text.out
+                      .append(
+                          older.removedIndex() == 0
+                              ? "older "
+                              : older.hasContent() ? "removed " : "marker ")
+                      .append(path);
+                  text.draw(older.file(), "  ");
+                }));
     namespace
         .versions
         .folders()

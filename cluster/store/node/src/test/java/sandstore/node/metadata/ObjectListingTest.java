@@ -125,14 +125,11 @@ final class ObjectListingTest {
     List<String> expected =
         keys.stream()
             .filter(key -> key.startsWith(request.getPrefix()))
-            .map(
-                key -> {
-                  int cut =
-                      delimiter.isEmpty()
-                          ? -1
-                          : key.indexOf(delimiter, request.getPrefix().length());
-                  return cut < 0 ? key : key.substring(0, cut + delimiter.length());
-                })
+            .map(key -> {
+              int cut =
+                  delimiter.isEmpty() ? -1 : key.indexOf(delimiter, request.getPrefix().length());
+              return cut < 0 ? key : key.substring(0, cut + delimiter.length());
+            })
             .distinct()
             .filter(key -> FolderEntries.byCodePoints(key, request.getAfter()) > 0)
             .toList();

@@ -167,11 +167,10 @@ class RandomOperationsTest {
     assertThat(namespace.chunks()).isEqualTo(2L * model.etags.size());
     model.etags.forEach((path, etag) -> assertThat(namespace.stat(path).getEtag()).isEqualTo(etag));
     model.folders.forEach((path, x) -> assertThat(namespace.stat(path).getFolder()).isTrue());
-    namespace.forEachChunk(
-        chunk -> {
-          assertThat(namespace.isReferenced(chunk.name().toProto())).isTrue();
-          assertThat(namespace.isGarbage(chunk.name().toProto())).isFalse();
-        });
+    namespace.forEachChunk(chunk -> {
+      assertThat(namespace.isReferenced(chunk.name().toProto())).isTrue();
+      assertThat(namespace.isGarbage(chunk.name().toProto())).isFalse();
+    });
     assertThat(namespace.recomputeHash()).isEqualTo(namespace.stateHash());
   }
 

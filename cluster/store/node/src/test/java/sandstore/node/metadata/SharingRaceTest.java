@@ -100,12 +100,11 @@ final class SharingRaceTest {
       Map<String, ByteString> read = new HashMap<>();
       files
           .keySet()
-          .forEach(
-              path ->
-                  read.put(
-                      path,
-                      disk.getOrDefault(
-                          trace.namespace.manifest(path).getChunks(0).getId(), ByteString.EMPTY)));
+          .forEach(path ->
+              read.put(
+                  path,
+                  disk.getOrDefault(
+                      trace.namespace.manifest(path).getChunks(0).getId(), ByteString.EMPTY)));
       assertThat(read).as("seed %s", seed).isEqualTo(files);
       apply(trace.operation("purge", "/d"));
       apply(trace.operation("purge", "/other"));

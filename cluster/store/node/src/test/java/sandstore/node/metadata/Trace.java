@@ -86,12 +86,11 @@ final class Trace {
           sites =
               Arrays.stream(words)
                   .skip(1)
-                  .map(
-                      site ->
-                          Places.newBuilder()
-                              .addAllNodes(
-                                  Arrays.stream(site.split(",")).map(Integer::valueOf).toList())
-                              .build())
+                  .map(site ->
+                      Places.newBuilder()
+                          .addAllNodes(
+                              Arrays.stream(site.split(",")).map(Integer::valueOf).toList())
+                          .build())
                   .toList();
       case "in" -> session = Long.parseLong(words[1]);
       case "seq" -> sequence = Long.parseLong(words[1]);
@@ -260,14 +259,13 @@ final class Trace {
           IntStream.rangeClosed(1, code.getData() + code.getParity())
               .mapToObj(n -> "node" + n)
               .toList();
-      chunks.replaceAll(
-          c ->
-              c.toBuilder()
-                  .setData(code.getData())
-                  .setParity(code.getParity())
-                  .clearReplicas()
-                  .addAllReplicas(nodes)
-                  .build());
+      chunks.replaceAll(c ->
+          c.toBuilder()
+              .setData(code.getData())
+              .setParity(code.getParity())
+              .clearReplicas()
+              .addAllReplicas(nodes)
+              .build());
       commit.setPolicy(code);
     }
     if (List.of(words).contains("compressed")) {

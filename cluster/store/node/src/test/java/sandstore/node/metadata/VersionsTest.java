@@ -119,20 +119,19 @@ final class VersionsTest {
       FolderTree.forEachFile(now.tree.root(), count);
       now.versions
           .files()
-          .forEach(
-              (path, history) -> {
-                history.versions().forEach(older -> count.accept(older.file()));
-                List<Long> numbers =
-                    Stream.concat(
-                            Stream.ofNullable(VersionTable.current(now.tree, path)),
-                            history.versions().stream().map(OlderVersion::file))
-                        .map(FileVersion::version)
-                        .toList();
-                assertThat(numbers)
-                    .as("%s after %s", path, answer)
-                    .doesNotHaveDuplicates()
-                    .isSortedAccordingTo(Comparator.reverseOrder());
-              });
+          .forEach((path, history) -> {
+            history.versions().forEach(older -> count.accept(older.file()));
+            List<Long> numbers =
+                Stream.concat(
+                        Stream.ofNullable(VersionTable.current(now.tree, path)),
+                        history.versions().stream().map(OlderVersion::file))
+                    .map(FileVersion::version)
+                    .toList();
+            assertThat(numbers)
+                .as("%s after %s", path, answer)
+                .doesNotHaveDuplicates()
+                .isSortedAccordingTo(Comparator.reverseOrder());
+          });
       written.addAll(owners.elementSet());
       for (ChunkName name : written) {
         int counted = now.chunks.isReferenced(name) ? now.chunks.owners().of(name) : 0;

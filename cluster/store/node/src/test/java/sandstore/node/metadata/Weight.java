@@ -79,14 +79,13 @@ final class Weight {
     String before = collections();
     long start = System.nanoTime();
     CompletableFuture<Void> writing =
-        CompletableFuture.runAsync(
-            () -> {
-              try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-                NamespaceCodec.write(captured, out);
-              } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            NamespaceCodec.write(captured, out);
+          } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+          }
+        });
     long worst = 0;
     int applied = 0;
     while (!writing.isDone()) {
@@ -105,9 +104,8 @@ final class Weight {
   /** How often, and how long in all, by what the virtual machine calls each. */
   private static String collections() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .map(
-            c ->
-                c.getName() + " " + c.getCollectionCount() + " in " + c.getCollectionTime() + " ms")
+        .map(c ->
+            c.getName() + " " + c.getCollectionCount() + " in " + c.getCollectionTime() + " ms")
         .collect(java.util.stream.Collectors.joining(", "));
   }
 

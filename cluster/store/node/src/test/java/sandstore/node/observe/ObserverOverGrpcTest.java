@@ -108,10 +108,8 @@ class ObserverOverGrpcTest {
     reader.call.request(1_000_000);
     report(1);
     await()
-        .until(
-            () ->
-                reader.events.get(reader.events.size() - 1).getSequence()
-                    == eventPublisher.position());
+        .until(() ->
+            reader.events.get(reader.events.size() - 1).getSequence() == eventPublisher.position());
     long upto = 0;
     long lost = 0;
     synchronized (reader.events) {

@@ -87,10 +87,9 @@ class CopysetPlacementTest {
         List<PlacementCandidate> nodes = nodes(2 * zones * replicas, zones);
         int most = Math.min(zones, replicas);
         assertThat(CopysetPlacement.sets(nodes, replicas))
-            .allSatisfy(
-                set ->
-                    assertThat(set.stream().map(n -> nodes.get(n.number() - 1).zone()).distinct())
-                        .hasSize(most));
+            .allSatisfy(set ->
+                assertThat(set.stream().map(n -> nodes.get(n.number() - 1).zone()).distinct())
+                    .hasSize(most));
       }
     }
   }

@@ -23,10 +23,9 @@ class PlacementGroupTest {
   private static List<PlacementCandidate> members(String dead) {
     return IntStream.rangeClosed(1, 15)
         .mapToObj(NodeId::of)
-        .map(
-            n ->
-                new PlacementCandidate(
-                    n, "zone" + n.number() % 3, !n.name().equals(dead), Long.MAX_VALUE))
+        .map(n ->
+            new PlacementCandidate(
+                n, "zone" + n.number() % 3, !n.name().equals(dead), Long.MAX_VALUE))
         .toList();
   }
 
@@ -59,9 +58,8 @@ class PlacementGroupTest {
     assertThat(written).hasSizeLessThanOrEqualTo(PlacementGroup.COUNT);
     assertThat(repaired)
         .hasSizeLessThanOrEqualTo(PlacementGroup.COUNT)
-        .allSatisfy(
-            nodes ->
-                assertThat(nodes).hasSize(9).doesNotHaveDuplicates().doesNotContain(NodeId.of(1)));
+        .allSatisfy(nodes ->
+            assertThat(nodes).hasSize(9).doesNotHaveDuplicates().doesNotContain(NodeId.of(1)));
   }
 
   @Test

@@ -40,14 +40,13 @@ class SpreadPlacementTest {
   void chainsOfAnUpload() {
     String picture =
         IntStream.range(0, 6)
-            .mapToObj(
-                i ->
-                    i
-                        + ": "
-                        + chain(i, nodes("z z z z z"), 3)
-                        + " in zones "
-                        + chain(i, nodes("a a b b c"), 3)
-                        + "\n")
+            .mapToObj(i ->
+                i
+                    + ": "
+                    + chain(i, nodes("z z z z z"), 3)
+                    + " in zones "
+                    + chain(i, nodes("a a b b c"), 3)
+                    + "\n")
             .collect(Collectors.joining());
     assertThat(picture)
         .isEqualTo(

@@ -30,10 +30,8 @@ class ZoneLossTest {
 
   private static List<PlacementCandidate> nodes(int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(
-            n ->
-                new PlacementCandidate(
-                    NodeId.of(n), "zone" + ((n - 1) % ZONES + 1), true, 10L << 30))
+        .mapToObj(n ->
+            new PlacementCandidate(NodeId.of(n), "zone" + ((n - 1) % ZONES + 1), true, 10L << 30))
         .toList();
   }
 
@@ -43,16 +41,14 @@ class ZoneLossTest {
     List<PlacementCandidate> nodes = nodes(count);
     PlacementPolicy chooser = PlacementPolicy.named(policy);
     return IntStream.range(0, times)
-        .map(
-            time ->
-                (int)
-                    IntStream.range(0, FILES)
-                        .mapToObj(file -> HexFormat.of().toHexDigits(ids.nextLong()))
-                        .map(id -> PlacementRequest.ofNew(id, 0, replicas, nodes, Set.of()))
-                        .map(chooser::choose)
-                        .filter(
-                            chain -> chain.nodes().stream().allMatch(n -> n.number() % ZONES == 2))
-                        .count())
+        .map(time ->
+            (int)
+                IntStream.range(0, FILES)
+                    .mapToObj(file -> HexFormat.of().toHexDigits(ids.nextLong()))
+                    .map(id -> PlacementRequest.ofNew(id, 0, replicas, nodes, Set.of()))
+                    .map(chooser::choose)
+                    .filter(chain -> chain.nodes().stream().allMatch(n -> n.number() % ZONES == 2))
+                    .count())
         .toArray();
   }
 

@@ -69,55 +69,51 @@ public final class CutOffLeader {
 
   /** Invariant I2: no acknowledged write is lost. */
   public static void whatItAnswersIsKept() throws Exception {
-    runWithRetries(
-        (group, old, session) -> {
-          group.isolate(old.id);
-          CompletableFuture<Outcome> asked = old.journal.propose(Group.makeFolder(session, 2));
-          Group.Member next = awaitNext(group, old);
-          Group.make(next, session, 3); // in the place of what the old one has
-          group.heal();
-          group.awaitAgreement();
-          if (proposed(asked) == null && !isThere(next, 2)) {
-            throw new AssertionError("/folder-2 was acknowledged and is lost");
-          }
-        });
+    runWithRetries((group, old, session) -> {
+      group.isolate(old.id);
+      CompletableFuture<Outcome> asked = old.journal.propose(Group.makeFolder(session, 2));
+      Group.Member next = awaitNext(group, old);
+      Group.make(next, session, 3); // in the place of what the old one has
+      group.heal();
+      group.awaitAgreement();
+      if (proposed(asked) == null && !isThere(next, 2)) {
+        throw new AssertionError("/folder-2 was acknowledged and is lost");
+      }
+    });
   }
 
   /** Invariant I1: a read sees what was acknowledged before it. */
   public static void whatItReadsIsTheNewest() throws Exception {
-    runWithRetries(
-        (group, old, session) -> {
-          group.isolate(old.id);
-          Group.Member next = awaitNext(group, old);
-          Group.make(next, session, 2);
-          CompletableFuture<Reading> read = old.journal.readLinearizable();
-          if (ended(read) == null && !has(read.join(), 2)) {
-            throw new AssertionError("/folder-2 was acknowledged, and a later read missed it");
-          }
-        });
+    runWithRetries((group, old, session) -> {
+      group.isolate(old.id);
+      Group.Member next = awaitNext(group, old);
+      Group.make(next, session, 2);
+      CompletableFuture<Reading> read = old.journal.readLinearizable();
+      if (ended(read) == null && !has(read.join(), 2)) {
+        throw new AssertionError("/folder-2 was acknowledged, and a later read missed it");
+      }
+    });
   }
 
   /** Three outcomes: "definitely not" is never said of what happened, or may still happen. */
   public static void whatItSaysDidNotHappenDidNotHappen() throws Exception {
-    runWithRetries(
-        (group, old, session) -> {
-          // It is heard and hears nothing: its entries arrive, and it cannot know.
-          group.cut(List.of(NodeId.of(2), NodeId.of(3)), old.id);
-          CompletableFuture<Outcome> asked = old.journal.propose(Group.makeFolder(session, 2));
-          Throwable said = proposed(asked);
-          await().until(() -> !old.journal.leads());
-          group.heal();
-          Group.Member next = group.awaitLeader();
-          await()
-              .until(
-                  () -> {
-                    CompletableFuture<Reading> read = next.journal.readLinearizable();
-                    return ended(read) == null;
-                  });
-          if (said instanceof DefiniteFailure && isThere(next, 2)) {
-            throw new AssertionError("/folder-2 is there, and it was said that it is not: " + said);
-          }
-        });
+    runWithRetries((group, old, session) -> {
+      // It is heard and hears nothing: its entries arrive, and it cannot know.
+      group.cut(List.of(NodeId.of(2), NodeId.of(3)), old.id);
+      CompletableFuture<Outcome> asked = old.journal.propose(Group.makeFolder(session, 2));
+      Throwable said = proposed(asked);
+      await().until(() -> !old.journal.leads());
+      group.heal();
+      Group.Member next = group.awaitLeader();
+      await()
+          .until(() -> {
+            CompletableFuture<Reading> read = next.journal.readLinearizable();
+            return ended(read) == null;
+          });
+      if (said instanceof DefiniteFailure && isThere(next, 2)) {
+        throw new AssertionError("/folder-2 is there, and it was said that it is not: " + said);
+      }
+    });
   }
 
   private static Group.Member awaitNext(Group group, Group.Member old) {

@@ -210,14 +210,13 @@ final class Group implements AutoCloseable {
 
   private void tellAll() {
     List<Address> addresses = new ArrayList<>();
-    members.forEach(
-        (id, m) ->
-            addresses.add(
-                Address.newBuilder()
-                    .setNode(id.name())
-                    .setHost("127.0.0.1")
-                    .setPort(m.server.getPort())
-                    .build()));
+    members.forEach((id, m) ->
+        addresses.add(
+            Address.newBuilder()
+                .setNode(id.name())
+                .setHost("127.0.0.1")
+                .setPort(m.server.getPort())
+                .build()));
     for (Member m : members.values()) {
       m.channels.follow(AddressBook.of(addresses));
       m.gate.obey(LinkRules.of(rules));
@@ -311,20 +310,13 @@ final class Group implements AutoCloseable {
   /** Every member has applied the same entries, and has the same state. */
   void awaitAgreement() {
     await()
-        .until(
-            () ->
-                members.values().stream()
-                        .map(Member::state)
-                        .map(
-                            s ->
-                                s.getAppliedIndex()
-                                    + " "
-                                    + s.getStateHash()
-                                    + " "
-                                    + s.getLastIndex())
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            members.values().stream()
+                    .map(Member::state)
+                    .map(s -> s.getAppliedIndex() + " " + s.getStateHash() + " " + s.getLastIndex())
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   @Override

@@ -43,10 +43,9 @@ class RaftClockTest {
     group.startAll();
     leader = group.member(1);
     assertThat(leader.journal.elect()).isEmpty();
-    deliverUntil(
-        () ->
-            leader.journal.isCaughtUpLeader()
-                && group.members().stream().allMatch(m -> m.state().getLastIndex() == 1));
+    deliverUntil(() ->
+        leader.journal.isCaughtUpLeader()
+            && group.members().stream().allMatch(m -> m.state().getLastIndex() == 1));
   }
 
   @AfterEach
@@ -58,18 +57,16 @@ class RaftClockTest {
   private void deliverUntil(BooleanSupplier done) {
     await()
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              if (done.getAsBoolean()) {
-                return true;
-              }
-              for (Group.Member member : group.members()) {
-                MessageHolds holds = member.gate.holds();
-                holds.release(
-                    holds.list().stream().map(HeldRpc::number).toList(), HeldFate.DELIVERED);
-              }
-              return false;
-            });
+        .until(() -> {
+          if (done.getAsBoolean()) {
+            return true;
+          }
+          for (Group.Member member : group.members()) {
+            MessageHolds holds = member.gate.holds();
+            holds.release(holds.list().stream().map(HeldRpc::number).toList(), HeldFate.DELIVERED);
+          }
+          return false;
+        });
   }
 
   private static long due(Group.Member member, NamedTimer.Kind kind) {

@@ -152,10 +152,8 @@ class RaftJournalTest {
     await().until(() -> group.member(3).journal.leader() != null);
     assertThatThrownBy(() -> Group.openSession(group.member(3)))
         .satisfies(e -> assertThat(code(e)).isEqualTo(Failure.Code.NOT_LEADER))
-        .satisfies(
-            e ->
-                assertThat(((DefiniteFailure) e.getCause()).failure().getLeader())
-                    .isEqualTo("node1"));
+        .satisfies(e ->
+            assertThat(((DefiniteFailure) e.getCause()).failure().getLeader()).isEqualTo("node1"));
   }
 
   @Test
@@ -381,13 +379,10 @@ class RaftJournalTest {
     replicators.setAccessible(true);
     ((ReplicatorGroup) replicators.get(raft)).addReplicator(Peers.of(NodeId.of(3), 1));
     Awaitility.await()
-        .until(
-            () ->
-                new NodeInternals(raft, 0)
-                        .replications().stream()
-                            .filter(to -> to.state().equals("Replicate"))
-                            .count()
-                    == 2);
+        .until(() ->
+            new NodeInternals(raft, 0)
+                    .replications().stream().filter(to -> to.state().equals("Replicate")).count()
+                == 2);
 
     configure(leader, Step.ADD_VOTER);
     assertThat(leader.state().getVotersList()).containsExactly("node1", "node2", "node3");

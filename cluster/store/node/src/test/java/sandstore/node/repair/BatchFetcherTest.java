@@ -47,10 +47,9 @@ final class BatchFetcherTest {
       assertThat(stored).isEqualTo(IntStream.range(3, 40).mapToObj(i -> key(i).toProto()).toList());
       assertThat(nodes.store(2).stored())
           .hasSize(37)
-          .allSatisfy(
-              key ->
-                  assertThat(nodes.store(2).states().verify(key))
-                      .isEqualTo(nodes.store(1).states().stat(key)));
+          .allSatisfy(key ->
+              assertThat(nodes.store(2).states().verify(key))
+                  .isEqualTo(nodes.store(1).states().stat(key)));
       assertThat(nodes.store(2).diskBytes()).isEqualTo(37 * 8192);
     }
   }

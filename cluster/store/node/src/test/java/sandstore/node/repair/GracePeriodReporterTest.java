@@ -24,13 +24,12 @@ final class GracePeriodReporterTest {
 
   private final List<String> reported = new ArrayList<>();
   private final GracePeriodReporter graceTime =
-      new GracePeriodReporter(
-          event -> {
-            RepairAwaits awaits = event.getRepairAwaits();
-            reported.add(
-                String.join(" ", awaits.getNodesList())
-                    + (": " + awaits.getChunks() + ", " + awaits.getMillis()));
-          });
+      new GracePeriodReporter(event -> {
+        RepairAwaits awaits = event.getRepairAwaits();
+        reported.add(
+            String.join(" ", awaits.getNodesList())
+                + (": " + awaits.getChunks() + ", " + awaits.getMillis()));
+      });
 
   private void at(int second, String nodes) {
     graceTime.tick(

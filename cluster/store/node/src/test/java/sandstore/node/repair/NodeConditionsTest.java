@@ -146,9 +146,8 @@ final class NodeConditionsTest {
   private static NodeAvailability cluster(NodeCondition condition, int size) {
     var all = new TreeMap<NodeId, NodeAvailability.NodeStatus>();
     abilities(condition, size)
-        .forEach(
-            (node, can) ->
-                all.put(node, new NodeAvailability.NodeStatus(node, node.name(), 1L << 40, can)));
+        .forEach((node, can) ->
+            all.put(node, new NodeAvailability.NodeStatus(node, node.name(), 1L << 40, can)));
     return new NodeAvailability(3, all, Set.of(), new SpreadPlacement(), SiteGroups.NONE);
   }
 }

@@ -102,11 +102,10 @@ final class RepairQueueTest {
         RebalancePlan.of(namespace, RepairPlannerTest.situation("1 2 3 4 5")).moves();
     Map<NodeId, Integer> on = new HashMap<>();
     RepairPlannerTest.nodes(1, 2, 3).forEach(n -> on.put(n, 30));
-    moves.forEach(
-        m -> {
-          on.merge(m.from(), -1, Integer::sum);
-          on.merge(m.to(), 1, Integer::sum);
-        });
+    moves.forEach(m -> {
+      on.merge(m.from(), -1, Integer::sum);
+      on.merge(m.to(), 1, Integer::sum);
+    });
     assertThat(on.values()).allSatisfy(n -> assertThat(n).isBetween(15, 20));
   }
 
@@ -115,10 +114,9 @@ final class RepairQueueTest {
     Namespace namespace = Chunks.file(Collections.nCopies(30, RepairPlannerTest.nodes(1, 3)));
     assertThat(RebalancePlan.of(namespace, RepairPlannerTest.situation("1a 2a 3b")).moves())
         .isNotEmpty()
-        .allSatisfy(
-            m -> {
-              assertThat(m.from()).isEqualTo(NodeId.of(1));
-              assertThat(m.to()).isEqualTo(NodeId.of(2));
-            });
+        .allSatisfy(m -> {
+          assertThat(m.from()).isEqualTo(NodeId.of(1));
+          assertThat(m.to()).isEqualTo(NodeId.of(2));
+        });
   }
 }

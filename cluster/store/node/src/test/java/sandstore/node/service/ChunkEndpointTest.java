@@ -108,13 +108,12 @@ class ChunkEndpointTest {
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("damaged on its way to node1");
     Awaitility.await()
-        .untilAsserted(
-            () -> {
-              for (int node = 1; node <= 3; node++) {
-                assertThat(nodes.store(node).states().stat(KEY).getCondition())
-                    .isEqualTo(ChunkState.Condition.MISSING);
-              }
-            });
+        .untilAsserted(() -> {
+          for (int node = 1; node <= 3; node++) {
+            assertThat(nodes.store(node).states().stat(KEY).getCondition())
+                .isEqualTo(ChunkState.Condition.MISSING);
+          }
+        });
   }
 
   @Test

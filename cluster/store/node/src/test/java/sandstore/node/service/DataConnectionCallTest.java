@@ -393,11 +393,10 @@ final class DataConnectionCallTest {
 
   private void assertNothingStays() {
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(condition(1)).isEqualTo(ChunkState.Condition.MISSING);
-              assertThat(condition(2)).isEqualTo(ChunkState.Condition.MISSING);
-            });
+        .untilAsserted(() -> {
+          assertThat(condition(1)).isEqualTo(ChunkState.Condition.MISSING);
+          assertThat(condition(2)).isEqualTo(ChunkState.Condition.MISSING);
+        });
   }
 
   private WriteResult write(ChunkKey key, byte[] bytes, String... next) throws Exception {

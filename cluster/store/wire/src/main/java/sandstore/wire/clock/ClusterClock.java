@@ -195,13 +195,9 @@ public final class ClusterClock implements AutoCloseable {
 
   /** Replaces the armed breakpoints. An empty set disarms all. */
   public void arm(Set<Breakpoint> breakpoints) {
-    change(
-        now ->
-            new Change(
-                now.rate(),
-                now.limitNanos(),
-                breakpoints,
-                breakpoints.isEmpty() ? now.hit() : null));
+    change(now ->
+        new Change(
+            now.rate(), now.limitNanos(), breakpoints, breakpoints.isEmpty() ? now.hit() : null));
   }
 
   public boolean isArmed(Breakpoint breakpoint) {

@@ -85,12 +85,11 @@ public final class EventSampler<K> {
   /** Returns and resets the counts that have waited for the flush time. */
   synchronized List<Skipped<K>> due(long nanos) {
     List<Skipped<K>> due = new ArrayList<>();
-    samples.forEach(
-        (key, sample) -> {
-          if (sample.skipped > 0 && nanos - sample.firstSkippedNanos >= flushNanos) {
-            due.add(new Skipped<>(key, sample.takeSkipped()));
-          }
-        });
+    samples.forEach((key, sample) -> {
+      if (sample.skipped > 0 && nanos - sample.firstSkippedNanos >= flushNanos) {
+        due.add(new Skipped<>(key, sample.takeSkipped()));
+      }
+    });
     return due;
   }
 

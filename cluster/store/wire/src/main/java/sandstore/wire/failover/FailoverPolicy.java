@@ -54,10 +54,9 @@ public record FailoverPolicy(List<NodeId> nodes) {
     // Of equal elements, max returns the first: the node with the lowest number.
     Optional<HeartbeatState> ready =
         present.stream()
-            .filter(
-                node ->
-                    node.primary()
-                        || (node.inSync() && node.view() == newest.view() && newest.has(node.id())))
+            .filter(node ->
+                node.primary()
+                    || (node.inSync() && node.view() == newest.view() && newest.has(node.id())))
             .max(Comparator.comparing(HeartbeatState::primary).thenComparing(HeartbeatState::view));
     List<NodeId> kept =
         newest.inSync().stream().filter(n -> heard.contains(n) || unheard.contains(n)).toList();

@@ -52,11 +52,10 @@ public record WriteRule(int wanted, int minimum, SiteMap sites) {
   public Optional<String> objection(
       Map<NodeId, NodeAbilities> nodes, Redundancy redundancy, boolean async) {
     return shortage(nodes, redundancy, async)
-        .map(
-            shortage -> {
-              String causes = NodeAbilities.explain(nodes, NodeAbility.ACCEPT_CHUNKS);
-              return causes.isEmpty() ? shortage : shortage + " (" + causes + ")";
-            });
+        .map(shortage -> {
+          String causes = NodeAbilities.explain(nodes, NodeAbility.ACCEPT_CHUNKS);
+          return causes.isEmpty() ? shortage : shortage + " (" + causes + ")";
+        });
   }
 
   /** Like {@link #objection(Map, Redundancy, boolean)}, without the causes. */

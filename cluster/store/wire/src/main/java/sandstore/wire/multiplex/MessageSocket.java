@@ -73,15 +73,14 @@ final class MessageSocket<T> extends NioSelectableChannelIoHandle<SocketChannel>
 
   /** Starts to read. */
   void start() {
-    loop.execute(
-        () -> {
-          registration = loop.register(this).getNow(); // completes at once on this thread
-          if (registration == null) {
-            fail();
-          } else {
-            updateInterest();
-          }
-        });
+    loop.execute(() -> {
+      registration = loop.register(this).getNow(); // completes at once on this thread
+      if (registration == null) {
+        fail();
+      } else {
+        updateInterest();
+      }
+    });
   }
 
   /**
@@ -210,14 +209,13 @@ final class MessageSocket<T> extends NioSelectableChannelIoHandle<SocketChannel>
 
   /** Delivers the messages that have arrived, closes the connection, and then runs the task. */
   void close(Runnable then) {
-    loop.execute(
-        () -> {
-          try {
-            closeAfterReading(() -> {});
-          } finally {
-            then.run();
-          }
-        });
+    loop.execute(() -> {
+      try {
+        closeAfterReading(() -> {});
+      } finally {
+        then.run();
+      }
+    });
   }
 
   private void closeAfterReading(Runnable ifOpen) {

@@ -194,12 +194,11 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
       end(Status.INTERNAL.withDescription("an unreadable answer").withCause(unreadable));
       return;
     }
-    complete(
-        () -> {
-          listener.onHeaders(new Metadata());
-          listener.onMessage(answer);
-          listener.onClose(Status.OK, new Metadata());
-        });
+    complete(() -> {
+      listener.onHeaders(new Metadata());
+      listener.onMessage(answer);
+      listener.onClose(Status.OK, new Metadata());
+    });
   }
 
   void end(Status status) {

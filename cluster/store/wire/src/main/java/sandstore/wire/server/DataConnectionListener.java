@@ -161,17 +161,16 @@ public final class DataConnectionListener implements AutoCloseable {
   /** At the limit, closes dead connections. Returns whether one more connection fits. */
   private boolean makeRoom() {
     if (idle.size() >= MAX_IDLE) {
-      idle.forEach(
-          (id, connection) -> {
-            // The check reads from the socket, so no call may take it meanwhile.
-            if (idle.remove(id, connection)) {
-              if (!isAbandoned(connection) && connection.isReusable()) {
-                idle.put(id, connection);
-              } else {
-                connection.close();
-              }
-            }
-          });
+      idle.forEach((id, connection) -> {
+        // The check reads from the socket, so no call may take it meanwhile.
+        if (idle.remove(id, connection)) {
+          if (!isAbandoned(connection) && connection.isReusable()) {
+            idle.put(id, connection);
+          } else {
+            connection.close();
+          }
+        }
+      });
     }
     return idle.size() < MAX_IDLE;
   }

@@ -67,9 +67,8 @@ public record Timing(Map<Timing.Setting, String> chosen) {
   /** Throws {@link IllegalArgumentException} if a value has the wrong form. */
   public Timing {
     chosen = Collections.unmodifiableMap(new TreeMap<>(chosen));
-    chosen.forEach(
-        (setting, value) ->
-            require(value.matches(setting.pattern), setting.word() + " must be " + setting.form));
+    chosen.forEach((setting, value) ->
+        require(value.matches(setting.pattern), setting.word() + " must be " + setting.form));
   }
 
   /**
@@ -113,10 +112,8 @@ public record Timing(Map<Timing.Setting, String> chosen) {
   /** The chosen settings as options of {@code up}, each after a blank. */
   public String options() {
     StringBuilder line = new StringBuilder();
-    chosen.forEach(
-        (setting, value) ->
-            line.append(
-                " --" + setting.word() + " " + value + (value.matches("[-0-9]+") ? "ms" : "")));
+    chosen.forEach((setting, value) ->
+        line.append(" --" + setting.word() + " " + value + (value.matches("[-0-9]+") ? "ms" : "")));
     return line.toString();
   }
 

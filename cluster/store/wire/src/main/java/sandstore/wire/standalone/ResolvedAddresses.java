@@ -125,9 +125,8 @@ public final class ResolvedAddresses implements AutoCloseable {
     List<Address> now =
         named.stream()
             .filter(address -> ips.containsKey(address.getHost()))
-            .map(
-                address ->
-                    address.toBuilder().setHost(ips.getOrDefault(address.getHost(), "")).build())
+            .map(address ->
+                address.toBuilder().setHost(ips.getOrDefault(address.getHost(), "")).build())
             .toList();
     if (!closed && !now.equals(reported)) {
       reported = now;

@@ -61,9 +61,8 @@ class FaultToleranceTest {
   void theWorstComesFirst() {
     assertThat(
             Stream.of("abc", "a", "ab", "", "aaa", "aa")
-                .sorted(
-                    (x, y) ->
-                        FaultTolerance.of(copies(x), 1).compareTo(FaultTolerance.of(copies(y), 1))))
+                .sorted((x, y) ->
+                    FaultTolerance.of(copies(x), 1).compareTo(FaultTolerance.of(copies(y), 1))))
         .containsExactly("", "a", "aa", "aaa", "ab", "abc");
   }
 

@@ -124,11 +124,10 @@ final class ErasureCoderTest {
     int length = bytes.length / code.data();
     List<ByteBuffer> all =
         IntStream.range(0, code.nodes(0))
-            .mapToObj(
-                i ->
-                    i < code.data()
-                        ? ByteBuffer.wrap(bytes, i * length, length)
-                        : ByteBuffer.allocate(length))
+            .mapToObj(i ->
+                i < code.data()
+                    ? ByteBuffer.wrap(bytes, i * length, length)
+                    : ByteBuffer.allocate(length))
             .toList();
     ErasureCoder.encoder(code)
         .compute(all.subList(0, code.data()), all.subList(code.data(), all.size()));

@@ -40,9 +40,8 @@ class EventLogFileTest {
 
   private static List<Event> events(long incarnation, long first, long last) {
     return LongStream.rangeClosed(first, last)
-        .mapToObj(
-            sequence ->
-                Event.newBuilder().setIncarnation(incarnation).setSequence(sequence).build())
+        .mapToObj(sequence ->
+            Event.newBuilder().setIncarnation(incarnation).setSequence(sequence).build())
         .toList();
   }
 

@@ -110,10 +110,9 @@ final class FailoverPolicyTest {
       NodeId self, HeartbeatState own, Map<NodeId, HeartbeatState> answers) {
     Map<NodeId, HeartbeatState> all = new TreeMap<>(answers);
     all.put(self, own);
-    all.replaceAll(
-        (id, s) ->
-            new HeartbeatState(
-                id, s.primary(), s.inSync(), s.inSyncReplicas(), s.lastView(), s.lastIndex()));
+    all.replaceAll((id, s) ->
+        new HeartbeatState(
+            id, s.primary(), s.inSync(), s.inSyncReplicas(), s.lastView(), s.lastIndex()));
     FailoverPolicy.Decision d = POLICY.decide(List.copyOf(all.values()), List.of());
     return d.chooses(self)
         ? "begins with " + d.inSync() + ": " + d.reason()

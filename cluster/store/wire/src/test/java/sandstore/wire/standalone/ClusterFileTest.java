@@ -81,17 +81,17 @@ final class ClusterFileTest {
       delimiter = '|',
       textBlock =
           """
-      replicaz = 2               | knows no key replicaz
-      replicas = many            | replicas must be a number from 1 to 15
-      heartbeat-millis = 900     | heartbeat must be 10 to 500 ms here, not 900
-      retry = often              | retry must be none, fixed, exponential or jitter
-      cluster = c2               | line 6 sets cluster a second time
-      node3.zone = zone1         | node3.address = host1:7400
-      node3.address = host:70000 | node3.address = host1:7400
-      format = 99                | format must be a number
-      keys =                     | it needs a line like keys = keys
-      just words                 | line 6 is not like key = value
-      """)
+          replicaz = 2               | knows no key replicaz
+          replicas = many            | replicas must be a number from 1 to 15
+          heartbeat-millis = 900     | heartbeat must be 10 to 500 ms here, not 900
+          retry = often              | retry must be none, fixed, exponential or jitter
+          cluster = c2               | line 6 sets cluster a second time
+          node3.zone = zone1         | node3.address = host1:7400
+          node3.address = host:70000 | node3.address = host1:7400
+          format = 99                | format must be a number
+          keys =                     | it needs a line like keys = keys
+          just words                 | line 6 is not like key = value
+          """)
   void aMistakeIsNamed(String line, String problem) {
     assertThatThrownBy(() -> read(TEXT + line, StandardCharsets.UTF_8))
         .isInstanceOf(IOException.class)

@@ -43,11 +43,10 @@ class GlossaryTest {
   @Test
   void eachTermHasTwoSentencesALessonAndNamesOfItsOwn() {
     assertThat(Glossary.TERMS)
-        .allSatisfy(
-            term -> {
-              assertThat(term.meaning().split("\\. ", -1)).hasSize(2);
-              assertThat(LessonCatalog.ids()).contains(term.lesson());
-              term.names().forEach(name -> assertThat(Glossary.named(name)).contains(term));
-            });
+        .allSatisfy(term -> {
+          assertThat(term.meaning().split("\\. ", -1)).hasSize(2);
+          assertThat(LessonCatalog.ids()).contains(term.lesson());
+          term.names().forEach(name -> assertThat(Glossary.named(name)).contains(term));
+        });
   }
 }

@@ -89,20 +89,14 @@ final class JsonManual {
 
   String page() {
     Map<List<Class<?>>, StringJoiner> headings = new LinkedHashMap<>();
-    recordsByKind.forEach(
-        (kind, records) ->
-            headings
-                .computeIfAbsent(records, unused -> new StringJoiner(", "))
-                .add("`" + kind + "`"));
+    recordsByKind.forEach((kind, records) ->
+        headings.computeIfAbsent(records, unused -> new StringJoiner(", ")).add("`" + kind + "`"));
     StringBuilder page = new StringBuilder("\n## Results\n");
-    headings.forEach(
-        (records, heading) -> {
-          page.append("\n### ").append(heading).append('\n');
-          records.forEach(
-              type ->
-                  page.append(
-                      isShared(type) ? "\nAll fields of " + link(type) + ".\n" : describe(type)));
-        });
+    headings.forEach((records, heading) -> {
+      page.append("\n### ").append(heading).append('\n');
+      records.forEach(type ->
+          page.append(isShared(type) ? "\nAll fields of " + link(type) + ".\n" : describe(type)));
+    });
     page.append("\n## Shared objects\n");
     users.keySet().stream()
         .filter(this::isShared)

@@ -57,11 +57,10 @@ class ManualTest {
     StringBuilder page = new StringBuilder("\n| group | commands |\n|---|---|\n");
     index.forEach(
         (group, links) -> page.append("| " + group + " | " + String.join(", ", links) + " |\n"));
-    groups.forEach(
-        (group, commands) -> {
-          page.append("\n## ").append(group).append('\n');
-          commands.forEach(page::append);
-        });
+    groups.forEach((group, commands) -> {
+      page.append("\n## ").append(group).append('\n');
+      commands.forEach(page::append);
+    });
     matches("commands.md", "<!-- commands -->", page.toString());
   }
 

@@ -62,17 +62,13 @@ class RecommendedLinesTest {
     assertThat(all).hasSizeGreaterThan(atLeast);
     assertThat(
             all.stream()
-                .flatMap(
-                    line ->
-                        lab
-                            .findError(line)
-                            .filter(
-                                error ->
-                                    !error
-                                        .message()
-                                        .matches(".*( is missing.*|['\"][A-Z+]+['\"].*)"))
-                            .map(error -> line + " => " + error.message())
-                            .stream()))
+                .flatMap(line ->
+                    lab
+                        .findError(line)
+                        .filter(error ->
+                            !error.message().matches(".*( is missing.*|['\"][A-Z+]+['\"].*)"))
+                        .map(error -> line + " => " + error.message())
+                        .stream()))
         .isEmpty();
   }
 
@@ -84,11 +80,10 @@ class RecommendedLinesTest {
   void inHelpAndTheGlossary() {
     Stream<String> examples =
         lab.commands().stream()
-            .flatMap(
-                name ->
-                    Lists.reverse(List.of(lab.spec(name).orElseThrow().usageMessage().footer()))
-                        .stream()
-                        .takeWhile(line -> line.startsWith("  ")))
+            .flatMap(name ->
+                Lists.reverse(List.of(lab.spec(name).orElseThrow().usageMessage().footer()))
+                    .stream()
+                    .takeWhile(line -> line.startsWith("  ")))
             .map(line -> line.strip().replaceFirst("   .*", ""))
             .filter(RecommendedLinesTest::beginsWithCommand);
     assertParse(Stream.concat(examples, Glossary.TERMS.stream().map(Term::line)), 200);

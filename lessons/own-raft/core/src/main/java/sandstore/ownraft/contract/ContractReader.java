@@ -139,12 +139,11 @@ public record ContractReader(String node, List<String> nodes) {
     require(message.isObject(), "a message", message, "an object");
     ProgramMessage.Type type =
         ProgramMessage.Type.named(message.path("type").asText())
-            .orElseThrow(
-                () ->
-                    wrong(
-                        "the type of a message",
-                        message.path("type"),
-                        "one of " + List.of(ProgramMessage.Type.values())));
+            .orElseThrow(() ->
+                wrong(
+                    "the type of a message",
+                    message.path("type"),
+                    "one of " + List.of(ProgramMessage.Type.values())));
     String name = type.toString();
     String to = message.path("to").asText();
     require(

@@ -26,10 +26,9 @@ public enum ProgramLanguage {
   /** The language of a file, by its extension in any case. */
   public static Optional<ProgramLanguage> ofFile(String name) {
     return Stream.of(values())
-        .filter(
-            language ->
-                name.toLowerCase(Locale.ROOT)
-                    .endsWith(language.fileName.substring(language.fileName.indexOf('.'))))
+        .filter(language ->
+            name.toLowerCase(Locale.ROOT)
+                .endsWith(language.fileName.substring(language.fileName.indexOf('.'))))
         .findFirst();
   }
 

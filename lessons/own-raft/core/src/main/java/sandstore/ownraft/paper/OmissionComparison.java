@@ -41,14 +41,13 @@ record OmissionComparison(ObservedStep observed, Transition step, StepDifference
       origin
           .transition()
           .received(ProgramMessage.Type.APPEND)
-          .ifPresent(
-              request -> {
-                if (reply.get().accepted()) {
-                  compareSuccess(request);
-                } else {
-                  compareRefusal(request);
-                }
-              });
+          .ifPresent(request -> {
+            if (reply.get().accepted()) {
+              compareSuccess(request);
+            } else {
+              compareRefusal(request);
+            }
+          });
     }
     step.messages().stream()
         .filter(sent -> sent.type() == ProgramMessage.Type.APPEND)

@@ -45,12 +45,9 @@ final class OwnNumbers {
     }
     value
         .properties()
-        .forEach(
-            field ->
-                collect(
-                    (path.isEmpty() ? "" : path + ".") + field.getKey(),
-                    field.getValue(),
-                    numbers));
+        .forEach(field ->
+            collect(
+                (path.isEmpty() ? "" : path + ".") + field.getKey(), field.getValue(), numbers));
   }
 
   /** Whether the name suggests the entry to send next, and not the last entry that is stored. */

@@ -51,12 +51,11 @@ public final class PaperComparison {
    */
   public static Optional<RaftDecision> followedDecision(Transition step) {
     return decision(step)
-        .filter(
-            decision ->
-                step.reply().filter(reply -> reply.accepted() == decision.accepted()).isPresent()
-                    && differences(new ObservedStep(1, step, null, null), PaperRule.Topic.COMMITS)
-                        .stream()
-                        .noneMatch(difference -> difference.rule().isWarning()));
+        .filter(decision ->
+            step.reply().filter(reply -> reply.accepted() == decision.accepted()).isPresent()
+                && differences(new ObservedStep(1, step, null, null), PaperRule.Topic.COMMITS)
+                    .stream()
+                    .noneMatch(difference -> difference.rule().isWarning()));
   }
 
   /** What the paper does with the request of this step; empty for other inputs. */
@@ -64,28 +63,25 @@ public final class PaperComparison {
     HostedNode node = step.before();
     return Optional.ofNullable(step.input().message())
         .filter(message -> !message.type().isReply())
-        .map(
-            message ->
-                new RaftRequest(
-                        message.type() == ProgramMessage.Type.VOTE
-                            ? RequestKind.VOTE
-                            : message.entries().isEmpty()
-                                ? RequestKind.HEARTBEAT
-                                : RequestKind.APPEND,
-                        message.from(),
-                        message.term(),
-                        message.position(),
-                        terms(message.entries()))
-                    .decisionOf(
-                        new PeerState(
-                            node.name(),
-                            node.role(),
-                            node.term(),
-                            node.state().votedFor(),
-                            "",
-                            TermLog.of(terms(node.log())),
-                            node.committed(),
-                            node.nodes())))
+        .map(message ->
+            new RaftRequest(
+                    message.type() == ProgramMessage.Type.VOTE
+                        ? RequestKind.VOTE
+                        : message.entries().isEmpty() ? RequestKind.HEARTBEAT : RequestKind.APPEND,
+                    message.from(),
+                    message.term(),
+                    message.position(),
+                    terms(message.entries()))
+                .decisionOf(
+                    new PeerState(
+                        node.name(),
+                        node.role(),
+                        node.term(),
+                        node.state().votedFor(),
+                        "",
+                        TermLog.of(terms(node.log())),
+                        node.committed(),
+                        node.nodes())))
         .filter(decision -> decision.rule() != RaftRule.REPEATED_VOTE);
   }
 

@@ -177,15 +177,14 @@ record TermComparison(ObservedStep observed, Transition step, StepDifferences fo
 
   private Optional<String> wrongCount() {
     return step.received(ProgramMessage.Type.VOTE_REPLY)
-        .map(
-            reply ->
-                !reply.accepted()
-                    ? "got a refusal"
-                    : observed.receivesPreVote()
-                        ? "counted a pre-vote as a vote"
-                        : observed.earlierReplies().votes().contains(reply.from())
-                            ? "counted the vote of " + reply.from() + " twice"
-                            : null);
+        .map(reply ->
+            !reply.accepted()
+                ? "got a refusal"
+                : observed.receivesPreVote()
+                    ? "counted a pre-vote as a vote"
+                    : observed.earlierReplies().votes().contains(reply.from())
+                        ? "counted the vote of " + reply.from() + " twice"
+                        : null);
   }
 
   private String tally() {

@@ -41,21 +41,19 @@ public record GamePosition(
   static List<RaftMove> possibleMoves(Simulation run) {
     Stream<RaftMove> onNodes =
         run.names().stream()
-            .flatMap(
-                node ->
-                    Stream.of(
-                            RaftMove.Kind.TIMEOUT,
-                            RaftMove.Kind.PROPOSE,
-                            RaftMove.Kind.HEARTBEAT,
-                            RaftMove.Kind.RESTART)
-                        .map(kind -> RaftMove.on(kind, node)));
+            .flatMap(node ->
+                Stream.of(
+                        RaftMove.Kind.TIMEOUT,
+                        RaftMove.Kind.PROPOSE,
+                        RaftMove.Kind.HEARTBEAT,
+                        RaftMove.Kind.RESTART)
+                    .map(kind -> RaftMove.on(kind, node)));
     Stream<RaftMove> onMessages =
         run.waiting().stream()
             .map(Simulation.Sent::name)
-            .flatMap(
-                name ->
-                    Stream.of(
-                        RaftMove.deliver(name), new RaftMove(RaftMove.Kind.DROP, name.to(), name)));
+            .flatMap(name ->
+                Stream.of(
+                    RaftMove.deliver(name), new RaftMove(RaftMove.Kind.DROP, name.to(), name)));
     return Stream.concat(onNodes, onMessages).filter(run::isPossible).toList();
   }
 }

@@ -82,15 +82,14 @@ public final class PuzzleGame {
   /** The result with the par; empty until the puzzle is solved. */
   public Optional<String> verdict() {
     return run.violation()
-        .map(
-            violation ->
-                "Solved in "
-                    + run.steps().size()
-                    + " steps (par "
-                    + rule.solution().size()
-                    + "): "
-                    + violation.facts()
-                    + ".");
+        .map(violation ->
+            "Solved in "
+                + run.steps().size()
+                + " steps (par "
+                + rule.solution().size()
+                + "): "
+                + violation.facts()
+                + ".");
   }
 
   /** The run so far, for the live views. */

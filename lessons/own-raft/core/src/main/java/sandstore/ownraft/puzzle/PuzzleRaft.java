@@ -64,22 +64,20 @@ final class PuzzleRaft {
     memory.put("role", "candidate").putObject("votes");
     LogPosition end = request.state().end();
     peers()
-        .forEach(
-            peer ->
-                send(ProgramMessage.Type.VOTE, peer)
-                    .put("lastLogIndex", end.index())
-                    .put("lastLogTerm", end.term()));
+        .forEach(peer ->
+            send(ProgramMessage.Type.VOTE, peer)
+                .put("lastLogIndex", end.index())
+                .put("lastLogTerm", end.term()));
   }
 
   private void sendLog() {
     peers()
-        .forEach(
-            peer ->
-                send(ProgramMessage.Type.APPEND, peer)
-                    .put("prevLogIndex", 0)
-                    .put("prevLogTerm", 0)
-                    .put("leaderCommit", memory.path("commitIndex").asLong())
-                    .set("entries", log));
+        .forEach(peer ->
+            send(ProgramMessage.Type.APPEND, peer)
+                .put("prevLogIndex", 0)
+                .put("prevLogTerm", 0)
+                .put("leaderCommit", memory.path("commitIndex").asLong())
+                .set("entries", log));
   }
 
   private void receive(ProgramMessage message) {

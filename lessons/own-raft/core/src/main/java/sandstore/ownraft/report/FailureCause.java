@@ -42,9 +42,8 @@ public record FailureCause(int step, PaperDifference difference) {
       all.addAll(lastingOmissions(failure, stage));
     }
     // The first stage needs no reply to a heartbeat.
-    all.removeIf(
-        cause ->
-            failure.stage() == RaftStage.ELECTION && cause.difference.rule() == PaperRule.NO_REPLY);
+    all.removeIf(cause ->
+        failure.stage() == RaftStage.ELECTION && cause.difference.rule() == PaperRule.NO_REPLY);
     Set<PaperRule> rules = EnumSet.noneOf(PaperRule.class);
     return all.stream()
         .filter(cause -> rules.add(cause.difference.rule()))

@@ -93,17 +93,16 @@ public final class FailureText {
       RaftStage stage,
       List<FailureCause> causes) {
     return steps.stream()
-        .map(
-            step ->
-                sentences.get(step.number() - 1)
-                    + Stream.concat(
-                            step.differences(stage).stream(),
-                            causes.stream()
-                                .filter(cause -> cause.step() == step.number())
-                                .map(FailureCause::difference))
-                        .distinct()
-                        .map(difference -> "\n" + difference)
-                        .collect(Collectors.joining()))
+        .map(step ->
+            sentences.get(step.number() - 1)
+                + Stream.concat(
+                        step.differences(stage).stream(),
+                        causes.stream()
+                            .filter(cause -> cause.step() == step.number())
+                            .map(FailureCause::difference))
+                    .distinct()
+                    .map(difference -> "\n" + difference)
+                    .collect(Collectors.joining()))
         .toList();
   }
 

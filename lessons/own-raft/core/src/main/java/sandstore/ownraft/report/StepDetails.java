@@ -38,13 +38,12 @@ public final class StepDetails {
     Map<String, String> old = variables(before);
     Map<String, String> now = variables(after);
     List<String> changes = new ArrayList<>();
-    now.forEach(
-        (name, value) -> {
-          String earlier = old.remove(name);
-          if (!value.equals(earlier)) {
-            changes.add(name + (earlier == null ? " = " : " " + earlier + " → ") + value);
-          }
-        });
+    now.forEach((name, value) -> {
+      String earlier = old.remove(name);
+      if (!value.equals(earlier)) {
+        changes.add(name + (earlier == null ? " = " : " " + earlier + " → ") + value);
+      }
+    });
     old.keySet().forEach(name -> changes.add(name + " removed"));
     return changes;
   }
@@ -60,12 +59,11 @@ public final class StepDetails {
     try {
       JSON.readTree(state.memory().json())
           .properties()
-          .forEach(
-              field ->
-                  flatten(
-                      (all.containsKey(field.getKey()) ? "memory." : "") + field.getKey(),
-                      field.getValue(),
-                      all));
+          .forEach(field ->
+              flatten(
+                  (all.containsKey(field.getKey()) ? "memory." : "") + field.getKey(),
+                  field.getValue(),
+                  all));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the contract's reader has accepted this memory", e);
     }

@@ -209,25 +209,23 @@ public record StepEvents(Function<ProgramEntry, EntrySummary> summaries) {
     ProgramState.Memory memory = node.state().memory();
     return memory.nextIndex().entrySet().stream()
         .filter(next -> node.leads() && memory.matchIndex().containsKey(next.getKey()))
-        .map(
-            next ->
-                ReplicatorMoved.newBuilder()
-                    .setPeer(next.getKey())
-                    .setNext(next.getValue())
-                    .setMatch(memory.matchIndex().getOrDefault(next.getKey(), 0L))
-                    .build())
+        .map(next ->
+            ReplicatorMoved.newBuilder()
+                .setPeer(next.getKey())
+                .setNext(next.getValue())
+                .setMatch(memory.matchIndex().getOrDefault(next.getKey(), 0L))
+                .build())
         .toList();
   }
 
   private static List<TermRun> terms(long previousIndex, List<ProgramEntry> entries) {
     return IntStream.range(0, entries.size())
         .filter(i -> i == 0 || entries.get(i).term() != entries.get(i - 1).term())
-        .mapToObj(
-            i ->
-                TermRun.newBuilder()
-                    .setFirst(previousIndex + i + 1)
-                    .setTerm(entries.get(i).term())
-                    .build())
+        .mapToObj(i ->
+            TermRun.newBuilder()
+                .setFirst(previousIndex + i + 1)
+                .setTerm(entries.get(i).term())
+                .build())
         .toList();
   }
 }

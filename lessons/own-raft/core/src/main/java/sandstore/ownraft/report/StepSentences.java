@@ -90,10 +90,9 @@ public final class StepSentences {
   public static List<String> ofStart(RunStart start) {
     Stream<String> committed =
         start.commit().stream()
-            .map(
-                last ->
-                    "%s committed %s when it led term %s"
-                        .formatted(last.leader(), TermLog.entries(1, last.index()), last.term()));
+            .map(last ->
+                "%s committed %s when it led term %s"
+                    .formatted(last.leader(), TermLog.entries(1, last.index()), last.term()));
     return start.isEmpty()
         ? List.of()
         : Stream.concat(start.nodes().stream().map(StepSentences::saved), committed).toList();
@@ -144,22 +143,20 @@ public final class StepSentences {
               + (kept + 1 == after.log().size() ? " of term " + after.log().get(kept).term() : ""));
     }
     step.received(ProgramMessage.Type.APPEND_REPLY)
-        .ifPresent(
-            reply -> {
-              indexChange(
-                      "matchIndex",
+        .ifPresent(reply -> {
+          indexChange(
+                  "matchIndex",
+                  reply.from(),
+                  before.state().memory().matchIndex(),
+                  after.state().memory().matchIndex())
+              .or(() ->
+                  indexChange(
+                      "nextIndex",
                       reply.from(),
-                      before.state().memory().matchIndex(),
-                      after.state().memory().matchIndex())
-                  .or(
-                      () ->
-                          indexChange(
-                              "nextIndex",
-                              reply.from(),
-                              before.state().memory().nextIndex(),
-                              after.state().memory().nextIndex()))
-                  .ifPresent(effects::add);
-            });
+                      before.state().memory().nextIndex(),
+                      after.state().memory().nextIndex()))
+              .ifPresent(effects::add);
+        });
     if (after.committed() > before.committed()) {
       effects.add("commits " + TermLog.entries(before.committed() + 1, after.committed()));
     }

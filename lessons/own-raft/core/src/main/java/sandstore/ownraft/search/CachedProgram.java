@@ -156,7 +156,8 @@ final class CachedProgram implements RaftProgram {
         new ContractReader("node1", nodes)
             .input(
 """
-{"type":"RequestVoteReply","from":"node2","to":"node1","term":1,"voteGranted":false}""");
+{"type":"RequestVoteReply","from":"node2","to":"node1","term":1,"voteGranted":false}\
+""");
     try {
       var unused = step(new Request("node1", nodes, ProgramState.INITIAL, vote));
       return true;

@@ -23,12 +23,11 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
       new ProgressCheck(run, stage).play();
     }
     return run.violation()
-        .map(
-            violation ->
-                new FailedRun(
-                    stage,
-                    run,
-                    violation.property() == RaftProperty.PROGRESS ? chosen : run.steps().size()));
+        .map(violation ->
+            new FailedRun(
+                stage,
+                run,
+                violation.property() == RaftProperty.PROGRESS ? chosen : run.steps().size()));
   }
 
   public RaftProperty.Violation violation() {

@@ -59,12 +59,9 @@ final class HardStarts {
   Opening next(int nodes) {
     boolean varies = !doubtful.isEmpty() && random.nextBoolean();
     Opening rarest =
-        Stream.generate(
-                () ->
-                    opening(
-                        varies
-                            ? varied(doubtful.get(random.nextInt(doubtful.size())))
-                            : past(nodes)))
+        Stream.generate(() ->
+                opening(
+                    varies ? varied(doubtful.get(random.nextInt(doubtful.size()))) : past(nodes)))
             .limit(varies ? CANDIDATES / 4 : CANDIDATES)
             .map(opening -> Map.entry(opening, timesTried(opening)))
             .min(Map.Entry.comparingByValue())
@@ -156,21 +153,20 @@ final class HardStarts {
     HostedNode other = opening.others().get(0);
     boolean newerRival = other.state().end().term() > leader.state().end().term();
     return Stream.of(opening.voters().get(0), other)
-        .<List<Object>>map(
-            peer -> {
-              int common = ProgramEntry.commonPrefix(leader.log(), peer.log());
-              return List.of(
-                  peer.equals(other),
-                  newerRival,
-                  peer.log().size() > leader.log().size(),
-                  scale(common),
-                  scale(leader.log().size() - common),
-                  scale(peer.log().size() - common),
-                  // A leader that goes back by whole terms sends the common entries again.
-                  peer.state().termAt(common + 1L) == peer.state().termAt(common)
-                      && common < leader.log().size(),
-                  opening.start().committed().size() > traits.batch());
-            })
+        .<List<Object>>map(peer -> {
+          int common = ProgramEntry.commonPrefix(leader.log(), peer.log());
+          return List.of(
+              peer.equals(other),
+              newerRival,
+              peer.log().size() > leader.log().size(),
+              scale(common),
+              scale(leader.log().size() - common),
+              scale(peer.log().size() - common),
+              // A leader that goes back by whole terms sends the common entries again.
+              peer.state().termAt(common + 1L) == peer.state().termAt(common)
+                  && common < leader.log().size(),
+              opening.start().committed().size() > traits.batch());
+        })
         .toList();
   }
 

@@ -67,21 +67,20 @@ final class HarmSearch {
   private void electTwoLeaders(HostedNode voter) throws InterruptedException {
     for (HostedNode rival : run.nodes()) {
       if (rival.term() < voter.term() || isCandidate(rival, voter.term())) {
-        attempt(
-            branch -> {
-              List<String> voters = others(rival.name(), voter.name());
-              voters.add(0, voter.name());
-              for (HostedNode first : run.nodes()) {
-                for (String peer : voters) {
-                  if (!first.equals(rival)
-                      && isCandidate(branch.run().node(first.name()), voter.term())) {
-                    branch.apply(Tactic.VOTE, first.name(), List.of(peer));
-                  }
-                }
+        attempt(branch -> {
+          List<String> voters = others(rival.name(), voter.name());
+          voters.add(0, voter.name());
+          for (HostedNode first : run.nodes()) {
+            for (String peer : voters) {
+              if (!first.equals(rival)
+                  && isCandidate(branch.run().node(first.name()), voter.term())) {
+                branch.apply(Tactic.VOTE, first.name(), List.of(peer));
               }
-              branch.raiseTerm(rival.name(), voter.term());
-              branch.apply(Tactic.VOTE, rival.name(), voters);
-            });
+            }
+          }
+          branch.raiseTerm(rival.name(), voter.term());
+          branch.apply(Tactic.VOTE, rival.name(), voters);
+        });
       }
     }
   }
@@ -91,14 +90,13 @@ final class HarmSearch {
     for (HostedNode rival : run.nodes()) {
       if (isCandidate(rival, winner.term())) {
         List<String> voters = others(winner.name(), rival.name());
-        attempt(
-            branch -> {
-              for (String voter : voters) {
-                branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
-                branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
-              }
-              branch.apply(Tactic.VOTE, rival.name(), voters);
-            });
+        attempt(branch -> {
+          for (String voter : voters) {
+            branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
+            branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
+          }
+          branch.apply(Tactic.VOTE, rival.name(), voters);
+        });
         return;
       }
     }
@@ -128,22 +126,20 @@ final class HarmSearch {
     }
     for (HostedNode leader : run.nodes()) {
       if (leader.leads()) {
-        attempt(
-            branch -> {
-              branch.deliver(ProgramMessage.Type.APPEND_REPLY, node.name(), leader.name());
-              for (String peer : others(leader.name(), node.name())) {
-                branch.apply(Tactic.REPLICATE, leader.name(), List.of(peer));
-              }
-              branch.apply(Tactic.HEARTBEAT, leader.name(), others(leader.name()));
-            });
+        attempt(branch -> {
+          branch.deliver(ProgramMessage.Type.APPEND_REPLY, node.name(), leader.name());
+          for (String peer : others(leader.name(), node.name())) {
+            branch.apply(Tactic.REPLICATE, leader.name(), List.of(peer));
+          }
+          branch.apply(Tactic.HEARTBEAT, leader.name(), others(leader.name()));
+        });
       }
     }
-    attempt(
-        branch -> {
-          branch.apply(Tactic.ELECT, node.name(), others(node.name()));
-          branch.apply(Tactic.PROPOSE, node.name(), List.of());
-          branch.apply(Tactic.REPLICATE, node.name(), others(node.name()));
-        });
+    attempt(branch -> {
+      branch.apply(Tactic.ELECT, node.name(), others(node.name()));
+      branch.apply(Tactic.PROPOSE, node.name(), List.of());
+      branch.apply(Tactic.REPLICATE, node.name(), others(node.name()));
+    });
   }
 
   /**
@@ -159,21 +155,20 @@ final class HarmSearch {
       return;
     }
     List<String> others = others(leader.name(), sender);
-    attempt(
-        branch -> {
-          branch.apply(Tactic.REPLICATE, leader.name(), others.subList(1, leader.majority() - 1));
-          // The first request of the term confirms few entries, but its reply makes the leader
-          // count.
-          for (Simulation.Sent sent : run.network()) {
-            if (sent.name().type() == ProgramMessage.Type.APPEND
-                && sent.message().term() == leader.term()
-                && sent.name().to().equals(others.get(0))) {
-              branch.play(RaftMove.deliver(sent.name()));
-              branch.deliver(ProgramMessage.Type.APPEND_REPLY, others.get(0), leader.name());
-              break;
-            }
-          }
-        });
+    attempt(branch -> {
+      branch.apply(Tactic.REPLICATE, leader.name(), others.subList(1, leader.majority() - 1));
+      // The first request of the term confirms few entries, but its reply makes the leader
+      // count.
+      for (Simulation.Sent sent : run.network()) {
+        if (sent.name().type() == ProgramMessage.Type.APPEND
+            && sent.message().term() == leader.term()
+            && sent.name().to().equals(others.get(0))) {
+          branch.play(RaftMove.deliver(sent.name()));
+          branch.deliver(ProgramMessage.Type.APPEND_REPLY, others.get(0), leader.name());
+          break;
+        }
+      }
+    });
   }
 
   private List<String> others(String... nodes) {

@@ -101,16 +101,15 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
     states.set(election.candidate(), state(leader.term(), leader.votedFor(), log));
     election
         .missing()
-        .forEach(
-            (node, missing) -> {
-              ProgramState follower = inTerm(states.get(node), leader.term());
-              int end = log.size() - missing;
-              states.set(
-                  node,
-                  end > ProgramEntry.commonPrefix(log, follower.log())
-                      ? state(follower.term(), follower.votedFor(), log.subList(0, end))
-                      : follower);
-            });
+        .forEach((node, missing) -> {
+          ProgramState follower = inTerm(states.get(node), leader.term());
+          int end = log.size() - missing;
+          states.set(
+              node,
+              end > ProgramEntry.commonPrefix(log, follower.log())
+                  ? state(follower.term(), follower.votedFor(), log.subList(0, end))
+                  : follower);
+        });
   }
 
   /** The last entry of the leader's own term that a majority has. */
@@ -145,9 +144,8 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
     }
     IntStream.range(0, elections.size()).forEach(i -> all.add(replacing(i, List.of())));
     IntStream.range(0, elections.size())
-        .forEach(
-            i ->
-                elections.get(i).simpler().forEach(other -> all.add(replacing(i, List.of(other)))));
+        .forEach(i ->
+            elections.get(i).simpler().forEach(other -> all.add(replacing(i, List.of(other)))));
     return all;
   }
 

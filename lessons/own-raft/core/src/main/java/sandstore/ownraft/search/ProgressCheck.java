@@ -149,9 +149,8 @@ final class ProgressCheck {
     return Stream.concat(Stream.of(leader), followers.stream())
         .filter(node -> stage.includes(RaftStage.COMMIT) && node.committed() < index)
         .findFirst()
-        .map(
-            node ->
-                node.name() + " never commits entry " + index + ", which all running nodes have");
+        .map(node ->
+            node.name() + " never commits entry " + index + ", which all running nodes have");
   }
 
   private Optional<Simulation.Played> playAndDeliver(RaftMove.Kind kind, String node)

@@ -67,12 +67,11 @@ public record RaftMove(Kind kind, String node, @Nullable MessageName message) {
     return Stream.of(ProgramMessage.Type.values())
         .filter(type -> type.toString().equalsIgnoreCase(named.group(2)))
         .findFirst()
-        .map(
-            type ->
-                new RaftMove(
-                    kindOf(named),
-                    named.group(4),
-                    new MessageName(type, named.group(3), named.group(4), number)));
+        .map(type ->
+            new RaftMove(
+                kindOf(named),
+                named.group(4),
+                new MessageName(type, named.group(3), named.group(4), number)));
   }
 
   private static Kind kindOf(Matcher move) {

@@ -25,10 +25,8 @@ public enum RaftStage {
   /** Finds a stage by its name or by its number from 1. */
   public static Optional<RaftStage> named(String word) {
     return Stream.of(values())
-        .filter(
-            stage ->
-                stage.name().equalsIgnoreCase(word)
-                    || word.equals(Integer.toString(stage.number())))
+        .filter(stage ->
+            stage.name().equalsIgnoreCase(word) || word.equals(Integer.toString(stage.number())))
         .findFirst();
   }
 

@@ -129,12 +129,11 @@ final class RunDirector {
   private void outbid(String node, List<String> voters) throws InterruptedException {
     // A RequestVote deposes an old leader, and leaves its log unchanged.
     Optional<Simulation.Sent> newer =
-        run.newestMatch(
-            sent ->
-                sent.name().type() == ProgramMessage.Type.VOTE
-                    && sent.name().to().equals(node)
-                    && sent.message().term() > run.node(node).term()
-                    && !run.originOf(sent).startsPreVote());
+        run.newestMatch(sent ->
+            sent.name().type() == ProgramMessage.Type.VOTE
+                && sent.name().to().equals(node)
+                && sent.message().term() > run.node(node).term()
+                && !run.originOf(sent).startsPreVote());
     if (newer.isPresent()) {
       play(RaftMove.deliver(newer.get().name()));
     }

@@ -56,10 +56,8 @@ public record RunScript(RaftStage stage, RunStart start, List<RaftMove> moves) {
         Matcher header = HEADER.matcher(line);
         RaftStage stage =
             RaftStage.named(header.matches() ? header.group(1) : "")
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            place + " must be like: stage commit on 3 nodes"));
+                .orElseThrow(() ->
+                    new IllegalArgumentException(place + " must be like: stage commit on 3 nodes"));
         script =
             new RunScript(
                 stage, RunStart.empty(Integer.parseInt(header.group(2))), new ArrayList<>());
@@ -68,11 +66,10 @@ public record RunScript(RaftStage stage, RunStart start, List<RaftMove> moves) {
             script
                 .start
                 .with(line)
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            place
-                                + " must be a state that a correct Raft can save, like: start node1 term 3 vote none log 1:1-5 3:6"));
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        place
+                            + " must be a state that a correct Raft can save, like: start node1 term 3 vote none log 1:1-5 3:6"));
         script = new RunScript(script.stage, start, script.moves);
       } else if (script.moves.size() == MAX_MOVES) {
         throw new IllegalArgumentException("it has more than " + MAX_MOVES + " moves");

@@ -154,11 +154,10 @@ final class RunShrinker {
       return Optional.of(move);
     }
     return Optional.ofNullable(match == Match.NEWEST ? null : renamed.get(name))
-        .or(
-            () ->
-                match == Match.SAME_CAUSE
-                    ? Optional.empty()
-                    : run.newest(name.type(), name.from(), name.to()).map(Simulation.Sent::name))
+        .or(() ->
+            match == Match.SAME_CAUSE
+                ? Optional.empty()
+                : run.newest(name.type(), name.from(), name.to()).map(Simulation.Sent::name))
         .map(RaftMove::deliver);
   }
 
@@ -168,11 +167,10 @@ final class RunShrinker {
     for (Simulation.Sent sent : repeated.sent()) {
       old.sent().stream()
           .map(Simulation.Sent::name)
-          .filter(
-              name ->
-                  name.type() == sent.name().type()
-                      && name.to().equals(sent.name().to())
-                      && !renamed.containsKey(name))
+          .filter(name ->
+              name.type() == sent.name().type()
+                  && name.to().equals(sent.name().to())
+                  && !renamed.containsKey(name))
           .findFirst()
           .ifPresent(name -> renamed.put(name, sent.name()));
     }

@@ -106,20 +106,18 @@ public final class RunStart {
     Stream<String> saved =
         nodes().stream()
             .filter(node -> !node.state().equals(ProgramState.INITIAL))
-            .map(
-                node ->
-                    "start %s term %s vote %s log%s"
-                        .formatted(
-                            node.name(),
-                            node.term(),
-                            node.state().votedFor().isEmpty() ? "none" : node.state().votedFor(),
-                            text(node.log())));
+            .map(node ->
+                "start %s term %s vote %s log%s"
+                    .formatted(
+                        node.name(),
+                        node.term(),
+                        node.state().votedFor().isEmpty() ? "none" : node.state().votedFor(),
+                        text(node.log())));
     Stream<String> committed =
         commit.stream()
-            .map(
-                last ->
-                    "start %s committed %s in term %s"
-                        .formatted(last.leader(), last.index(), last.term()));
+            .map(last ->
+                "start %s committed %s in term %s"
+                    .formatted(last.leader(), last.index(), last.term()));
     return Stream.concat(saved, committed).toList();
   }
 
@@ -185,10 +183,9 @@ public final class RunStart {
     RunStart start = new RunStart(all, commit, List::of);
     HostedNode node = start.nodes().get(place);
     return Optional.of(start)
-        .filter(
-            unused ->
-                (vote.isEmpty() || node.nodes().contains(vote))
-                    && state.hasOrderedTerms()
-                    && SafetyJudge.differentPrefix(node, start.nodes()).isEmpty());
+        .filter(unused ->
+            (vote.isEmpty() || node.nodes().contains(vote))
+                && state.hasOrderedTerms()
+                && SafetyJudge.differentPrefix(node, start.nodes()).isEmpty());
   }
 }

@@ -86,12 +86,11 @@ record SafetyJudge(
           step.after().log().stream()
               .filter(entry -> entry.id() > proposals)
               .findFirst()
-              .map(
-                  entry ->
-                      step.node()
-                          + " has an entry with the id "
-                          + entry.id()
-                          + ", which no proposal had");
+              .map(entry ->
+                  step.node()
+                      + " has an entry with the id "
+                      + entry.id()
+                      + ", which no proposal had");
       case LEADER_APPEND_ONLY -> removalByLeader(step);
       case LOG_MATCHING -> differentPrefix(step.after(), nodes);
       case STATE_MACHINE_SAFETY -> differentCommit(step);
@@ -104,18 +103,16 @@ record SafetyJudge(
   private Optional<String> secondLeader(HostedNode node) {
     return Optional.ofNullable(leaders.get(node.term()))
         .filter(first -> node.leads() && !first.equals(node.name()))
-        .map(
-            first ->
-                "both " + first + " and " + node.name() + " became leader of term " + node.term());
+        .map(first ->
+            "both " + first + " and " + node.name() + " became leader of term " + node.term());
   }
 
   private Optional<String> tooFewVotes(HostedNode leader) {
     List<String> voters =
         leader.nodes().stream()
-            .filter(
-                voter ->
-                    voter.equals(leader.name())
-                        || votes.contains(new Vote(leader.term(), voter, leader.name())))
+            .filter(voter ->
+                voter.equals(leader.name())
+                    || votes.contains(new Vote(leader.term(), voter, leader.name())))
             .toList();
     return voters.size() >= leader.majority()
         ? Optional.empty()
@@ -189,13 +186,12 @@ record SafetyJudge(
         .limit(node.committed())
         .filter(commit -> !commit.isIn(node))
         .findFirst()
-        .map(
-            commit ->
-                node.name()
-                    + " committed "
-                    + node.log().get(commit.index() - 1)
-                    + " in place of "
-                    + commit);
+        .map(commit ->
+            node.name()
+                + " committed "
+                + node.log().get(commit.index() - 1)
+                + " in place of "
+                + commit);
   }
 
   /** A deposed leader may lack what a later term has committed. */

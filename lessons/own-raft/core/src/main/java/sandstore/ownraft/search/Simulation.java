@@ -158,10 +158,8 @@ public final class Simulation {
       return Optional.empty();
     }
     Optional<Sent> message = messageOf(move);
-    message.ifPresent(
-        gone ->
-            waiting.removeIf(
-                sent -> sent.step() == gone.step() && sent.name().equals(gone.name())));
+    message.ifPresent(gone ->
+        waiting.removeIf(sent -> sent.step() == gone.step() && sent.name().equals(gone.name())));
     if (move.kind() == RaftMove.Kind.DROP) {
       return Optional.empty();
     }
@@ -296,20 +294,18 @@ public final class Simulation {
     RaftMove.MessageName name = move.message();
     return name == null
         ? Optional.empty()
-        : newestMatch(
-            sent ->
-                sent.name().number() == name.number()
-                    && sent.name().type() == name.type()
-                    && sent.name().equals(name));
+        : newestMatch(sent ->
+            sent.name().number() == name.number()
+                && sent.name().type() == name.type()
+                && sent.name().equals(name));
   }
 
   /** The last message of this type on this link. */
   Optional<Sent> newest(ProgramMessage.Type type, String from, String to) {
-    return newestMatch(
-        sent ->
-            sent.name().type() == type
-                && sent.name().from().equals(from)
-                && sent.name().to().equals(to));
+    return newestMatch(sent ->
+        sent.name().type() == type
+            && sent.name().from().equals(from)
+            && sent.name().to().equals(to));
   }
 
   Optional<Sent> newestMatch(Predicate<Sent> wanted) {

@@ -21,7 +21,8 @@ class ProgramProcessTest {
   private static final String ANSWER =
 """
 {"saved":{"term":1,"votedFor":"node1","log":[{"term":1,"id":7}]},"memory":{"role":"candidate","commitIndex":0,"own":[1]},\
-"messages":[{"type":"RequestVoteReply","to":"node2","term":1,"voteGranted":true,"own":2,"from":"node1"}]}""";
+"messages":[{"type":"RequestVoteReply","to":"node2","term":1,"voteGranted":true,"own":2,"from":"node1"}]}\
+""";
 
   @TempDir Path folder;
 

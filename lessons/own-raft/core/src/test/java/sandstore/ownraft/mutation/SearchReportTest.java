@@ -85,10 +85,8 @@ class SearchReportTest {
     @Override
     void advanceCommit() {
       matchIndex.values().stream()
-          .filter(
-              index ->
-                  2 * matchIndex.values().stream().filter(other -> other >= index).count() + 2
-                      > size)
+          .filter(index ->
+              2 * matchIndex.values().stream().filter(other -> other >= index).count() + 2 > size)
           .forEach(index -> commitIndex = Math.max(commitIndex, index));
     }
   }
@@ -140,14 +138,13 @@ class SearchReportTest {
 
   @Test
   void aProgramThatAnswersNothingHasNoRun() {
-    assertThatThrownBy(
-            () ->
-                search(
-                    RaftStage.ELECTION,
-                    () ->
-                        request -> {
-                          throw new ProgramException("a syntax error", List.of());
-                        }))
+    assertThatThrownBy(() ->
+            search(
+                RaftStage.ELECTION,
+                () ->
+                    request -> {
+                      throw new ProgramException("a syntax error", List.of());
+                    }))
         .hasMessage("a syntax error");
   }
 

@@ -67,13 +67,12 @@ final class OwnRaftJournal implements Journal {
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
     return withTimeout(loop().propose(operation.toByteString()))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    failure instanceof TimeoutException
-                        ? new UnknownOutcome(
-                            Failure.Code.TIMEOUT, "the leader has not committed the entry in time")
-                        : failure));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                failure instanceof TimeoutException
+                    ? new UnknownOutcome(
+                        Failure.Code.TIMEOUT, "the leader has not committed the entry in time")
+                    : failure));
   }
 
   /**
@@ -100,18 +99,16 @@ final class OwnRaftJournal implements Journal {
     CompletableFuture<Long> index =
         node.leads() ? commitEmptyEntry() : loop().sender.readIndex(node.leader());
     return index
-        .thenCompose(
-            committed -> {
-              CompletableFuture<Reading> reading = withTimeout(new CompletableFuture<>());
-              loop().machine.readAt(committed, reading);
-              return reading;
-            })
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    failure.getCause() instanceof DefiniteFailure definite
-                        ? definite
-                        : new DefiniteFailure(Failure.Code.NO_LEADER, progress(index).obstacle())));
+        .thenCompose(committed -> {
+          CompletableFuture<Reading> reading = withTimeout(new CompletableFuture<>());
+          loop().machine.readAt(committed, reading);
+          return reading;
+        })
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                failure.getCause() instanceof DefiniteFailure definite
+                    ? definite
+                    : new DefiniteFailure(Failure.Code.NO_LEADER, progress(index).obstacle())));
   }
 
   private ReadProgress progress(CompletableFuture<Long> readIndex) {

@@ -92,11 +92,10 @@ final class OwnRaftStateMachine {
   void failProposals() {
     proposals
         .values()
-        .forEach(
-            result ->
-                result.completeExceptionally(
-                    new UnknownOutcome(
-                        Failure.Code.NO_LEADER,
-                        "the leader stepped down before the entry was committed")));
+        .forEach(result ->
+            result.completeExceptionally(
+                new UnknownOutcome(
+                    Failure.Code.NO_LEADER,
+                    "the leader stepped down before the entry was committed")));
   }
 }

@@ -110,10 +110,8 @@ public final class EnoughReplicas extends Invariant {
   static List<ReplicaInspection.Chunk> shortChunks(
       List<ReplicaInspection.Chunk> chunks, int defaultCopies, int usableNodes) {
     return chunks.stream()
-        .filter(
-            c ->
-                c.sound().size()
-                    < Math.min(Redundancy.of(c.ref()).nodes(defaultCopies), usableNodes))
+        .filter(c ->
+            c.sound().size() < Math.min(Redundancy.of(c.ref()).nodes(defaultCopies), usableNodes))
         .toList();
   }
 }

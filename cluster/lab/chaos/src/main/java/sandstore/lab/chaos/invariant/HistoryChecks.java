@@ -47,23 +47,22 @@ final class HistoryChecks implements AutoCloseable {
     Set<InvariantTracker> open = ConcurrentHashMap.newKeySet();
     open.addAll(trackers);
     Future<?> running =
-        worker.submit(
-            () -> {
-              Supplier<History> once = Suppliers.memoize(this::read);
-              // I2 comes first, because it needs no search.
-              for (InvariantTracker tracker : Lists.reverse(trackers)) {
-                if (!tracker.isBroken()) {
-                  tracker.run(
-                      InvariantTracker.Check.HISTORY,
-                      findings -> {
-                        tracker.setUnjudgedPaths(once.get().unjudgedPaths());
-                        tracker.invariant().onHistory(once.get(), fresh, findings);
-                      });
-                }
-                open.remove(tracker);
-              }
-              return true;
-            });
+        worker.submit(() -> {
+          Supplier<History> once = Suppliers.memoize(this::read);
+          // I2 comes first, because it needs no search.
+          for (InvariantTracker tracker : Lists.reverse(trackers)) {
+            if (!tracker.isBroken()) {
+              tracker.run(
+                  InvariantTracker.Check.HISTORY,
+                  findings -> {
+                    tracker.setUnjudgedPaths(once.get().unjudgedPaths());
+                    tracker.invariant().onHistory(once.get(), fresh, findings);
+                  });
+            }
+            open.remove(tracker);
+          }
+          return true;
+        });
     try {
       var unused = running.get(limit.toMillis(), TimeUnit.MILLISECONDS); // a timeout throws
     } catch (TimeoutException e) {

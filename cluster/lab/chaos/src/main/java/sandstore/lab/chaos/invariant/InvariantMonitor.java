@@ -81,14 +81,11 @@ public final class InvariantMonitor implements AutoCloseable {
         Invariant.CATALOG.all().stream()
             .filter(i -> i.appliesTo(cluster.spec().topology()))
             .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
-            .map(
-                i ->
-                    new InvariantTracker(
-                        i,
-                        verdict ->
-                            cluster
-                                .labEvents()
-                                .report(Event.newBuilder().setInvariantJudged(verdict))))
+            .map(i ->
+                new InvariantTracker(
+                    i,
+                    verdict ->
+                        cluster.labEvents().report(Event.newBuilder().setInvariantJudged(verdict))))
             .toList();
     this.events = new EventChecks(trackers, cluster.events(), cluster.view(), cluster.clock());
     this.history = new HistoryChecks(trackers, cluster.recorder()::history, cluster.fresh());
@@ -100,21 +97,17 @@ public final class InvariantMonitor implements AutoCloseable {
   /** If the loop ends before the monitor is closed, no invariant has a verdict. */
   private Thread thread(Loop loop) {
     return new DaemonThreads("invariants")
-        .newThread(
-            () -> {
-              try {
-                loop.run();
-              } catch (InterruptedException
-                  | CancellationException
-                  | RejectedExecutionException e) {
-                Thread.currentThread().interrupt(); // closed
-              } catch (RuntimeException | Error e) {
-                LoggerFactory.getLogger(InvariantMonitor.class)
-                    .error("the invariant monitor failed", e);
-                trackers.forEach(
-                    t -> t.unknown("the invariant monitor failed: " + ErrorText.of(e)));
-              }
-            });
+        .newThread(() -> {
+          try {
+            loop.run();
+          } catch (InterruptedException | CancellationException | RejectedExecutionException e) {
+            Thread.currentThread().interrupt(); // closed
+          } catch (RuntimeException | Error e) {
+            LoggerFactory.getLogger(InvariantMonitor.class)
+                .error("the invariant monitor failed", e);
+            trackers.forEach(t -> t.unknown("the invariant monitor failed: " + ErrorText.of(e)));
+          }
+        });
   }
 
   /** Passes a client's observation to all invariants. */

@@ -51,9 +51,7 @@ record LogSegment(String node, List<TermRun> runs, long order) {
     return before
         .node(new NodeId(event.getNode()))
         .filter(node -> node.known() && !event.getRetold())
-        .filter(
-            node ->
-                node.incarnation() == event.getIncarnation()
-                    && node.sequence() < event.getSequence());
+        .filter(node ->
+            node.incarnation() == event.getIncarnation() && node.sequence() < event.getSequence());
   }
 }

@@ -123,9 +123,8 @@ public final class PromisesHold extends Invariant {
       for (ReplicaInspection.Chunk chunk : chunks) {
         var fatal = search.fatalLoss(chunk.sound(), chunk.needed(), bytes);
         if (fatal.isPresent()) {
-          return fatal.map(
-              lost ->
-                  "the data survives without " + lost + ", but this does not: " + chunk.describe());
+          return fatal.map(lost ->
+              "the data survives without " + lost + ", but this does not: " + chunk.describe());
         }
       }
     }

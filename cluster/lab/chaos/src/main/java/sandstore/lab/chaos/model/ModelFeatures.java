@@ -25,11 +25,8 @@ public record ModelFeatures(
     boolean raft = cluster.spec().isRaft();
     return new ModelFeatures(
         Stream.of(new Redundancy(3, 2), new Redundancy(2, 2))
-            .filter(
-                code ->
-                    raft
-                        && cluster.nodes().size() >= code.nodes(0)
-                        && new SiteFit(sites).holds(code))
+            .filter(code ->
+                raft && cluster.nodes().size() >= code.nodes(0) && new SiteFit(sites).holds(code))
             .findFirst(),
         raft,
         !sites.isEmpty(),

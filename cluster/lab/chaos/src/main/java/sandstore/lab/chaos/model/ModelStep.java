@@ -140,10 +140,9 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
             + "\n";
     Stream<String> samples =
         steps.stream()
-            .filter(
-                step ->
-                    Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT, Kind.S3_UPLOAD, Kind.S3_FORM)
-                        .contains(step.kind))
+            .filter(step ->
+                Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT, Kind.S3_UPLOAD, Kind.S3_FORM)
+                    .contains(step.kind))
             .map(step -> "sample " + step.number + "B " + step.number + ".bin")
             .distinct();
     return Stream.concat(samples, steps.stream().map(ModelStep::line))

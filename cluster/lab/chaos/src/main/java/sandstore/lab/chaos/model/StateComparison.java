@@ -155,26 +155,25 @@ final class StateComparison {
         store.versions(bucket).stream()
             .collect(Collectors.groupingBy(Listed::key, LinkedHashMap::new, Collectors.toList()));
     check("the keys in S3", List.copyOf(state.keys()), List.copyOf(byKey.keySet()));
-    byKey.forEach(
-        (key, listed) -> {
-          List<ModelVersion> history = state.history(key);
+    byKey.forEach((key, listed) -> {
+      List<ModelVersion> history = state.history(key);
+      check(
+          "the lengths of the versions of " + key,
+          Lists.transform(history, v -> v.marker() ? "marker" : "" + v.bytes().length()),
+          Lists.transform(listed, v -> v.marker() ? "marker" : "" + v.length()));
+      for (int i = 0; i < listed.size(); i++) {
+        check("IsLatest of " + key, i == 0, listed.get(i).latest());
+        if (store.hasBucketFormat()) {
           check(
-              "the lengths of the versions of " + key,
-              Lists.transform(history, v -> v.marker() ? "marker" : "" + v.bytes().length()),
-              Lists.transform(listed, v -> v.marker() ? "marker" : "" + v.length()));
-          for (int i = 0; i < listed.size(); i++) {
-            check("IsLatest of " + key, i == 0, listed.get(i).latest());
-            if (store.hasBucketFormat()) {
-              check(
-                  "whether a version of " + key + " is null",
-                  state.nullVersion(key).equals(Optional.of(history.get(i))),
-                  listed.get(i).id() == 0);
-            }
-            if (listed.get(i).id() != 0) {
-              checkEtag(key, history.get(i), listed.get(i).id());
-            }
-          }
-        });
+              "whether a version of " + key + " is null",
+              state.nullVersion(key).equals(Optional.of(history.get(i))),
+              listed.get(i).id() == 0);
+        }
+        if (listed.get(i).id() != 0) {
+          checkEtag(key, history.get(i), listed.get(i).id());
+        }
+      }
+    });
   }
 
   private void compareHistories(ModelState state) throws InterruptedException {

@@ -98,10 +98,9 @@ final class StoreModel {
   /** The files that the last step has stored or converted, and that may share chunks. */
   List<String> mayShare() {
     return written.stream()
-        .filter(
-            path ->
-                (copied != null || state.dedupFolder(path).isPresent())
-                    && file(path).bytes().length() > 0)
+        .filter(path ->
+            (copied != null || state.dedupFolder(path).isPresent())
+                && file(path).bytes().length() > 0)
         .toList();
   }
 
@@ -113,18 +112,15 @@ final class StoreModel {
     }
     Stream<ModelVersion> inFolder =
         Stream.of(before, state)
-            .flatMap(
-                when ->
-                    when.files.entrySet().stream()
-                        .filter(
-                            file ->
-                                when.dedupFolder(file.getKey()).equals(state.dedupFolder(path))))
+            .flatMap(when ->
+                when.files.entrySet().stream()
+                    .filter(
+                        file -> when.dedupFolder(file.getKey()).equals(state.dedupFolder(path))))
             .map(Map.Entry::getValue)
-            .filter(
-                other ->
-                    other.hashed()
-                        && other.form().equals(own.form())
-                        && other.bytes().isSameAs(own.bytes()));
+            .filter(other ->
+                other.hashed()
+                    && other.form().equals(own.form())
+                    && other.bytes().isSameAs(own.bytes()));
     return Stream.concat(Stream.ofNullable(copied), inFolder).toList();
   }
 
@@ -368,33 +364,30 @@ final class StoreModel {
           .keySet()
           .forEach(path -> state.folders.put(renamed.apply(path), state.folders.remove(path)));
       within(state.removals, from)
-          .forEach(
-              (path, removal) -> {
-                if (state.removals.putIfAbsent(renamed.apply(path), removal) == null) {
-                  state.removals.remove(path);
-                }
-              });
+          .forEach((path, removal) -> {
+            if (state.removals.putIfAbsent(renamed.apply(path), removal) == null) {
+              state.removals.remove(path);
+            }
+          });
     }
     Map<String, ModelVersion> moving = within(state.files, from);
     moving.keySet().forEach(path -> keys.put(key(path), key(renamed.apply(path))));
-    keys.forEach(
-        (key, target) -> {
-          if (!state.older.containsKey(target)) {
-            state.setOlder(target, state.olderOf(key));
-            state.older.remove(key);
-          }
-        });
-    moving.forEach(
-        (path, file) -> {
-          state.files.remove(path);
-          mark(key(path), file);
-          long next = highest(state.olderOf(key(renamed.apply(path)))) + 1;
-          state.files.put(renamed.apply(path), file.as(file.id(), Math.max(file.number(), next)));
-          if (mayLag) {
-            long replacedNumber = highest(before.history(key(renamed.apply(path))));
-            highestNumbers.put(renamed.apply(path), Math.max(next, replacedNumber) + 1);
-          }
-        });
+    keys.forEach((key, target) -> {
+      if (!state.older.containsKey(target)) {
+        state.setOlder(target, state.olderOf(key));
+        state.older.remove(key);
+      }
+    });
+    moving.forEach((path, file) -> {
+      state.files.remove(path);
+      mark(key(path), file);
+      long next = highest(state.olderOf(key(renamed.apply(path)))) + 1;
+      state.files.put(renamed.apply(path), file.as(file.id(), Math.max(file.number(), next)));
+      if (mayLag) {
+        long replacedNumber = highest(before.history(key(renamed.apply(path))));
+        highestNumbers.put(renamed.apply(path), Math.max(next, replacedNumber) + 1);
+      }
+    });
     checkQuotas(to);
   }
 
@@ -403,26 +396,24 @@ final class StoreModel {
     require(recursive || state.countBelow(path) == 0, Code.NOT_EMPTY);
     boolean keepsFile = within(state.files, path).keySet().stream().anyMatch(at -> limit(at) > 0);
     within(state.files, path)
-        .forEach(
-            (at, file) -> {
-              retire(at, limit(at));
-              mark(key(at), file);
-            });
-    Map<String, Settings> gone = within(state.folders, path);
-    gone.forEach(
-        (at, settings) -> {
-          Set<String> keys = within(state.older, at).keySet();
-          boolean matters =
-              !keys.isEmpty()
-                  || within(state.folders, at).keySet().stream()
-                      .anyMatch(folder -> limit(folder) > 0 || state.removals.containsKey(folder));
-          Removal last = state.removals.get(at);
-          boolean lastHasFiles =
-              last != null && keys.stream().anyMatch(key -> state.removedBy(key) == last.step());
-          if (matters && (keepsFile || !lastHasFiles)) {
-            state.removals.put(at, new Removal(now, settings));
-          }
+        .forEach((at, file) -> {
+          retire(at, limit(at));
+          mark(key(at), file);
         });
+    Map<String, Settings> gone = within(state.folders, path);
+    gone.forEach((at, settings) -> {
+      Set<String> keys = within(state.older, at).keySet();
+      boolean matters =
+          !keys.isEmpty()
+              || within(state.folders, at).keySet().stream()
+                  .anyMatch(folder -> limit(folder) > 0 || state.removals.containsKey(folder));
+      Removal last = state.removals.get(at);
+      boolean lastHasFiles =
+          last != null && keys.stream().anyMatch(key -> state.removedBy(key) == last.step());
+      if (matters && (keepsFile || !lastHasFiles)) {
+        state.removals.put(at, new Removal(now, settings));
+      }
+    });
     state.folders.keySet().removeAll(gone.keySet());
   }
 
@@ -496,15 +487,14 @@ final class StoreModel {
 
   private void restoreFolder(String path, LongPredicate undone) {
     within(state.removals, path)
-        .forEach(
-            (at, removal) -> {
-              if (undone.test(removal.step()) && !state.isBlocked(at)) {
-                state.folders.computeIfPresent(
-                    at, (same, own) -> merged(own, removal.settings(), limit(at)));
-                restoreParents(at);
-                state.removals.remove(at);
-              }
-            });
+        .forEach((at, removal) -> {
+          if (undone.test(removal.step()) && !state.isBlocked(at)) {
+            state.folders.computeIfPresent(
+                at, (same, own) -> merged(own, removal.settings(), limit(at)));
+            restoreParents(at);
+            state.removals.remove(at);
+          }
+        });
     for (String key : within(state.older, path).descendingKeySet()) {
       if (undone.test(state.removedBy(key)) && !state.isBlocked(state.pathOf(key))) {
         restoreParents(parent(key));

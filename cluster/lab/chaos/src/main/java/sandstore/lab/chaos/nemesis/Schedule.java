@@ -43,7 +43,8 @@ public record Schedule(
       List.of(
           """
           kill start stop pause resume wipe powerloss partition isolate cut slow lose duplicate
-          heal disk corrupt skew scrub snapshot member drain wait transfer elect clock"""
+          heal disk corrupt skew scrub snapshot member drain wait transfer elect clock\
+          """
               .split("\\s"));
 
   public Schedule {

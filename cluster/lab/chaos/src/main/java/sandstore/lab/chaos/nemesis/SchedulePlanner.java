@@ -68,11 +68,10 @@ public record SchedulePlanner(TopologyKind topology, int nodes, double seconds, 
   /** The first time at which no earlier fault has the same target. */
   private static double targetFreeAt(List<ScheduleStep> steps, Nemesis next) {
     return steps.stream()
-        .filter(
-            s ->
-                s.target() == next.target()
-                    || s.target() == Nemesis.Target.ALL
-                    || next.target() == Nemesis.Target.ALL)
+        .filter(s ->
+            s.target() == next.target()
+                || s.target() == Nemesis.Target.ALL
+                || next.target() == Nemesis.Target.ALL)
         .mapToDouble(s -> s.until() + GAP_SECONDS)
         .max()
         .orElse(0);

@@ -26,9 +26,8 @@ public final class ScriptedSchedules {
     var isolatedOnce = List.of(leaderAlone(1, 10));
     var isolatedTwice = List.of(leaderAlone(1, 7), leaderAlone(10, 7));
     return Stream.of(clientsChangeSides, isolatedOnce, oldLeaderDies, isolatedTwice)
-        .map(
-            steps ->
-                new Schedule(seed, topology.toString(), 3, SECONDS, List.of("partitions"), steps))
+        .map(steps ->
+            new Schedule(seed, topology.toString(), 3, SECONDS, List.of("partitions"), steps))
         .toList();
   }
 

@@ -169,12 +169,11 @@ public final class LabTarget implements OperatorTarget {
             .metadata(leader.get(), LEADER_TIMEOUT)
             .versions(VersionsRequest.newBuilder().setPath(path).build())
             .getFilesList()
-            .forEach(
-                history ->
-                    census.add(
-                        history,
-                        request ->
-                            cluster.calls().files(leader.get()).manifest(request).getManifest()));
+            .forEach(history ->
+                census.add(
+                    history,
+                    request ->
+                        cluster.calls().files(leader.get()).manifest(request).getManifest()));
       }
       for (NodeId node : cluster.nodes()) {
         boolean alive = view.hasNode(node, NodeView::alive);

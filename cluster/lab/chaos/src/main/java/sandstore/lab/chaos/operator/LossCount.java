@@ -50,12 +50,11 @@ record LossCount(Map<String, ReplicaCensus.Member> members, boolean byZone) {
     int wanted = chunk.getData() == 0 ? clusterCopies : chunk.getData() + chunk.getParity();
     Multiset<String> inZone = HashMultiset.create();
     Map<String, Integer> turn = new TreeMap<>();
-    members.forEach(
-        (name, member) -> {
-          if (member.stays()) {
-            turn.put(name, inZone.add(member.zone(), 1));
-          }
-        });
+    members.forEach((name, member) -> {
+      if (member.stays()) {
+        turn.put(name, inZone.add(member.zone(), 1));
+      }
+    });
     SetMultimap<String, Integer> best = TreeMultimap.create();
     turn.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())

@@ -73,14 +73,13 @@ public record OperatorPlan(
     List<String> lines = new ArrayList<>();
     lines.add("up raft " + layout + " --replicas " + copies + " --chunk-size " + CHUNK_BYTES + "B");
     lines.add(GRACE_LINE);
-    folders.forEach(
-        (folder, policy) -> {
-          lines.add("mkdir " + folder);
-          String options = options(StoragePolicy.of(policy));
-          if (!options.isEmpty()) {
-            lines.add("policy " + folder + options);
-          }
-        });
+    folders.forEach((folder, policy) -> {
+      lines.add("mkdir " + folder);
+      String options = options(StoragePolicy.of(policy));
+      if (!options.isEmpty()) {
+        lines.add("policy " + folder + options);
+      }
+    });
     return lines;
   }
 

@@ -40,10 +40,9 @@ public final class OperatorRun {
     }
     play(new OperatorStep(Kind.SCRUB, ""));
     play(new OperatorStep(Kind.WAIT, ""));
-    last.filter(
-            end ->
-                end.promise().isPresent()
-                    && end.members().values().stream().allMatch(ReplicaCensus.Member::alive))
+    last.filter(end ->
+            end.promise().isPresent()
+                && end.members().values().stream().allMatch(ReplicaCensus.Member::alive))
         .ifPresent(oracle::judgeEnd);
   }
 

@@ -100,12 +100,10 @@ public record ReplicaCensus(
                 file.getPacked(),
                 file.getInfo().getChunkSize(),
                 file.getInfo().getLength());
-        refs.forEach(
-            ref ->
-                chunks.putIfAbsent(
-                    ChunkKey.of(ref.getId()),
-                    new Chunk(
-                        history.getPath() + " version " + number, ref, TreeMultimap.create())));
+        refs.forEach(ref ->
+            chunks.putIfAbsent(
+                ChunkKey.of(ref.getId()),
+                new Chunk(history.getPath() + " version " + number, ref, TreeMultimap.create())));
         if (version.getCurrent()) {
           files.put(history.getPath(), refs.stream().map(ref -> ChunkKey.of(ref.getId())).toList());
         }

@@ -146,10 +146,8 @@ public final class SafetyOracle {
     LossCount count = new LossCount(census.members(), false);
     return census.files().getOrDefault(path, List.of()).stream()
         .map(key -> Objects.requireNonNull(census.chunks().get(key)))
-        .mapToInt(
-            chunk ->
-                count.survives(
-                    chunk.ref(), chunk.listed(), where(census, ReplicaCensus.Member::alive)))
+        .mapToInt(chunk ->
+            count.survives(chunk.ref(), chunk.listed(), where(census, ReplicaCensus.Member::alive)))
         .min()
         .orElse(Integer.MAX_VALUE);
   }
@@ -257,11 +255,10 @@ public final class SafetyOracle {
     for (ReplicaCensus.Chunk chunk : now.chunks().values()) {
       // A node can be listed for only one fragment of a chunk.
       Predicate<String> usable =
-          alive.and(
-              node ->
-                  chunk.sound().get(node).size() == 1
-                      && (chunk.listed().containsKey(node)
-                          || !chunk.ref().getReplicasList().contains(node)));
+          alive.and(node ->
+              chunk.sound().get(node).size() == 1
+                  && (chunk.listed().containsKey(node)
+                      || !chunk.ref().getReplicasList().contains(node)));
       require(
           now.hasHiddenDamage()
               || count.survives(chunk.ref(), chunk.listed(), alive)

@@ -227,11 +227,9 @@ public final class SoakCommand implements ImmediateCommand {
   private TopologyKind topology() {
     return TopologyKind.named(topology)
         .filter(kind -> kind != TopologyKind.BASIC)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "there is nothing to break in " + Style.sanitize(topology),
-                    "raft or replicated"));
+        .orElseThrow(() ->
+            new UsageException(
+                "there is nothing to break in " + Style.sanitize(topology), "raft or replicated"));
   }
 
   private int nodes() {

@@ -113,25 +113,25 @@ final class SoakReport {
     var trials = summary.all().stream().limit(MAX_ROWS).map(SoakReport::trialRow).toList();
     String bound = escaped(capitalize(summary.bound()));
     return """
-        <!DOCTYPE html>
-        <html lang="en"><head><meta charset="utf-8"><title>%1$s</title><style>
-        body{font:15px/1.45 sans-serif;max-width:62em;margin:2em auto;padding:0 1em;
-        color:#222;background:#fff}table{border-collapse:collapse;margin:1em 0}
-        td,th{padding:.15em .8em;border-bottom:1px solid #ddd;text-align:left}
-        .bad{color:#c0392b}.plots svg{margin:4px}</style></head><body>
-        <h1>%1$s</h1>
-        <p><b>%2$s.</b></p>
-        <table>%3$s</table>
-        <h2>Latency around faults</h2>
-        <p>The lines show the median (blue) and the 99th percentile (orange) of the operations
-        answered in each quarter of a second. Each point is the median over all faults of that kind.
-        The band is as long as the median fault. A gap means that no operation was answered.</p>
-        <div class="plots">%4$s</div>
-        <h2>Trials</h2>
-        <table><tr><th>trial</th><th>acknowledged</th><th>during faults</th><th>unknown</th>
-        <th>faults</th><th></th></tr>%5$s</table>
-        </body></html>
-        """
+    <!DOCTYPE html>
+    <html lang="en"><head><meta charset="utf-8"><title>%1$s</title><style>
+    body{font:15px/1.45 sans-serif;max-width:62em;margin:2em auto;padding:0 1em;
+    color:#222;background:#fff}table{border-collapse:collapse;margin:1em 0}
+    td,th{padding:.15em .8em;border-bottom:1px solid #ddd;text-align:left}
+    .bad{color:#c0392b}.plots svg{margin:4px}</style></head><body>
+    <h1>%1$s</h1>
+    <p><b>%2$s.</b></p>
+    <table>%3$s</table>
+    <h2>Latency around faults</h2>
+    <p>The lines show the median (blue) and the 99th percentile (orange) of the operations
+    answered in each quarter of a second. Each point is the median over all faults of that kind.
+    The band is as long as the median fault. A gap means that no operation was answered.</p>
+    <div class="plots">%4$s</div>
+    <h2>Trials</h2>
+    <table><tr><th>trial</th><th>acknowledged</th><th>during faults</th><th>unknown</th>
+    <th>faults</th><th></th></tr>%5$s</table>
+    </body></html>
+    """
         .formatted(escaped(title()), bound, figures, plots, String.join("", trials));
   }
 

@@ -207,11 +207,10 @@ final class ModelClient implements AutoCloseable {
       attempts.acquire();
       failure = attempt(this::compareAll);
     } while (failure.isPresent() && actions.clock().nanos() < deadline);
-    failure.ifPresent(
-        e ->
-            actions.observe(
-                new ClientObservation.NotCompared(
-                    position() + " of the model did not end: " + e.getMessage())));
+    failure.ifPresent(e ->
+        actions.observe(
+            new ClientObservation.NotCompared(
+                position() + " of the model did not end: " + e.getMessage())));
   }
 
   private void compareAll() throws InterruptedException {

@@ -101,10 +101,9 @@ final class VerdictTest {
   @Test
   void anExceptionLeavesNoVerdictForGood() {
     InvariantTracker tracker = tracker(new OneLeaderPerTerm());
-    tracker.inspect(
-        () -> {
-          throw new IllegalStateException("a bug");
-        });
+    tracker.inspect(() -> {
+      throw new IllegalStateException("a bug");
+    });
     tracker.record(InvariantTracker.Check.EVENTS, List.of());
     assertThat(statusBar()).isEqualTo("I9 ?");
   }

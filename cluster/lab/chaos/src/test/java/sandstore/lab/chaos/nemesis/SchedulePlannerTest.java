@@ -83,10 +83,9 @@ final class SchedulePlannerTest {
     assertThatThrownBy(() -> Schedule.parse("nonsense")).isInstanceOf(UsageException.class);
     assertThatThrownBy(() -> Schedule.parse("{\"version\":1,\"seconds\":-1,\"nemeses\":[]}"))
         .isInstanceOf(UsageException.class);
-    assertThatThrownBy(
-            () ->
-                Schedule.parse(
-                    of(1).json().replaceFirst("\"nemesis\" : \"[a-z-]*\"", "\"nemesis\" : \"x\"")))
+    assertThatThrownBy(() ->
+            Schedule.parse(
+                of(1).json().replaceFirst("\"nemesis\" : \"[a-z-]*\"", "\"nemesis\" : \"x\"")))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("there is no nemesis x");
   }

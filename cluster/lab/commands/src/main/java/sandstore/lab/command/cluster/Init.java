@@ -35,10 +35,9 @@ public final class Init implements ImmediateCommand {
         .lab()
         .lifecycle()
         .joined()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "init is for a joined cluster", "up raft starts a cluster on this machine"))
+        .orElseThrow(() ->
+            new UsageException(
+                "init is for a joined cluster", "up raft starts a cluster on this machine"))
         .init((done, total, what) -> context.progress("init", done, total, "nodes", what));
   }
 }

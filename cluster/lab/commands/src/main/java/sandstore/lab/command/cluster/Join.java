@@ -94,11 +94,10 @@ public final class Join implements ImmediateCommand {
     view.nodes().values().stream()
         .filter(
             n -> !n.alive() && !(joined.needsInit() && n.process() == NodeView.Process.STARTING))
-        .forEach(
-            n ->
-                text.add(
-                    Style.WARN.of(n.id() + " is " + n.process().name().toLowerCase(Locale.ROOT))
-                        + (n.exitCause().isEmpty() ? "" : ": " + n.exitCause())));
+        .forEach(n ->
+            text.add(
+                Style.WARN.of(n.id() + " is " + n.process().name().toLowerCase(Locale.ROOT))
+                    + (n.exitCause().isEmpty() ? "" : ": " + n.exitCause())));
     String name = view.leader().map(l -> l.id().name()).orElse("");
     context.result(
         kind,

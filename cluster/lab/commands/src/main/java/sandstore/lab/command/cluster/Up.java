@@ -346,14 +346,13 @@ public final class Up implements ImmediateCommand {
   private static String unheard(ClusterView view) {
     return view.leader()
         .filter(leader -> !view.unheard().isEmpty())
-        .map(
-            leader ->
-                "; "
-                    + Style.WARN.of(
-                        leader.id()
-                            + " has not heard from "
-                            + NodeText.joined(view.unheard())
-                            + " yet"))
+        .map(leader ->
+            "; "
+                + Style.WARN.of(
+                    leader.id()
+                        + " has not heard from "
+                        + NodeText.joined(view.unheard())
+                        + " yet"))
         .orElse("");
   }
 

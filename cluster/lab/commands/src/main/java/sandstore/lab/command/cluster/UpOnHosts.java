@@ -147,17 +147,16 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
         new ProcessBuilder("sh", script.toString(), "start").redirectErrorStream(true).start();
     BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
     new DaemonThreads("hosts-output")
-        .newThread(
-            () -> {
-              try {
-                process
-                    .inputReader(StandardCharsets.UTF_8)
-                    .lines()
-                    .forEach(line -> lines.add(Optional.of(Style.sanitize(line))));
-              } finally {
-                lines.add(Optional.empty());
-              }
-            })
+        .newThread(() -> {
+          try {
+            process
+                .inputReader(StandardCharsets.UTF_8)
+                .lines()
+                .forEach(line -> lines.add(Optional.of(Style.sanitize(line))));
+          } finally {
+            lines.add(Optional.empty());
+          }
+        })
         .start();
     try {
       SortedMap<NodeId, String> missing = new TreeMap<>();

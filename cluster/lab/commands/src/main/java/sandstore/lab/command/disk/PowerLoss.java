@@ -62,11 +62,10 @@ public final class PowerLoss implements LabCommand {
         context.cluster().disks().losePower(targets.nodes(context), context::changed);
     List<String> text = new ArrayList<>();
     List<Loss> fields = new ArrayList<>();
-    losses.forEach(
-        (node, loss) -> {
-          text.add(Style.NODE.of(node) + " lost power: " + describe(loss));
-          fields.add(new Loss(loss.bytes(), loss.files(), loss.names(), node));
-        });
+    losses.forEach((node, loss) -> {
+      text.add(Style.NODE.of(node) + " lost power: " + describe(loss));
+      fields.add(new Loss(loss.bytes(), loss.files(), loss.names(), node));
+    });
     context.result(new Losses(fields), text);
     SiteReport.afterLoss(context, losses.keySet());
   }

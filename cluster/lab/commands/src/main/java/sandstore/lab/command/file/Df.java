@@ -120,10 +120,9 @@ public final class Df implements LabCommand {
   private static String refusal(NodeAbilities node) {
     return node.whyNot(NodeAbility.ACCEPT_CHUNKS).stream()
         .findFirst()
-        .map(
-            cause ->
-                (cause.isFault() ? Style.BAD : Style.DIM)
-                    .of("  accepts no chunks (" + cause.label() + ")"))
+        .map(cause ->
+            (cause.isFault() ? Style.BAD : Style.DIM)
+                .of("  accepts no chunks (" + cause.label() + ")"))
         .orElse("");
   }
 

@@ -274,10 +274,9 @@ public final class PolicyCommand implements LabCommand {
       Redundancy redundancy, ClusterSpec spec, ClusterView view) {
     List<String> zones =
         view.nodes().values().stream()
-            .filter(
-                node ->
-                    view.abilities(node.id()).whyNot(NodeAbility.ACCEPT_CHUNKS).stream()
-                        .allMatch(NodeCondition::isFault))
+            .filter(node ->
+                view.abilities(node.id()).whyNot(NodeAbility.ACCEPT_CHUNKS).stream()
+                    .allMatch(NodeCondition::isFault))
             .map(NodeView::zone)
             .toList();
     int nodes = redundancy.nodes(spec.replicas());
@@ -289,14 +288,13 @@ public final class PolicyCommand implements LabCommand {
   private static List<String> details(Redundancy redundancy, Survival survival, ClusterView view) {
     List<String> lines = new ArrayList<>();
     SurvivalText.availability(survival, view)
-        .ifPresent(
-            limit -> {
-              lines.add(
-                  "with all nodes up, the data survives the loss of "
-                      + survival.bytes().losses(view.failureUnit())
-                      + ",");
-              lines.add("and " + limit);
-            });
+        .ifPresent(limit -> {
+          lines.add(
+              "with all nodes up, the data survives the loss of "
+                  + survival.bytes().losses(view.failureUnit())
+                  + ",");
+          lines.add("and " + limit);
+        });
     if (redundancy.isCoded()) {
       lines.add(
           "a chunk under %s is too small to code, and gets %s"

@@ -60,9 +60,8 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
     Optional<NodeView> node =
         view.leader()
             .filter(NodeView::alive)
-            .or(
-                () ->
-                    view.running().stream().max(Comparator.comparingLong(NodeView::appliedIndex)));
+            .or(() ->
+                view.running().stream().max(Comparator.comparingLong(NodeView::appliedIndex)));
     List<ChunkRef> source = node.map(n -> chunks(n.id(), from)).orElse(List.of());
     if (source.isEmpty() || from.equals(to)) {
       return Optional.empty(); // a folder, an empty file, or an error that the command reports
@@ -119,10 +118,8 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
       }
     }
     return chunks.stream()
-        .map(
-            chunk ->
-                rule.survives(
-                    ReplicaList.of(chunk), sound.get(ChunkKey.of(chunk.getId()))::contains))
+        .map(chunk ->
+            rule.survives(ReplicaList.of(chunk), sound.get(ChunkKey.of(chunk.getId()))::contains))
         .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
   }
 

@@ -80,11 +80,10 @@ record SafeRestore(CommandContext context, CallOptions options) {
 
   private ExposedResponse ask(String path) {
     return SiteReport.ask(context.cluster(), path, Consistency.LINEARIZABLE)
-        .orElseThrow(
-            () ->
-                new DefiniteFailure(
-                    Failure.Code.UNREACHABLE,
-                    "no node could list the unavailable files; run the command again to continue"));
+        .orElseThrow(() ->
+            new DefiniteFailure(
+                Failure.Code.UNREACHABLE,
+                "no node could list the unavailable files; run the command again to continue"));
   }
 
   private void restore(String path) throws InterruptedException {

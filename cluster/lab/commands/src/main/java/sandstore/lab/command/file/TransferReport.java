@@ -146,11 +146,10 @@ final class TransferReport implements Progress {
         !info.getShared()
             && !sites.isEmpty()
             && chunks.stream()
-                .anyMatch(
-                    chunk ->
-                        !sites.survivesAnySite(
-                            Lists.transform(ChunkRefs.nodes(chunk), NodeId::new),
-                            Redundancy.of(chunk).needed()));
+                .anyMatch(chunk ->
+                    !sites.survivesAnySite(
+                        Lists.transform(ChunkRefs.nodes(chunk), NodeId::new),
+                        Redundancy.of(chunk).needed()));
     boolean own = !info.getShared();
     PolicyFields.Storage stored = null;
     if (lags) {

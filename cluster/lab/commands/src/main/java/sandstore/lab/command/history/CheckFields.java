@@ -64,9 +64,8 @@ record CheckFields(
           c.order(),
           c.operations().stream().map(Call::of).toList(),
           c.faults().stream()
-              .map(
-                  f ->
-                      new Fault(f.from(), f.to() == Operation.NEVER ? -1 : f.to(), f.description()))
+              .map(f ->
+                  new Fault(f.from(), f.to() == Operation.NEVER ? -1 : f.to(), f.description()))
               .toList());
     }
   }

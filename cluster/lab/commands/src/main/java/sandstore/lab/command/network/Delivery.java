@@ -110,10 +110,9 @@ final class Delivery {
     Map<Held, LabEvent> found = match(delivered, Decisions.after(cluster.events(), before));
     return delivered.stream()
         .filter(message -> isExplained(message, view) && obstacle(message, view).isEmpty())
-        .allMatch(
-            message ->
-                found.containsKey(message)
-                    && (found.containsKey(replyTo(message)) || !expectsReply(message, view)));
+        .allMatch(message ->
+            found.containsKey(message)
+                && (found.containsKey(replyTo(message)) || !expectsReply(message, view)));
   }
 
   /** The sender of a copy does not wait for its reply, and a primary reports no decision on one. */
@@ -122,11 +121,10 @@ final class Delivery {
         && RpcKinds.RAFT.contains(request.message().getKind())
         && obstacle(replyTo(request), view).isEmpty()
         && view.heldMessages().held().stream()
-            .noneMatch(
-                held ->
-                    held.holder().equals(request.to())
-                        && held.message().getReply()
-                        && held.message().getId() == request.message().getId());
+            .noneMatch(held ->
+                held.holder().equals(request.to())
+                    && held.message().getReply()
+                    && held.message().getId() == request.message().getId());
   }
 
   private static Held replyTo(Held request) {

@@ -66,11 +66,10 @@ public final class FaultRules {
   /** Groups links by their faults: {@code cut: node1 <-> node2, node1 -> node3}. */
   public static List<String> describe(Collection<LinkRule> rules) {
     Map<String, Set<Link>> byEffect = new LinkedHashMap<>();
-    rules.forEach(
-        r ->
-            byEffect
-                .computeIfAbsent(LinkEffects.longWords(r), e -> new LinkedHashSet<>())
-                .add(link(r)));
+    rules.forEach(r ->
+        byEffect
+            .computeIfAbsent(LinkEffects.longWords(r), e -> new LinkedHashSet<>())
+            .add(link(r)));
     List<String> lines = new ArrayList<>();
     byEffect.forEach((effect, links) -> lines.add(effect + ": " + names(links)));
     return lines;

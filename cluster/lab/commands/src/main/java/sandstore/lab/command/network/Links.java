@@ -48,11 +48,10 @@ record Links(List<Link> links, List<Link> future, List<String> rest, String name
   /** Every link from the first group to the second. A placeholder can stand for both ends. */
   static List<Link> between(Collection<NodeId> from, Collection<NodeId> to) {
     return from.stream()
-        .flatMap(
-            a ->
-                to.stream()
-                    .filter(b -> !a.equals(b) || FutureMembers.isPlaceholder(a))
-                    .map(b -> new Link(a, b)))
+        .flatMap(a ->
+            to.stream()
+                .filter(b -> !a.equals(b) || FutureMembers.isPlaceholder(a))
+                .map(b -> new Link(a, b)))
         .toList();
   }
 
@@ -68,11 +67,10 @@ record Links(List<Link> links, List<Link> future, List<String> rest, String name
     SiteMap sites = context.view().sites();
     List<String> named = context.cluster().selector().sites(words);
     return links.stream()
-        .filter(
-            link -> {
-              String site = FutureMembers.siteOf(link.from(), sites);
-              return !named.contains(site) || !site.equals(FutureMembers.siteOf(link.to(), sites));
-            })
+        .filter(link -> {
+          String site = FutureMembers.siteOf(link.from(), sites);
+          return !named.contains(site) || !site.equals(FutureMembers.siteOf(link.to(), sites));
+        })
         .toList();
   }
 

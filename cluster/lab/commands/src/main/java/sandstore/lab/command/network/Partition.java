@@ -81,11 +81,8 @@ public final class Partition implements LabCommand {
     for (NodeId future : FutureMembers.all(sites)) {
       String site = FutureMembers.siteOf(future, sites);
       Comparator<List<NodeId>> byNodesInSite =
-          Comparator.comparingLong(
-              group ->
-                  group.stream()
-                      .filter(end -> end.isNode() && sites.siteOf(end).equals(site))
-                      .count());
+          Comparator.comparingLong(group ->
+              group.stream().filter(end -> end.isNode() && sites.siteOf(end).equals(site)).count());
       Collections.max(extended, byNodesInSite).add(future);
     }
     return extended;
@@ -114,15 +111,14 @@ public final class Partition implements LabCommand {
           Stream.concat(
                   others.stream(),
                   SiteLayout.CLIENTS.stream()
-                      .filter(
-                          client ->
-                              bySites
-                                  && !named.contains(client)
-                                  && others.containsAll(
-                                      context
-                                          .view()
-                                          .sites()
-                                          .nodesIn(context.view().sites().siteOf(client)))))
+                      .filter(client ->
+                          bySites
+                              && !named.contains(client)
+                              && others.containsAll(
+                                  context
+                                      .view()
+                                      .sites()
+                                      .nodesIn(context.view().sites().siteOf(client)))))
               .toList());
     }
     if (groups.size() < 2) {

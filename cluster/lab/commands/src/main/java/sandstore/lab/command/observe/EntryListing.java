@@ -32,12 +32,11 @@ record EntryListing(LogResponse log, List<TermRun> terms) {
       LogItem first = items.get(next);
       long folded =
           items.subList(next, items.size()).stream()
-              .takeWhile(
-                  item ->
-                      foldsBookkeeping
-                          && BookkeepingEntries.accompaniesWrite(item.getKind())
-                          && item.getTerm() == first.getTerm()
-                          && state(item).equals(state(first)))
+              .takeWhile(item ->
+                  foldsBookkeeping
+                      && BookkeepingEntries.accompaniesWrite(item.getKind())
+                      && item.getTerm() == first.getTerm()
+                      && state(item).equals(state(first)))
               .count();
       String range = first.getIndex() + (folded > 1 ? ".." + (first.getIndex() + folded - 1) : "");
       String line =

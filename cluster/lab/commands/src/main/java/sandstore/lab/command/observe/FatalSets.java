@@ -49,9 +49,8 @@ record FatalSets(
     List<String> live = units.values().stream().flatMap(List::stream).toList();
     Map<Boolean, List<Group>> groups =
         lists.stream()
-            .map(
-                list ->
-                    new Group(bits(list.getNodesList(), live), list.getNeeded(), list.getChunks()))
+            .map(list ->
+                new Group(bits(list.getNodesList(), live), list.getNeeded(), list.getChunks()))
             .collect(Collectors.partitioningBy(group -> group.fails(0)));
     List<Group> readable = groups.getOrDefault(false, List.of());
     Group quorum = new Group(bits(voters, live), voters.isEmpty() ? 0 : voters.size() / 2 + 1, 0);

@@ -143,11 +143,10 @@ public final class Help implements LabCommand {
       List<String> text = explain(spec.get(), joinSentences(footer));
       List<String> plain = explain(spec.get(), footer);
       Glossary.named(first)
-          .ifPresent(
-              term -> {
-                text.add("");
-                text.addAll(glossary.lines(term));
-              });
+          .ifPresent(term -> {
+            text.add("");
+            text.addAll(glossary.lines(term));
+          });
       context.result(new ScreenResult.LongText(), new Explained(first, plain), text);
     } else if (groups(context).keySet().stream().anyMatch(topic::equalsIgnoreCase)
         || !glossary.explain(topic)) {

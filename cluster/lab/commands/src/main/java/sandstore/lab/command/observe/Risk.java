@@ -102,12 +102,10 @@ public final class Risk implements LabCommand {
     ClusterView view = cluster.view();
     List<NodeId> live = view.nodeIds(node -> view.abilities(node.id()).countsAsCopy());
     Map<String, List<String>> units = new LinkedHashMap<>();
-    live.forEach(
-        node ->
-            units
-                .computeIfAbsent(
-                    zones ? cluster.zoneOf(node) : node.name(), name -> new ArrayList<>())
-                .add(node.name()));
+    live.forEach(node ->
+        units
+            .computeIfAbsent(zones ? cluster.zoneOf(node) : node.name(), name -> new ArrayList<>())
+            .add(node.name()));
     String unit = !zones ? "node" : view.sites().isEmpty() ? "zone" : "site";
     if (dying < 1 || dying > units.size()) {
       throw new UsageException(

@@ -190,11 +190,10 @@ public final class Status implements LabCommand {
     }
     Optional<ExposedResponse> lag =
         view.sites().isEmpty() ? Optional.empty() : SiteReport.ask(cluster, "/", Consistency.STALE);
-    lag.ifPresent(
-        found -> {
-          text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
-          text.addAll(SiteReport.unavailable(found, SiteReport.FEW_FILES));
-        });
+    lag.ifPresent(found -> {
+      text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
+      text.addAll(SiteReport.unavailable(found, SiteReport.FEW_FILES));
+    });
     Optional<UsageResponse> usage = usage(cluster, view);
     usage.ifPresent(found -> text.add(StorageText.cost(found, cluster.spec())));
     text.addAll(heldMessages(view));

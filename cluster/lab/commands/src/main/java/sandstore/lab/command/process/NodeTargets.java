@@ -117,12 +117,11 @@ public final class NodeTargets {
     ClusterView view = context.view();
     List<NodeId> stopped =
         named.stream()
-            .filter(
-                id ->
-                    view.node(id).map(NodeView::process).orElse(NodeView.Process.EXITED) == state
-                        || (state == NodeView.Process.EXITED
-                            && view.hasNode(id, NodeView::alive)
-                            && cluster.isJoining(id)))
+            .filter(id ->
+                view.node(id).map(NodeView::process).orElse(NodeView.Process.EXITED) == state
+                    || (state == NodeView.Process.EXITED
+                        && view.hasNode(id, NodeView::alive)
+                        && cluster.isJoining(id)))
             .sorted(
                 Comparator.comparing(cluster::isWiped)
                     .thenComparing(cluster::isJoining)) // they need the others

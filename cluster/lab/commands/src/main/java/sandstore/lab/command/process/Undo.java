@@ -63,11 +63,10 @@ public final class Undo implements LabCommand {
     FaultHistory.Change change =
         FaultHistory.of(context.cluster())
             .pop()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "there is no fault to undo",
-                        "to see what is wrong, run \"why\"; to bring a file back, see help restore"));
+            .orElseThrow(() ->
+                new UsageException(
+                    "there is no fault to undo",
+                    "to see what is wrong, run \"why\"; to bring a file back, see help restore"));
     String line = Style.sanitize(change.line());
     List<String> text = new ArrayList<>();
     List<String> obstacles = List.of();

@@ -41,12 +41,11 @@ final class QuarantineDrain {
       return;
     }
     long left =
-        unsaved.orElseThrow(
-            () ->
-                new DefiniteFailure(
-                    Failure.Code.NO_LEADER,
-                    node
-                        + " was not drained: no leader has counted its chunks; \"why\" shows the cause"));
+        unsaved.orElseThrow(() ->
+            new DefiniteFailure(
+                Failure.Code.NO_LEADER,
+                node
+                    + " was not drained: no leader has counted its chunks; \"why\" shows the cause"));
     if (left > 0) {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,

@@ -118,9 +118,8 @@ public final class Scrub implements LabCommand {
         new ArrayList<>(List.of(copies + " (" + ByteSizes.of(bytes) + ") read: " + found));
     List<String> unchecked =
         works.stream().map(RepairState.Work::problem).filter(p -> !p.isEmpty()).distinct().toList();
-    unchecked.forEach(
-        problem ->
-            text.add(Style.WARN.of("not all parities were checked: " + Style.sanitize(problem))));
+    unchecked.forEach(problem ->
+        text.add(Style.WARN.of("not all parities were checked: " + Style.sanitize(problem))));
     text.addAll(SkippedNodes.warning("not checked", skipped));
     context.result(new Scrubbed(bytes, chunks, damaged, nodes, skipped, unchecked), text);
   }

@@ -26,10 +26,9 @@ public final class SkippedNodes {
   static List<String> byLeader(ClusterView view) {
     List<String> reasons = new ArrayList<>(notRunning(view));
     view.leader()
-        .ifPresent(
-            leader ->
-                view.nodeIds(node -> node.alive() && !view.connected(leader.id(), node.id()))
-                    .forEach(node -> reasons.add(node + " is cut off from " + leader.id())));
+        .ifPresent(leader ->
+            view.nodeIds(node -> node.alive() && !view.connected(leader.id(), node.id()))
+                .forEach(node -> reasons.add(node + " is cut off from " + leader.id())));
     return reasons;
   }
 

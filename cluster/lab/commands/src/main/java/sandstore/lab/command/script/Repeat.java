@@ -127,10 +127,9 @@ public final class Repeat implements LabCommand {
     return context
         .lab()
         .spec(command)
-        .filter(
-            spec ->
-                Permissions.allows(CommandSource.Access.REMOTE_READ_ONLY, spec)
-                    || CommandCatalog.rights(spec).effect() == Rights.Effect.OBSERVES)
+        .filter(spec ->
+            Permissions.allows(CommandSource.Access.REMOTE_READ_ONLY, spec)
+                || CommandCatalog.rights(spec).effect() == Rights.Effect.OBSERVES)
         .isEmpty();
   }
 }

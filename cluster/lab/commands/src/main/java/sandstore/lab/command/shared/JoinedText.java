@@ -26,21 +26,20 @@ public final class JoinedText {
     }
     cluster
         .clockOffsets()
-        .forEach(
-            (node, millis) -> {
-              if (Math.abs(millis) >= LARGE_SKEW_MILLIS) {
-                lines.add(
-                    Style.WARN.of(
-                            "the clock of "
-                                + node
-                                + " is "
-                                + Math.abs(millis) / 1000
-                                + " s "
-                                + (millis > 0 ? "ahead of" : "behind")
-                                + " this machine's")
-                        + "; a leader whose clock is ahead expires sessions early");
-              }
-            });
+        .forEach((node, millis) -> {
+          if (Math.abs(millis) >= LARGE_SKEW_MILLIS) {
+            lines.add(
+                Style.WARN.of(
+                        "the clock of "
+                            + node
+                            + " is "
+                            + Math.abs(millis) / 1000
+                            + " s "
+                            + (millis > 0 ? "ahead of" : "behind")
+                            + " this machine's")
+                    + "; a leader whose clock is ahead expires sessions early");
+          }
+        });
     return lines;
   }
 

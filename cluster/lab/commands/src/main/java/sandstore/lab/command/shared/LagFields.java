@@ -36,10 +36,8 @@ public record LagFields(
         answer.getUnavailableFiles(),
         answer.getRestorableFiles(),
         answer.getFilesList().stream()
-            .map(
-                f ->
-                    new Exposed(
-                        f.getPath(), f.getSafeVersion(), f.getUnavailable(), f.getVersion()))
+            .map(f ->
+                new Exposed(f.getPath(), f.getSafeVersion(), f.getUnavailable(), f.getVersion()))
             .toList());
   }
 }

@@ -51,9 +51,8 @@ public record MetadataLookup(StoreClient client, Call call) {
     return view.running().stream()
         .max(Comparator.comparingLong(NodeView::appliedIndex).thenComparing(NodeView::leads))
         .map(NodeView::id)
-        .orElseThrow(
-            () ->
-                new DefiniteFailure(
-                    Failure.Code.UNREACHABLE, "no node is running, so nothing was read"));
+        .orElseThrow(() ->
+            new DefiniteFailure(
+                Failure.Code.UNREACHABLE, "no node is running, so nothing was read"));
   }
 }

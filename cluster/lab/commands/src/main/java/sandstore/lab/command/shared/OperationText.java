@@ -41,12 +41,11 @@ public final class OperationText {
           case OPEN_SESSION -> o.getOpenSession().getClient();
           case REGISTER_NODE ->
               o.getRegisterNode().getRegistrationsList().stream()
-                  .map(
-                      r ->
-                          r.getNode()
-                              + (r.getDurableIndex() == 0
-                                  ? " has started"
-                                  : " has entries up to " + r.getDurableIndex()))
+                  .map(r ->
+                      r.getNode()
+                          + (r.getDurableIndex() == 0
+                              ? " has started"
+                              : " has entries up to " + r.getDurableIndex()))
                   .collect(Collectors.joining(", "));
           case ADMIT_NODE -> peer(o.getAdmitNode().getNode(), o.getAdmitNode().getGeneration());
           case RETIRE_NODE -> peer(o.getRetireNode().getNode(), o.getRetireNode().getGeneration());

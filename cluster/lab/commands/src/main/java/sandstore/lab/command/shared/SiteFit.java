@@ -45,10 +45,9 @@ public record SiteFit(SiteMap sites) {
     String fitting =
         IntStream.rangeClosed(2, Redundancy.MAX_DATA)
             .boxed()
-            .flatMap(
-                data ->
-                    IntStream.rangeClosed(1, Redundancy.MAX_PARITY)
-                        .mapToObj(parity -> new Redundancy(data, parity)))
+            .flatMap(data ->
+                IntStream.rangeClosed(1, Redundancy.MAX_PARITY)
+                    .mapToObj(parity -> new Redundancy(data, parity)))
             .filter(this::holds)
             .sorted(Comparator.comparingDouble(code -> (double) code.parity() / code.data()))
             .limit(SUGGESTED)

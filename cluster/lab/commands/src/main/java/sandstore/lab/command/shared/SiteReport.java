@@ -38,16 +38,15 @@ public final class SiteReport {
     List<String> text = new ArrayList<>();
     sites
         .names()
-        .forEach(
-            site ->
-                text.add(
-                    TextTable.row(
-                        "  %-15s  %s",
-                        SiteText.title(sites, site),
-                        NodeText.joined(
-                            sites.processesIn(site).stream()
-                                .sorted(Comparator.comparing(process -> !process.isNode()))
-                                .toList()))));
+        .forEach(site ->
+            text.add(
+                TextTable.row(
+                    "  %-15s  %s",
+                    SiteText.title(sites, site),
+                    NodeText.joined(
+                        sites.processesIn(site).stream()
+                            .sorted(Comparator.comparing(process -> !process.isNode()))
+                            .toList()))));
     SiteLink.of(view).forEach(link -> text.add("  " + link.describe()));
 
     return text;
@@ -66,10 +65,9 @@ public final class SiteReport {
             .setConsistency(consistency)
             .addAllAlive(
                 NodeId.names(
-                    view.nodeIds(
-                        node ->
-                            view.abilities(node.id()).servesChunks()
-                                && view.connected(NodeId.CLIENT, node.id()))));
+                    view.nodeIds(node ->
+                        view.abilities(node.id()).servesChunks()
+                            && view.connected(NodeId.CLIENT, node.id()))));
     try {
       return view.leader()
           .or(() -> view.running().stream().max(Comparator.comparingLong(NodeView::appliedIndex)))
@@ -94,16 +92,14 @@ public final class SiteReport {
         .filter(ExposedFile::getUnavailable)
         .sorted(Comparator.comparing(file -> file.getSafeVersion() == 0))
         .limit(limit)
-        .forEach(
-            file ->
-                text.add(
-                    "  "
-                        + Style.sanitize(file.getPath())
-                        + (file.getSafeVersion() == 0
-                            ? ": no readable version to restore"
-                            : ": version %s is readable (restore %s --safe)"
-                                .formatted(
-                                    file.getSafeVersion(), RemoteFiles.typed(file.getPath())))));
+        .forEach(file ->
+            text.add(
+                "  "
+                    + Style.sanitize(file.getPath())
+                    + (file.getSafeVersion() == 0
+                        ? ": no readable version to restore"
+                        : ": version %s is readable (restore %s --safe)"
+                            .formatted(file.getSafeVersion(), RemoteFiles.typed(file.getPath())))));
     long more = answer.getUnavailableFiles() - (text.size() - 1);
     if (more > 0) {
       text.add(
@@ -125,10 +121,9 @@ public final class SiteReport {
     SiteMap sites = view.sites();
     List<String> dead =
         sites.dataSites().stream()
-            .filter(
-                site ->
-                    !Collections.disjoint(sites.nodesIn(site), stopped)
-                        && Collections.disjoint(sites.nodesIn(site), view.nodeIds(NodeView::alive)))
+            .filter(site ->
+                !Collections.disjoint(sites.nodesIn(site), stopped)
+                    && Collections.disjoint(sites.nodesIn(site), view.nodeIds(NodeView::alive)))
             .toList();
     if (dead.isEmpty() || view.running().isEmpty()) {
       return;

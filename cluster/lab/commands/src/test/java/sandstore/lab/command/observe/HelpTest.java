@@ -54,12 +54,11 @@ final class HelpTest {
     List<String> text = help("up");
     assertThat(PlacementName.policies())
         .isNotEmpty()
-        .allSatisfy(
-            policy ->
-                assertThat(text)
-                    .anyMatch(
-                        line -> line.contains("--placement POLICY") && line.contains(policy.name()))
-                    .contains("The placement " + policy.name() + " " + policy.description() + "."));
+        .allSatisfy(policy ->
+            assertThat(text)
+                .anyMatch(
+                    line -> line.contains("--placement POLICY") && line.contains(policy.name()))
+                .contains("The placement " + policy.name() + " " + policy.description() + "."));
   }
 
   @Test

@@ -74,41 +74,38 @@ public final class ClockControl implements AutoCloseable {
 
   /** Replaces the breakpoint, and lets the clock run at its last rate. */
   public void runUntil(Breakpoint breakpoint) {
-    change(
-        () -> {
-          condition = null;
-          clock.arm(Set.of(breakpoint));
-          // A running clock may have reached the breakpoint already.
-          if (clock.state().messagesWait() && clock.isArmed(breakpoint)) {
-            clock.run(feed.view().clock().lastRate());
-          }
-        });
+    change(() -> {
+      condition = null;
+      clock.arm(Set.of(breakpoint));
+      // A running clock may have reached the breakpoint already.
+      if (clock.state().messagesWait() && clock.isArmed(breakpoint)) {
+        clock.run(feed.view().clock().lastRate());
+      }
+    });
   }
 
   /** The same for a condition, which the lab evaluates. If it is true now, the clock stops now. */
   public void runUntil(String text, Predicate<ClusterView> test) {
     var wanted = new StopCondition(text, test);
     boolean alreadyTrue = test.test(feed.view());
-    change(
-        () -> {
-          clock.arm(Set.of());
-          condition = wanted;
-          if (alreadyTrue) {
-            stopFor(wanted);
-          } else {
-            clock.run(feed.view().clock().lastRate());
-            watchers.execute(() -> watch(wanted));
-          }
-        });
+    change(() -> {
+      clock.arm(Set.of());
+      condition = wanted;
+      if (alreadyTrue) {
+        stopFor(wanted);
+      } else {
+        clock.run(feed.view().clock().lastRate());
+        watchers.execute(() -> watch(wanted));
+      }
+    });
   }
 
   /** Removes the breakpoint or condition. */
   public void clearBreakpoint() {
-    change(
-        () -> {
-          condition = null;
-          clock.arm(Set.of());
-        });
+    change(() -> {
+      condition = null;
+      clock.arm(Set.of());
+    });
   }
 
   /** Sets whether steps and pictures include the store's own entries and messages. */
@@ -127,22 +124,20 @@ public final class ClockControl implements AutoCloseable {
 
   /** Lets time pass up to this cluster time, unless the user has let the clock run meanwhile. */
   void stepTo(long clusterNanos) {
-    change(
-        () -> {
-          if (clock.state().messagesWait()) {
-            clock.runTo(clusterNanos);
-          }
-        });
+    change(() -> {
+      if (clock.state().messagesWait()) {
+        clock.runTo(clusterNanos);
+      }
+    });
   }
 
   /** Ends {@link #stepTo} now. */
   void endStep() {
-    change(
-        () -> {
-          if (clock.state().messagesWait()) {
-            clock.stop();
-          }
-        });
+    change(() -> {
+      if (clock.state().messagesWait()) {
+        clock.stop();
+      }
+    });
   }
 
   /** Steps from several terminals take turns. */

@@ -175,11 +175,10 @@ public final class ClockStepper {
     Set<List<NodeId>> links = new HashSet<>();
     ClusterView view = effects().view();
     return next().messages().stream()
-        .filter(
-            held ->
-                links.add(List.of(held.from(), held.to()))
-                    && bookkeeping.includes(held, view)
-                    && !skipped.contains(held.message()))
+        .filter(held ->
+            links.add(List.of(held.from(), held.to()))
+                && bookkeeping.includes(held, view)
+                && !skipped.contains(held.message()))
         .findFirst()
         .filter(held -> skipped.size() < MAX_SKIPPED && clock.state().messagesWait());
   }

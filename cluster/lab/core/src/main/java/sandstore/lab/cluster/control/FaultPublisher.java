@@ -113,13 +113,12 @@ public final class FaultPublisher {
 
   /** Takes over what the nodes of a joined cluster apply, and reports the difference as events. */
   public synchronized void adopt(Orders active) {
-    reportChange(
-        () -> {
-          setLinks(withFutureRules(active.getRulesList()));
-          setNodes(active.getNodeRulesList());
-          holds = new LinkedHashSet<>(active.getHoldsList());
-          repair = active.getRepair();
-        });
+    reportChange(() -> {
+      setLinks(withFutureRules(active.getRulesList()));
+      setNodes(active.getNodeRulesList());
+      holds = new LinkedHashSet<>(active.getHoldsList());
+      repair = active.getRepair();
+    });
     Orders next = build(Math.max(config.getVersion(), active.getVersion()));
     if (!next.equals(config)) {
       config = next;
@@ -209,11 +208,10 @@ public final class FaultPublisher {
   public void forget(NodeId former) {
     Predicate<LinkRule> own = rule -> List.of(rule.getFrom(), rule.getTo()).contains(former.name());
     if (linkRules().stream().anyMatch(own) || feed.view().nodeFault(former).isPresent()) {
-      publish(
-          () -> {
-            setLinks(linkRules().stream().filter(own.negate()).toList());
-            nodeRules.remove(former);
-          });
+      publish(() -> {
+        setLinks(linkRules().stream().filter(own.negate()).toList());
+        nodeRules.remove(former);
+      });
     }
   }
 
@@ -320,12 +318,11 @@ public final class FaultPublisher {
 
   /** Turns the hidden faults into visible ones, which {@code heal} removes. */
   public void revealHidden() {
-    publish(
-        () -> {
-          mergeHidden(rules, nodeRules);
-          hiddenRules.clear();
-          hiddenNodeRules.clear();
-        });
+    publish(() -> {
+      mergeHidden(rules, nodeRules);
+      hiddenRules.clear();
+      hiddenNodeRules.clear();
+    });
   }
 
   private void mergeHidden(Map<Link, LinkRule> links, Map<NodeId, NodeRule> nodes) {

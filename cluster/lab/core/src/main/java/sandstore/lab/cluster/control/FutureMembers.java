@@ -65,9 +65,8 @@ public final class FutureMembers {
   /** A rule for a placeholder ends when the user has healed all visible links of its other end. */
   static boolean isHealed(LinkRule future, Collection<LinkRule> visible) {
     return visible.stream()
-        .noneMatch(
-            rule ->
-                covers(future.getFrom(), rule.getFrom()) && covers(future.getTo(), rule.getTo()));
+        .noneMatch(rule ->
+            covers(future.getFrom(), rule.getFrom()) && covers(future.getTo(), rule.getTo()));
   }
 
   private static boolean covers(String end, String name) {

@@ -60,12 +60,11 @@ public final class CertificateExpiries {
   /** The loaded certificates that expire within 30 days or have expired, sorted by name. */
   public SortedMap<String, Instant> due(Instant now) {
     SortedMap<String, Instant> due = new TreeMap<>();
-    loaded.forEach(
-        (owner, expiry) -> {
-          if (expiry.isBefore(now.plus(NOTICE))) {
-            due.put(owner.name(), expiry);
-          }
-        });
+    loaded.forEach((owner, expiry) -> {
+      if (expiry.isBefore(now.plus(NOTICE))) {
+        due.put(owner.name(), expiry);
+      }
+    });
     if (joined) {
       folder.ifPresent(keys -> addFilesDue(keys, now.plus(NOTICE), due));
     }

@@ -319,14 +319,13 @@ public final class ClusterStartup {
   /** Names what stops the cluster. The remedy needs running nodes, and a failed start ends them. */
   private static String problem(ClusterView view) {
     return Problems.withoutMajority(view)
-        .map(
-            problem ->
-                "; "
-                    + problem.sentence()
-                    + "; "
-                    + (view.admin().getOwnRaft()
-                        ? OWN_RAFT_REMEDY
-                        : "to start the nodes and get advice: up --survivors; why"))
+        .map(problem ->
+            "; "
+                + problem.sentence()
+                + "; "
+                + (view.admin().getOwnRaft()
+                    ? OWN_RAFT_REMEDY
+                    : "to start the nodes and get advice: up --survivors; why"))
         .orElse("");
   }
 
@@ -358,10 +357,9 @@ public final class ClusterStartup {
     }
     return view.leader()
         .filter(leader -> leader.lastIndex() - leader.appliedIndex() >= REPLAY_STEP)
-        .map(
-            leader ->
-                "%s replays its log: entry %s of %s"
-                    .formatted(leader.id(), leader.appliedIndex(), leader.lastIndex()))
+        .map(leader ->
+            "%s replays its log: entry %s of %s"
+                .formatted(leader.id(), leader.appliedIndex(), leader.lastIndex()))
         .orElse("all are up");
   }
 
@@ -425,11 +423,8 @@ public final class ClusterStartup {
   static boolean hasStartedOrExited(ClusterView view, NodeHandle process) {
     return view.node(process.node())
         .filter(node -> node.pid() == process.pid())
-        .filter(
-            node ->
-                hasReported(node)
-                    || node.process() == NodeView.Process.EXITED
-                    || waitsLong(node, view))
+        .filter(node ->
+            hasReported(node) || node.process() == NodeView.Process.EXITED || waitsLong(node, view))
         .isPresent();
   }
 

@@ -141,13 +141,12 @@ public final class NodeProcesses implements NodeHosts {
         process
             .listening()
             .handle((listening, failure) -> listening == null ? null : attach(child, listening))
-            .whenComplete(
-                (subscription, failure) -> {
-                  if (failure != null) {
-                    LOG.error("{} cannot be observed", node, failure);
-                  }
-                  child.attached.complete(Optional.ofNullable(subscription));
-                });
+            .whenComplete((subscription, failure) -> {
+              if (failure != null) {
+                LOG.error("{} cannot be observed", node, failure);
+              }
+              child.attached.complete(Optional.ofNullable(subscription));
+            });
     Executor ownThread = task -> new DaemonThreads("node-exit").newThread(task).start();
     var ending = process.onExit().thenRunAsync(() -> ended(child), ownThread);
     return process;

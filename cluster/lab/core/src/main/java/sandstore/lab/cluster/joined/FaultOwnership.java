@@ -204,11 +204,10 @@ public final class FaultOwnership {
     }
     active()
         .max(Comparator.comparing(Orders::hasLease).thenComparingLong(Orders::getVersion))
-        .ifPresent(
-            newest -> {
-              otherHolder = Style.sanitize(newest.getLease().getHolder());
-              faults.adopt(newest);
-            });
+        .ifPresent(newest -> {
+          otherHolder = Style.sanitize(newest.getLease().getHolder());
+          faults.adopt(newest);
+        });
   }
 
   /** Who has the lease: {@code this lab}, another lab, or empty. */

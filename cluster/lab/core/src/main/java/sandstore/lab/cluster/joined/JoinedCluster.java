@@ -106,24 +106,22 @@ public final class JoinedCluster {
 
   private List<RemoteNode> silent() {
     return nodes.all().stream()
-        .filter(
-            node ->
-                node.state() == RemoteReports.State.UNKNOWN
-                    || node.state() == RemoteReports.State.UNREACHABLE)
+        .filter(node ->
+            node.state() == RemoteReports.State.UNKNOWN
+                || node.state() == RemoteReports.State.UNREACHABLE)
         .toList();
   }
 
   private String firstProblem() {
     return nodes.all().stream()
         .filter(node -> node.answer().isEmpty())
-        .map(
-            node ->
-                node.entry().id()
-                    + ": "
-                    + nodes
-                        .forwardProblem(node.entry().id())
-                        .or(() -> node.problem().map(HelloProblem::text))
-                        .orElse("it does not answer"))
+        .map(node ->
+            node.entry().id()
+                + ": "
+                + nodes
+                    .forwardProblem(node.entry().id())
+                    .or(() -> node.problem().map(HelloProblem::text))
+                    .orElse("it does not answer"))
         .findFirst()
         .orElse("");
   }
@@ -200,13 +198,12 @@ public final class JoinedCluster {
     InitRequest.Builder request = InitRequest.newBuilder();
     file()
         .nodes()
-        .forEach(
-            node ->
-                request
-                    .addFoundersBuilder()
-                    .setZone(node.zone())
-                    .getAddressBuilder()
-                    .setNode(node.id().name()));
+        .forEach(node ->
+            request
+                .addFoundersBuilder()
+                .setZone(node.zone())
+                .getAddressBuilder()
+                .setNode(node.id().name()));
     boolean accepted = false;
     for (var node : answers().entrySet()) {
       accepted |= node.getValue().getIncarnation() > 0 || found(node.getKey(), request.build());

@@ -167,20 +167,18 @@ public final class JoinedNodes implements NodeHosts {
     List<NodeId> voters = context.feed().view().voters();
     TreeMap<NodeId, NodeList.Member> members = new TreeMap<>();
     List<ClusterFile.Entry> added = new ArrayList<>();
-    now.forEach(
-        (id, address) -> {
-          KnownMember member = known.getOrDefault(id.name(), KnownMember.getDefaultInstance());
-          var entry =
-              file.entry(id).orElse(new ClusterFile.Entry(address, member.getZone(), "", ""));
-          String zone = member.getZone().isEmpty() ? entry.zone() : member.getZone();
-          members.put(
-              id,
-              new NodeList.Member(
-                  zone, Math.max(1, member.getGeneration()), voters.contains(id), false, false));
-          if (!nodes.containsKey(id)) {
-            added.add(entry);
-          }
-        });
+    now.forEach((id, address) -> {
+      KnownMember member = known.getOrDefault(id.name(), KnownMember.getDefaultInstance());
+      var entry = file.entry(id).orElse(new ClusterFile.Entry(address, member.getZone(), "", ""));
+      String zone = member.getZone().isEmpty() ? entry.zone() : member.getZone();
+      members.put(
+          id,
+          new NodeList.Member(
+              zone, Math.max(1, member.getGeneration()), voters.contains(id), false, false));
+      if (!nodes.containsKey(id)) {
+        added.add(entry);
+      }
+    });
     if (!members.equals(stateFile.nodeList().members())
         && members.size() <= ClusterFile.MAX_NODES) {
       stateFile.change(before -> new NodeList(members));
@@ -263,13 +261,11 @@ public final class JoinedNodes implements NodeHosts {
       throws InterruptedException {
     ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("node-command"));
     List<Callable<Boolean>> tasks = new ArrayList<>();
-    some.forEach(
-        node ->
-            tasks.add(
-                () -> {
-                  action.on(node);
-                  return true;
-                }));
+    some.forEach(node ->
+        tasks.add(() -> {
+          action.on(node);
+          return true;
+        }));
     try {
       for (Future<Boolean> task : threads.invokeAll(tasks)) {
         task.get();

@@ -220,34 +220,31 @@ final class RemoteNode {
 
   /** Ends the process by the verb {@code kill} or {@code stop}. The host then starts no other. */
   void end(String verb, ExitReason.Kind kind) throws InterruptedException {
-    act(
-        () -> {
-          var host = standby.state(command(), verb, leaseSeconds(), "events");
-          held = true;
-          answer = Optional.empty();
-          reports.exited(host.status(), ExitCause.describe(kind), kind, host.events());
-        });
+    act(() -> {
+      var host = standby.state(command(), verb, leaseSeconds(), "events");
+      held = true;
+      answer = Optional.empty();
+      reports.exited(host.status(), ExitCause.describe(kind), kind, host.events());
+    });
   }
 
   void setPaused(boolean paused) throws InterruptedException {
-    act(
-        () -> {
-          var unused = standby.state(command(), paused ? "pause" : "resume", leaseSeconds());
-          held = paused;
-          answer = Optional.empty();
-          reports.setPaused(paused);
-        });
+    act(() -> {
+      var unused = standby.state(command(), paused ? "pause" : "resume", leaseSeconds());
+      held = paused;
+      answer = Optional.empty();
+      reports.setPaused(paused);
+    });
   }
 
   /** Starts the process with these faults. */
   void spawn(Orders faults) throws InterruptedException {
-    act(
-        () -> {
-          var host = command().state(faults.toByteArray(), "start", "-");
-          held = false;
-          reports.started(host.pid());
-          reports.hostSays(host);
-        });
+    act(() -> {
+      var host = command().state(faults.toByteArray(), "start", "-");
+      held = false;
+      reports.started(host.pid());
+      reports.hostSays(host);
+    });
   }
 
   /** Ends the lab's kill or pause, if there is one. If that fails, the lease ends it. */

@@ -97,11 +97,10 @@ record NodeJoin(
         .filter(entry -> entry.getState() != MemberEntry.State.REMOVED)
         .filter(entry -> zone == null || zone.equals(entry.getZone()))
         .map(entry -> new NodeId(entry.getNode()))
-        .filter(
-            node ->
-                !stateFile.nodeList().has(node)
-                    || stateFile.nodeList().member(node).isJoining()
-                    || neverGotLog(node))
+        .filter(node ->
+            !stateFile.nodeList().has(node)
+                || stateFile.nodeList().member(node).isJoining()
+                || neverGotLog(node))
         .findFirst();
   }
 
@@ -143,10 +142,9 @@ record NodeJoin(
     boolean retired =
         !member.wiped()
             && table.getMembersList().stream()
-                .anyMatch(
-                    entry ->
-                        entry.getNode().equals(node.name())
-                            && entry.getState() == MemberEntry.State.REMOVED);
+                .anyMatch(entry ->
+                    entry.getNode().equals(node.name())
+                        && entry.getState() == MemberEntry.State.REMOVED);
     if (retired) { // by a removal that was interrupted before it updated the home
       if (control.hasProcess(node)) {
         control.kill(node);

@@ -116,9 +116,8 @@ public record RecoveryPlan(
         .forEach(member -> generations.put(new NodeId(member.getNode()), member.getGeneration()));
     survivors.forEach(generations::remove);
     var forced = ForcedConfiguration.newBuilder().setTerm(term).setUsedIndex(usedIndex);
-    generations.forEach(
-        (node, generation) ->
-            forced.addLostBuilder().setNode(node.name()).setGeneration(generation));
+    generations.forEach((node, generation) ->
+        forced.addLostBuilder().setNode(node.name()).setGeneration(generation));
     return forced.build();
   }
 }

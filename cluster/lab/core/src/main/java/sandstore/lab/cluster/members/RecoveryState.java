@@ -26,10 +26,9 @@ public record RecoveryState(
   /** Those of the nodes whose metadata is still in the home. */
   public List<NodeId> withData(List<NodeId> nodes) {
     return nodes.stream()
-        .filter(
-            node ->
-                !stateFile.nodeList().member(node).wiped()
-                    && Files.isDirectory(home.folder(node).resolve(METADATA)))
+        .filter(node ->
+            !stateFile.nodeList().member(node).wiped()
+                && Files.isDirectory(home.folder(node).resolve(METADATA)))
         .toList();
   }
 

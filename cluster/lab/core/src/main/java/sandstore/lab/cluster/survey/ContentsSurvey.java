@@ -164,13 +164,11 @@ public final class ContentsSurvey implements AutoCloseable {
             .mapToLong(NodeView::appliedIndex)
             .reduce(Math.max(1, reported.stamp().getAppliedIndex()), Math::max);
     return view.leader()
-        .filter(
-            node ->
-                node.role() != Role.LEADER
-                    || LogTerms.termAt(node.terms(), node.appliedIndex()) == node.term())
-        .or(
-            () ->
-                view.running().stream().filter(node -> node.appliedIndex() >= newest).findFirst());
+        .filter(node ->
+            node.role() != Role.LEADER
+                || LogTerms.termAt(node.terms(), node.appliedIndex()) == node.term())
+        .or(() ->
+            view.running().stream().filter(node -> node.appliedIndex() >= newest).findFirst());
   }
 
   @Override

@@ -122,17 +122,15 @@ final class SurveyResult {
 
   private static <T> void compare(
       Map<String, T> before, Map<String, T> now, Consumer<T> changed, Consumer<T> removed) {
-    now.forEach(
-        (key, item) -> {
-          if (!item.equals(before.get(key))) {
-            changed.accept(item);
-          }
-        });
-    before.forEach(
-        (key, item) -> {
-          if (!now.containsKey(key)) {
-            removed.accept(item);
-          }
-        });
+    now.forEach((key, item) -> {
+      if (!item.equals(before.get(key))) {
+        changed.accept(item);
+      }
+    });
+    before.forEach((key, item) -> {
+      if (!now.containsKey(key)) {
+        removed.accept(item);
+      }
+    });
   }
 }

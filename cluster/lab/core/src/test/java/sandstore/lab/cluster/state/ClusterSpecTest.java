@@ -81,16 +81,15 @@ class ClusterSpecTest {
             List.of(
                 "raft", 3, 1, 1, "spread", 1000, "real", "the chunk size must be 64KiB to 64MiB"),
             List.of("raft", 3, 1, 1, "spread", 1 << 20, "brisk", "there is no pace brisk"))) {
-      assertThatThrownBy(
-              () ->
-                  new ClusterSpec(
-                      ClusterSpec.parseTopology((String) odd.get(0)),
-                      (int) odd.get(1),
-                      (int) odd.get(2),
-                      (int) odd.get(3),
-                      (String) odd.get(4),
-                      (int) odd.get(5),
-                      (String) odd.get(6)))
+      assertThatThrownBy(() ->
+              new ClusterSpec(
+                  ClusterSpec.parseTopology((String) odd.get(0)),
+                  (int) odd.get(1),
+                  (int) odd.get(2),
+                  (int) odd.get(3),
+                  (String) odd.get(4),
+                  (int) odd.get(5),
+                  (String) odd.get(6)))
           .isInstanceOf(UsageException.class)
           .hasMessage((String) odd.get(7));
     }

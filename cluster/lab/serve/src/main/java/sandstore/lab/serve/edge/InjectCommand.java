@@ -244,11 +244,10 @@ public final class InjectCommand implements LabCommand {
     return S3Handler.operations().stream()
         .filter(typed.replaceFirst("(?i)V2$", "")::equalsIgnoreCase)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "the server has no operation " + Style.sanitize(typed),
-                    "it has " + String.join(", ", S3Handler.operations())));
+        .orElseThrow(() ->
+            new UsageException(
+                "the server has no operation " + Style.sanitize(typed),
+                "it has " + String.join(", ", S3Handler.operations())));
   }
 
   private RequestRule.Builder withEffect(RequestRule.Builder rule) {

@@ -99,13 +99,12 @@ final class CommandTool implements McpTool {
   String line(Map<String, Object> arguments) {
     StringBuilder options = new StringBuilder();
     StringBuilder others = new StringBuilder();
-    parameters.forEach(
-        (name, parameter) -> {
-          StringBuilder part = parameter.spec().isOption() ? options : others;
-          parameter
-              .words(arguments.get(name))
-              .forEach(word -> part.append(' ').append(TypographicCharacters.quoted(word)));
-        });
+    parameters.forEach((name, parameter) -> {
+      StringBuilder part = parameter.spec().isOption() ? options : others;
+      parameter
+          .words(arguments.get(name))
+          .forEach(word -> part.append(' ').append(TypographicCharacters.quoted(word)));
+    });
     return command.name() + options + " --" + others;
   }
 

@@ -57,13 +57,12 @@ final class LessonScreen implements McpTool {
         CardPiece.of(card).stream().filter(piece -> shown.contains(piece.kind())).toList();
     var parts =
         pieces.stream()
-            .map(
-                p ->
-                    Map.of(
-                        "kind",
-                        p.kind().toLowerCase(Locale.ROOT),
-                        "text",
-                        Style.strip(InterfaceText.forTerminal(p.text()))))
+            .map(p ->
+                Map.of(
+                    "kind",
+                    p.kind().toLowerCase(Locale.ROOT),
+                    "text",
+                    Style.strip(InterfaceText.forTerminal(p.text()))))
             .toList();
     return Map.of(
         "active", true, "position", card.position(), "title", card.title(), "parts", parts);

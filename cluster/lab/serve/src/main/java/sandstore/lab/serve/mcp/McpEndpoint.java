@@ -134,11 +134,10 @@ public final class McpEndpoint implements AutoCloseable {
       expected.put("mcp-name", name);
     }
     return expected.entrySet().stream()
-        .filter(
-            header ->
-                !header
-                    .getValue()
-                    .equals(McpHeaderDecoder.decodeValue(exchange.header(header.getKey()))))
+        .filter(header ->
+            !header
+                .getValue()
+                .equals(McpHeaderDecoder.decodeValue(exchange.header(header.getKey()))))
         .map(Map.Entry::getKey)
         .findFirst();
   }

@@ -142,18 +142,17 @@ final class StatelessRevision {
     }
 
     private McpSyncResource handler(McpCatalog.ResourceEntry entry) {
-      return McpSyncResource.of(
-          (context, request) -> {
-            ToolAnswer answer = runner.call(entry.tool(), Map.of(), connected(context));
-            if (answer.isError()) {
-              throw new McpException(ErrorCodes.INTERNAL_ERROR, entry.failure(), answer.fields());
-            }
-            var contents =
-                TextResourceContents.builder(entry.uri(), answer.text())
-                    .mimeType(McpJson.MEDIA_TYPE)
-                    .build();
-            return McpSyncResponse.result(ReadResourceResult.builder(List.of(contents)).build());
-          });
+      return McpSyncResource.of((context, request) -> {
+        ToolAnswer answer = runner.call(entry.tool(), Map.of(), connected(context));
+        if (answer.isError()) {
+          throw new McpException(ErrorCodes.INTERNAL_ERROR, entry.failure(), answer.fields());
+        }
+        var contents =
+            TextResourceContents.builder(entry.uri(), answer.text())
+                .mimeType(McpJson.MEDIA_TYPE)
+                .build();
+        return McpSyncResponse.result(ReadResourceResult.builder(List.of(contents)).build());
+      });
     }
   }
 

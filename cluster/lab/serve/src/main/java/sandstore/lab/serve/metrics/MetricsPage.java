@@ -144,16 +144,15 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     for (String from : sites.map().names()) {
       sites.map().names().stream()
           .filter(to -> !to.equals(from))
-          .forEach(
-              to ->
-                  page.counter(
-                      "site_chunk_bytes",
-                      "Chunk bytes from one site to another.",
-                      (double) sites.bytes(from, to),
-                      "from",
-                      from,
-                      "to",
-                      to));
+          .forEach(to ->
+              page.counter(
+                  "site_chunk_bytes",
+                  "Chunk bytes from one site to another.",
+                  (double) sites.bytes(from, to),
+                  "from",
+                  from,
+                  "to",
+                  to));
     }
   }
 

@@ -38,25 +38,23 @@ public final class RequestMetrics {
   }
 
   void addTo(MetricFamilies page) {
-    operations.forEach(
-        (name, counts) -> {
-          counts.byStatus.forEach(
-              (status, count) ->
-                  page.counter(
-                      "s3_requests",
-                      "Answered S3 requests.",
-                      count.doubleValue(),
-                      "operation",
-                      name,
-                      "status",
-                      status.toString()));
-          page.histogram(counts.durations.snapshot("s3_request").build(), "operation", name);
+    operations.forEach((name, counts) -> {
+      counts.byStatus.forEach((status, count) ->
           page.counter(
-              "s3_transferred_bytes",
-              "Bytes that the S3 server read from nodes or stored on them.",
-              counts.bytes.doubleValue(),
+              "s3_requests",
+              "Answered S3 requests.",
+              count.doubleValue(),
               "operation",
-              name);
-        });
+              name,
+              "status",
+              status.toString()));
+      page.histogram(counts.durations.snapshot("s3_request").build(), "operation", name);
+      page.counter(
+          "s3_transferred_bytes",
+          "Bytes that the S3 server read from nodes or stored on them.",
+          counts.bytes.doubleValue(),
+          "operation",
+          name);
+    });
   }
 }

@@ -46,11 +46,10 @@ record EventResource(Lab lab, Exchange exchange) {
     query.keySet().stream()
         .filter(FILTERS_OF_THE_COMMAND::contains)
         .findFirst()
-        .ifPresent(
-            name -> {
-              throw new IllegalArgumentException(
-                  "this stream has no filter " + name + "; it takes after, all and follow");
-            });
+        .ifPresent(name -> {
+          throw new IllegalArgumentException(
+              "this stream has no filter " + name + "; it takes after, all and follow");
+        });
     boolean all = flag(query, "all", UriText.query(exchange.rawQuery()).containsKey("all"));
     boolean follow = flag(query, "follow", true);
     cluster.settle();

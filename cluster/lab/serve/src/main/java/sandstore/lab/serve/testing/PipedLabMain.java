@@ -89,9 +89,8 @@ public final class PipedLabMain {
     var unused = run(up);
     S3Endpoint s3 = temporary.serve();
     // It waits, so that a test knows each request whose answer it has received.
-    s3.listen(
-        request ->
-            test.call(PipeMethod.SERVED, encode(request)).exceptionally(ended -> List.of()).join());
+    s3.listen(request ->
+        test.call(PipeMethod.SERVED, encode(request)).exceptionally(ended -> List.of()).join());
     return List.of(
         s3.uri().toString(), s3.accessKey(), s3.secretKey(), temporary.lab().home().toString());
   }

@@ -55,13 +55,12 @@ public final class TemporaryLab implements AutoCloseable {
     lab = new LocalLab(settings);
     log = new RequestLog(Files.newBufferedWriter(lab.home().resolve(REQUEST_LOG)));
     var unused =
-        lab.listenDeferrable(
-            (event, view) -> {
-              if (event.event().getFaultSet().hasRule()) {
-                LinkRule rule = event.event().getFaultSet().getRule();
-                faultyLinks.add(new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo())));
-              }
-            });
+        lab.listenDeferrable((event, view) -> {
+          if (event.event().getFaultSet().hasRule()) {
+            LinkRule rule = event.event().getFaultSet().getRule();
+            faultyLinks.add(new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo())));
+          }
+        });
   }
 
   public Lab lab() {
@@ -96,15 +95,14 @@ public final class TemporaryLab implements AutoCloseable {
   /** Ends the requests that still wait, so that the log and the report have their outcomes. */
   public void endRequests() {
     RunningServer.of(lab)
-        .ifPresent(
-            server -> {
-              aborted = server.requests.unanswered();
-              server.requests.abortUnanswered();
-              long deadline = System.nanoTime() + END_TIMEOUT.toNanos();
-              while (server.requests.unanswered() > 0 && System.nanoTime() - deadline < 0) {
-                Uninterruptibles.sleepUninterruptibly(POLL);
-              }
-            });
+        .ifPresent(server -> {
+          aborted = server.requests.unanswered();
+          server.requests.abortUnanswered();
+          long deadline = System.nanoTime() + END_TIMEOUT.toNanos();
+          while (server.requests.unanswered() > 0 && System.nanoTime() - deadline < 0) {
+            Uninterruptibles.sleepUninterruptibly(POLL);
+          }
+        });
   }
 
   /** Sums up the requests, and names the rules that have affected none of them. */
@@ -114,12 +112,10 @@ public final class TemporaryLab implements AutoCloseable {
       lines.add("requests that still had no answer: " + aborted);
     }
     lab.cluster()
-        .ifPresent(
-            cluster ->
-                RuleCounters.of(cluster)
-                    .neverHit()
-                    .forEach(
-                        rule -> lines.add("this rule never hit: " + RequestRuleText.of(rule))));
+        .ifPresent(cluster ->
+            RuleCounters.of(cluster)
+                .neverHit()
+                .forEach(rule -> lines.add("this rule never hit: " + RequestRuleText.of(rule))));
     Stream.of(TO_SERVER, TO_SERVER.reversed())
         .filter(link -> faultyLinks.contains(link) && !log.hasMet(link))
         .forEach(link -> lines.add("this rule never hit: the fault on " + link));

@@ -65,9 +65,8 @@ class RuleCountersTest {
     RuleCounters counters = new RuleCounters();
     RequestRule rule = counters.add(draft, seed, List.of());
     return IntStream.range(0, 1000)
-        .filter(
-            i ->
-                counters.hits(counters.choose(rule, i % 2 == 0 ? "PutObject" : "GetObject", "b/k")))
+        .filter(i ->
+            counters.hits(counters.choose(rule, i % 2 == 0 ? "PutObject" : "GetObject", "b/k")))
         .boxed()
         .toList();
   }

@@ -64,9 +64,8 @@ final class McpTransportTest {
                 request(1, "resources/read", uri) + request(2, "resources/read", uri + STATELESS),
                 () -> {}))
         .hasSize(2)
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .contains("-32603", "sandstore://view could not be read", "no lab runs"));
+        .allSatisfy(line ->
+            assertThat(line)
+                .contains("-32603", "sandstore://view could not be read", "no lab runs"));
   }
 }

@@ -129,16 +129,16 @@ final class ToolsTest {
   void badLinesAndACancelledCallDoNotEndTheServer() throws Exception {
     String lines =
         """
-    no JSON
+        no JSON
 
-    []
-    %s
-    {"jsonrpc":"2.0","id":1,"method":"ping","params":{"x":"%s"}}
-    {"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"status"}}
-    {"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":2}}
-    {"jsonrpc":"2.0","id":3,"method":"tools/call","params":{"name":"status","arguments":7}}
-    {"jsonrpc":"2.0","id":4,"method":"ping"}
-    """
+        []
+        %s
+        {"jsonrpc":"2.0","id":1,"method":"ping","params":{"x":"%s"}}
+        {"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"status"}}
+        {"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":2}}
+        {"jsonrpc":"2.0","id":3,"method":"tools/call","params":{"name":"status","arguments":7}}
+        {"jsonrpc":"2.0","id":4,"method":"ping"}
+        """
             .formatted("[".repeat(5000), "x".repeat(1 << 20));
     var out = new ByteArrayOutputStream();
     McpStdio.serve(

@@ -93,15 +93,14 @@ public final class SilentNodes {
   private List<NodeId> dueForProbe() {
     long now = channels.clock().nanos();
     List<NodeId> due = new ArrayList<>();
-    checkedNanos.forEach(
-        (node, checked) -> {
-          if (now - checked > EXPIRY.toNanos() || channels.hasHoldRules()) {
-            checkedNanos.remove(node, checked);
-          } else if (now - checked > PROBE_INTERVAL.toNanos()
-              && checkedNanos.replace(node, checked, now)) {
-            due.add(node);
-          }
-        });
+    checkedNanos.forEach((node, checked) -> {
+      if (now - checked > EXPIRY.toNanos() || channels.hasHoldRules()) {
+        checkedNanos.remove(node, checked);
+      } else if (now - checked > PROBE_INTERVAL.toNanos()
+          && checkedNanos.replace(node, checked, now)) {
+        due.add(node);
+      }
+    });
     return due;
   }
 
@@ -124,13 +123,12 @@ public final class SilentNodes {
     CompletableFuture<StatChunksResponse> answer =
         UnaryCall.start(to -> stub.stat(StatChunksRequest.getDefaultInstance(), to));
     var unused =
-        answer.whenComplete(
-            (reply, failure) -> {
-              if (failure == null
-                  || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                remove(node);
-                onReply.run();
-              }
-            });
+        answer.whenComplete((reply, failure) -> {
+          if (failure == null
+              || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
+            remove(node);
+            onReply.run();
+          }
+        });
   }
 }

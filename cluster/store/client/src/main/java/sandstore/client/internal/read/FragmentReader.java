@@ -146,9 +146,8 @@ final class FragmentReader {
       return nodes(first);
     }
     // A search overwrites the buffer, so the fragments need places of their own.
-    fragments.replaceAll(
-        (f, bytes) ->
-            f > code.data() ? bytes : ByteBuffer.allocate(length).put(bytes.duplicate()).flip());
+    fragments.replaceAll((f, bytes) ->
+        f > code.data() ? bytes : ByteBuffer.allocate(length).put(bytes.duplicate()).flip());
     collect(chunk.getReplicasCount());
     for (List<Integer> choice : FragmentChoices.of(List.copyOf(checksums.keySet()), code.data())) {
       choice.stream()

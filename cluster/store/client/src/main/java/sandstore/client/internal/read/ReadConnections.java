@@ -36,13 +36,12 @@ final class ReadConnections {
     try {
       client
           .workers()
-          .execute(
-              () -> {
-                var connection = Optional.ofNullable(client.channels().conduit(node));
-                if (!opened.complete(connection)) {
-                  connection.ifPresent(late -> late.release(true));
-                }
-              });
+          .execute(() -> {
+            var connection = Optional.ofNullable(client.channels().conduit(node));
+            if (!opened.complete(connection)) {
+              connection.ifPresent(late -> late.release(true));
+            }
+          });
     } catch (RejectedExecutionException closed) {
       return null;
     }

@@ -44,10 +44,9 @@ record RelocationCheck(MetadataReads metadata, ManifestRequest file, CallContext
         CallContext.start(new Call(call.at(), limit, call.stale()), call.deadline().clock());
     try {
       return metadata.manifest(file, brief).getManifest().getChunksList().stream()
-          .noneMatch(
-              now ->
-                  now.getId().equals(chunk.getId())
-                      && now.getReplicasList().equals(chunk.getReplicasList()));
+          .noneMatch(now ->
+              now.getId().equals(chunk.getId())
+                  && now.getReplicasList().equals(chunk.getReplicasList()));
     } catch (DefiniteFailure e) {
       return e.code() == Failure.Code.NOT_FOUND;
     }

@@ -93,11 +93,10 @@ public final class NodeLatencyReporter implements AutoCloseable {
   private void report() {
     LatencyReport report = drain();
     CompletableFuture<LatencyVerdict> answer =
-        UnaryCall.start(
-            to ->
-                FileServiceGrpc.newStub(channels.to(planner.get()))
-                    .withDeadlineAfter(PROBE_LIMIT_MILLIS, TimeUnit.MILLISECONDS)
-                    .reportLatencies(report, to));
+        UnaryCall.start(to ->
+            FileServiceGrpc.newStub(channels.to(planner.get()))
+                .withDeadlineAfter(PROBE_LIMIT_MILLIS, TimeUnit.MILLISECONDS)
+                .reportLatencies(report, to));
     var unused = answer.whenComplete((verdict, failure) -> probeSlowNodes(verdict));
   }
 

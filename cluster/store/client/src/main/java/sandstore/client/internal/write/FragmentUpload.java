@@ -104,13 +104,12 @@ final class FragmentUpload {
       List<ByteBuffer> frames =
           frames(bytes, length, at, size, reuse ? scratch : new byte[scratch.length]);
       coder.compute(frames.subList(0, code.data()), frames.subList(code.data(), frames.size()));
-      forEach(
-          (fragment, sender) -> {
-            if (sender.awaitReady(timeout)) {
-              sender.send(
-                  offset, frames.get(fragment - 1), Crc32c.of(frames.get(fragment - 1)), timeout);
-            }
-          });
+      forEach((fragment, sender) -> {
+        if (sender.awaitReady(timeout)) {
+          sender.send(
+              offset, frames.get(fragment - 1), Crc32c.of(frames.get(fragment - 1)), timeout);
+        }
+      });
       progress.accept(
           (int) ((long) length * (at + size) / fragmentBytes - (long) length * at / fragmentBytes));
     }
