@@ -2,10 +2,13 @@ package sandstore.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -110,15 +113,32 @@ class ReleasedLessonsTest {
    */
   @Test
   void eachPageAndCardOfTheSiteKeepsItsAddress() throws IOException {
-    assertThat(LessonCatalog.lessons())
-        .map(lesson ->
-            lesson.id()
-                + " "
-                + lesson.screens().stream()
-                    .limit(lesson.guidedScreens())
-                    .map(screen -> screen.cards().size())
-                    .toList())
-        .containsAll(Files.readAllLines(RELEASED.resolve("d3c3d761/cards.txt")));
+    for (String line : Files.readAllLines(RELEASED.resolve("d3c3d761/cards.txt"))) {
+      String id = line.substring(0, line.indexOf(' '));
+      var lesson =
+          LessonCatalog.lessons().stream().filter(l -> l.id().equals(id)).findAny().orElseThrow();
+      List<Integer> released =
+          Splitter.on(", ")
+              .splitToStream(line.substring(line.indexOf('[') + 1, line.indexOf(']')))
+              .map(Integer::valueOf)
+              .toList();
+      List<Integer> today =
+          lesson.screens().stream()
+              .limit(lesson.guidedScreens())
+              .map(screen -> screen.cards().size())
+              .toList();
+      assertThat(screenOfEachCard(today))
+          .as(id)
+          .startsWith(screenOfEachCard(released).toArray(Integer[]::new));
+    }
+  }
+
+  /** An address counts the cards of a lesson, so new cards may only follow the last one. */
+  private static List<Integer> screenOfEachCard(List<Integer> cardsOfScreens) {
+    return IntStream.range(0, cardsOfScreens.size())
+        .boxed()
+        .flatMap(screen -> Collections.nCopies(cardsOfScreens.get(screen), screen).stream())
+        .toList();
   }
 
   @ParameterizedTest

@@ -80,9 +80,9 @@ public final class PageDocument {
   }
 
   /**
-   * Joins the scripts that {@code bundles.txt} lists for a bundle. It leaves out the lines that are
-   * only comments, so no string in a script may have several lines, and no line of code may begin
-   * with an asterisk.
+   * Joins the scripts that {@code bundles.txt} lists for a bundle. It leaves out indentation and
+   * the lines that are only comments, so no string in a script may have several lines, and no line
+   * of code may begin with an asterisk.
    */
   private static String script(String bundle) {
     return resource("bundles.txt")
@@ -91,7 +91,8 @@ public final class PageDocument {
         .map(Splitter.on(' ').omitEmptyStrings()::splitToList)
         .filter(words -> words.contains(bundle))
         .flatMap(words -> resource(words.get(0)).lines())
-        .filter(line -> !line.strip().matches("|//.*|/\\*.*\\*/|/\\*\\*|\\*( .*|/)?"))
+        .map(String::strip)
+        .filter(line -> !line.matches("|//.*|/\\*.*\\*/|/\\*\\*|\\*( .*|/)?"))
         .collect(
             Collectors.collectingAndThen(
                 Collectors.joining("\n", "'use strict';\n", ""), PageDesign::withTables));
