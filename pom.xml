@@ -47,7 +47,7 @@
 
   <!-- Every version in this build is in these two groups, or is a plugin's in pluginManagement. -->
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- Builds of one commit give the same jars. -->
@@ -70,15 +70,14 @@
     <jspecify.version>1.0.1</jspecify.version>
     <lanterna.version>3.1.5</lanterna.version>
     <logback.version>1.6.10</logback.version>
-    <mcp.version>2.2.0</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <mime4j.version>0.8.16</mime4j.version>
     <metrics.version>4.2.40</metrics.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not.
-         A client that was compiled with 4.37 fails in projects that use 4.36, as Spring Boot does. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <!-- JRaft's old generated code does not run on protobuf 4.32 or 3.25. -->
+    <protobuf.version>4.37.1</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -90,20 +89,17 @@
     <auto-service.version>1.1.1</auto-service.version>
     <auto-value.version>1.11.1</auto-value.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <ecj.version>3.47.0</ecj.version>
-    <!-- The newest that run on Java 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <jib.version>0.28.1</jib.version>
-    <junit.version>5.14.5</junit.version>
-    <!-- Newer ones need Maven 3.9. -->
-    <license-plugin.version>2.7.1</license-plugin.version>
+    <junit.version>6.1.3</junit.version>
+    <license-plugin.version>2.11.0</license-plugin.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- Maven 3.8 cannot load the newer ones, which are compiled for Java 17. -->
-    <plexus-compiler.version>2.13.0</plexus-compiler.version>
-    <!-- The code generator; what it generates runs on any newer gRPC. -->
-    <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
+    <plexus-compiler.version>2.17.1</plexus-compiler.version>
+    <!-- Generated code refuses an older runtime, and Spring Boot brings protobuf 4.36. -->
+    <protoc.version>4.36.2</protoc.version>
     <selenium.version>4.55.0</selenium.version>
 
     <!-- The modules that users depend on set this to false. -->
@@ -113,8 +109,8 @@
     <source.url>https://example.org/sandstore-lab</source.url>
     <!-- Only proto/ has something to generate. -->
     <protobuf.skip>true</protobuf.skip>
-    <!-- Java 24 and later want to be asked for native access and for Unsafe: see the profile. -->
-    <test.jvm.flags/>
+    <!-- Without these, Java warns about libraries that use native code or Unsafe. -->
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <!-- In short runs, C2 costs more processor time than it saves. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
     <!-- As in the launcher, C2 starts late. -->
@@ -606,7 +602,7 @@
       <!-- who may import whom -->
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
@@ -629,9 +625,8 @@
           <version>3.16.0</version>
         </plugin>
         <plugin>
-          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -646,19 +641,17 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
         </plugin>
         <plugin>
-          <!-- Newer ones need Maven 3.9. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
@@ -682,12 +675,11 @@
         <plugin>
           <!-- builds the example project of the client -->
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.10.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
-          <!-- Newer ones need Maven 3.9. -->
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -695,10 +687,9 @@
           <version>3.12.0</version>
         </plugin>
         <plugin>
-          <!-- 4.x and later need a newer Maven than the 3.8 that distributions ship. -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -715,10 +706,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8.6</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>17</version>
+                  <version>25</version>
                 </requireJavaVersion>
                 <!-- No library gets an older dependency than it was built with. -->
                 <requireUpperBoundDeps/>
@@ -770,6 +761,11 @@
           <dependency>
             <groupId>org.codehaus.plexus</groupId>
             <artifactId>plexus-compiler-eclipse</artifactId>
+            <version>${plexus-compiler.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.codehaus.plexus</groupId>
+            <artifactId>plexus-compiler-api</artifactId>
             <version>${plexus-compiler.version}</version>
           </dependency>
           <dependency>
@@ -1105,16 +1101,6 @@
       <modules>
         <module>lab-shell/benchmarks/hdfs</module>
       </modules>
-    </profile>
-
-    <profile>
-      <id>java-24-and-later</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -19,7 +19,7 @@
 # It needs no symbolic link, and only tools that BusyBox has too.
 
 # The script `lab` has set these.
-: "${root:?}" "${home:?}" "${packaged:?}" "${java:?}" "${jdk?}" "${version:?}" "${major:?}" "${options:?}" "${main:?}"
+: "${root:?}" "${home:?}" "${packaged:?}" "${java:?}" "${jdk?}" "${version:?}" "${options:?}" "${main:?}"
 : "${jar?}" "${archive=}" "${nodes=}" "${archiving:?}" "${proc:?}"
 log=$home/build.log
 lock=$home/lock
@@ -243,7 +243,7 @@ gather() {
 }
 
 build() {
-  command -v mvn >/dev/null || fail "mvn not found. To build the lab, install Maven 3.8.6 or later."
+  command -v mvn >/dev/null || fail "mvn not found. To build the lab, install Maven 3.10 or later."
   if [ -e "$home/current" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
   # A launcher that was killed outright may have left its Maven at work on the same files.
   while is_running "$(cat "$home/maven" 2>/dev/null)"; do
@@ -295,10 +295,9 @@ build() {
 # The arguments are a command that runs Java, such as nice. Fails if an archive is missing afterwards.
 train() {
   why=${why:-preparing the lab for Java $version (once)}
-  if [ "$major" -ge 25 ]; then dump=-XX:AOTCacheOutput; else dump=-XX:ArchiveClassesAtExit; fi
   rm -f "$archive" "$nodes" "$nodes.new"
   # shellcheck disable=SC2086 # the options are words
-  if run_in_background show_training_progress "$@" "$java" $options "$dump=$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
+  if run_in_background show_training_progress "$@" "$java" $options -XX:AOTCacheOutput="$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
     -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp nothing-else.jar "$main" --train &&
     [ -f "$archive.new" ]; then
     mv -f "$archive.new" "$archive"

@@ -21,11 +21,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/build-tools
       - run: mvn --batch-mode test
       # Linux takes the fallbacks that macOS must find by itself.
       - run: .ci/check-readme
@@ -37,17 +33,17 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages. The init process collects the nodes that tests kill.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 60
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
+      - run: apt-get update -qq && apt-get install -y -qq procps
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Only an argument of Maven overrides a property of the POM.
       - run: echo "-Dsource.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >>.mvn/maven.config
       - run: git update-index --assume-unchanged .mvn/maven.config # or lab --version says dirty
-      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
+      - uses: ./.github/actions/build-tools
       - run: .ci/run
       - uses: actions/upload-artifact@v6
         with:
@@ -64,7 +60,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/download-artifact@v7
         with:
           name: zip
@@ -109,7 +105,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/download-artifact@v7
         with:
           name: zip

@@ -13,12 +13,12 @@ jobs:
   all-checks:
     runs-on: ubuntu-latest
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 240
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
+      - run: apt-get update -qq && apt-get install -y -qq procps
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
+      - uses: ./.github/actions/build-tools
       - run: .ci/run --processes

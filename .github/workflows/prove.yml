@@ -27,16 +27,16 @@ jobs:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     runs-on: ubuntu-latest
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 35
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps golang-go
+      - run: apt-get update -qq && apt-get install -y -qq procps golang-go
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # UpgradeTest builds a released commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2 # .ci/install-tools gets geckodriver with it
+      - uses: ./.github/actions/build-tools
       - run: .ci/install-tools
       - run: npm install --prefix .ci --no-package-lock --ignore-scripts # axe-core, for the site
       - run: .ci/prove "$PART"

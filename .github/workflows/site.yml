@@ -12,11 +12,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/build-tools
       - run: lab-shell/lab -c 'lesson site sandstore-site' && zip -r -q sandstore-site.zip sandstore-site
         env:
           LAB_ARCHIVES: now

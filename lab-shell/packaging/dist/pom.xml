@@ -53,7 +53,7 @@
     <!-- for ArchitectureTest; only this module has all others on its class path -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
     </dependency>
     <dependency>
       <groupId>org.sandstore</groupId>

@@ -36,7 +36,7 @@ require_programs() {
     ssh:openssh-client ssh-keygen:openssh-client sshd:openssh-server "$@"; do
     command -v "${program%:*}" >/dev/null || fail "${program%:*} is missing; install ${program#*:}"
   done
-  [ -x "${JAVA_HOME:-}/bin/java" ] || command -v java >/dev/null || fail 'java is missing; install Java 17 or later'
+  [ -x "${JAVA_HOME:-}/bin/java" ] || command -v java >/dev/null || fail 'java is missing; install Java 25 or later'
   [ "$(id -u)" = 0 ] || fail 'only root can make hosts; use sudo'
   program=$(unshare --net --mount --pid --uts --ipc --time --fork true 2>&1) ||
     fail "this system refuses namespaces: $program"

@@ -49,7 +49,7 @@ record ProgramCall(
         home,
         Path.of(System.getProperty("java.home"), "bin", "java"),
         jar.isEmpty() ? System.getProperty("java.class.path") : NOTHING_ELSE,
-        NodeFlags.of(Runtime.version().feature(), jar, System.getProperty("lab.nodes", "")),
+        NodeFlags.of(jar, System.getProperty("lab.nodes", "")),
         workingFolder);
   }
 

@@ -1,9 +1,9 @@
 package sandstore.shell;
 
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
@@ -31,19 +31,8 @@ final class Streams {
   }
 
   /** True if standard input and standard output are a terminal. */
-  @SuppressWarnings("SystemConsoleNull") // the code below handles the change of Java 22
   static boolean terminal() {
-    java.io.Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      // Since Java 22 a console may have no terminal.
-      return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-    } catch (NoSuchMethodException olderJava) {
-      return true;
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException("Console.isTerminal failed", e);
-    }
+    Console console = System.console();
+    return console != null && console.isTerminal();
   }
 }

@@ -47,7 +47,7 @@ public final class TestNodes {
   /** The archive requires an application class path, and the launcher's is this missing file. */
   private static final String CLASS_PATH = "nothing-else.jar";
 
-  private static final String ARCHIVE = "classes.jsa";
+  private static final String ARCHIVE = "classes.aot";
 
   /**
    * Not made while the class is initialized, because the threads of the rehearsal would wait for
@@ -94,7 +94,7 @@ public final class TestNodes {
   }
 
   private static LabSettings settings(String jars, String archive, List<String> more, Path folder) {
-    List<String> flags = new ArrayList<>(NodeFlags.of(Runtime.version().feature(), jars, archive));
+    List<String> flags = new ArrayList<>(NodeFlags.of(jars, archive));
     flags.addAll(more);
     return new LabSettings(
         folder.resolve("home"),
@@ -172,7 +172,7 @@ public final class TestNodes {
         jar(path.get(i), into.resolve(i + ".jar"));
       }
     }
-    String flag = "-XX:ArchiveClassesAtExit=" + ARCHIVE; // in the folder of each node
+    String flag = "-XX:AOTCacheOutput=" + ARCHIVE; // in the folder of each node
     Path home = Files.createDirectory(into.resolve("rehearsal"));
     try (Lab lab = new LocalLab(settings(inJars(path, into), "", List.of(flag), home))) {
       CommandResult ending = lab.run(REHEARSAL, reply -> {});

@@ -72,9 +72,6 @@ public final class WarmUp {
   /** Name of the archive in a node's folder. */
   private static final String CLASSES = "classes";
 
-  /** From this Java version on, another flag makes the archive. */
-  private static final int AOT = 25;
-
   private final LabSettings settings;
   private final Optional<Path> nodes;
   private final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false);
@@ -157,9 +154,7 @@ public final class WarmUp {
       return settings;
     }
     List<String> flags = new ArrayList<>(settings.nodeFlags());
-    flags.add(
-        (Runtime.version().feature() < AOT ? "-XX:ArchiveClassesAtExit=" : "-XX:AOTCacheOutput=")
-            + CLASSES);
+    flags.add("-XX:AOTCacheOutput=" + CLASSES);
     return new LabSettings(
         settings.home(), settings.java(), settings.classPath(), flags, settings.workingFolder());
   }

@@ -74,7 +74,7 @@ final class CombinedViewTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      quoteCharacter = '#',
+      quoteCharacter = '`',
       textBlock =
           """
           put    | /a b | kind: 'CommitFile' paths: '/a b'   | true

@@ -70,7 +70,7 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
   private static List<String> withRule(List<String> flags, Path classes) {
     return Stream.concat(
             Stream.of("-Xbootclasspath/a:" + classes),
-            flags.stream().filter(flag -> !flag.startsWith("-XX:SharedArchiveFile")))
+            flags.stream().filter(flag -> !flag.startsWith("-XX:AOTCache")))
         .toList();
   }
 

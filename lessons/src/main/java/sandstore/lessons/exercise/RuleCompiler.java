@@ -25,7 +25,7 @@ record RuleCompiler(Path javac) {
     if (!Files.isExecutable(javac)) {
       throw new UsageException(
           "an exercise needs a JDK, and this Java has no javac; nothing was run",
-          "install a JDK 17 or later, and set JAVA_HOME to it");
+          "install a JDK 25 or later, and set JAVA_HOME to it");
     }
     return new RuleCompiler(javac);
   }

@@ -33,7 +33,7 @@ import sandstore.lessons.work.UngradableException;
  *
  * <pre>
  * sandstore submission 1
- * java 17.0.9
+ * java 25.0.3
  * made 2026-03-01T10:00:00Z
  * hints elections 2
  * </pre>

@@ -65,12 +65,10 @@ final class ChildLab implements AutoCloseable {
             "-XX:+UseSerialGC",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
             "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
-    if (Runtime.version().feature() >= 24) {
-      words.addAll(
-          List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-    }
     words.addAll(List.of("-cp", RuntimeJars.classPath(), MAIN));
     return words;
   }

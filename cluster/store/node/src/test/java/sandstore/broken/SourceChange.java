@@ -46,7 +46,7 @@ public record SourceChange(String mistake, Path source, String passage, String i
                     "-proc:none",
                     "-nowarn",
                     "--release",
-                    "17"),
+                    "25"),
                 null,
                 compiler.getStandardFileManager(null, null, UTF_8).getJavaFileObjects(file))
             .call();

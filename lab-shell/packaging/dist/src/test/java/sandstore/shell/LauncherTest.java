@@ -42,12 +42,12 @@ class LauncherTest {
 
   @Test
   void refusesAnOldJavaWithoutStartingIt() throws Exception {
-    pretendToBeJava("11.0.2", "exit 99");
+    pretendToBeJava("21.0.2", "exit 99");
 
     Answer answer = launch(scratch);
 
     assertThat(answer.said())
-        .isEqualTo("lab: the lab needs Java 17 or later; " + scratch + "/bin/java is 11.0.2.\n");
+        .isEqualTo("lab: the lab needs Java 25 or later; " + scratch + "/bin/java is 21.0.2.\n");
     assertThat(answer.status()).isEqualTo(2);
   }
 
@@ -64,12 +64,12 @@ class LauncherTest {
 
   /** With which locale a lab that is unpacked from the zip starts Java. */
   private List<String> locale(String category, String value) throws Exception {
-    pretendToBeJava("17", "env | grep -e ^LANG -e ^LC_ | sort");
+    pretendToBeJava("25", "env | grep -e ^LANG -e ^LC_ | sort");
     Files.copy(Path.of("../../lab"), scratch.resolve("lab"), REPLACE_EXISTING, COPY_ATTRIBUTES);
     Files.writeString(scratch.resolve("lab.jar"), "");
     Files.createDirectories(scratch.resolve("archives/builds"));
     Files.writeString(
-        scratch.resolve("archives/java-17.jsa.tried"),
+        scratch.resolve("archives/java-25.aot.tried"),
         scratch.toRealPath().resolve("lab.jar") + "\n");
     ProcessBuilder builder = new ProcessBuilder(scratch.resolve("lab").toString(), "status");
     builder.environment().keySet().removeIf(name -> name.matches("LANG.*|LC_.*"));
@@ -85,39 +85,36 @@ class LauncherTest {
 
   @Test
   void takesOverALeftLockWithoutPsAndWithoutLinks() throws Exception {
-    pretendToBeJava("17", "echo started");
+    pretendToBeJava("25", "echo started");
     pretendToBe("ps", "exit 1");
     pretendToBe("ln", "exit 1");
     Path zip = unpacked();
     Files.createDirectories(zip.resolve("archives"));
     for (String owner : List.of("", "1 a-start-long-ago $(uname -n)")) {
-      Files.deleteIfExists(zip.resolve("archives/java-17.jsa.tried"));
+      Files.deleteIfExists(zip.resolve("archives/java-25.aot.tried"));
       answer(
           new ProcessBuilder("sh", "-c", "echo " + owner + " >archives/lock")
               .directory(zip.toFile()));
 
       assertThat(launchCopy(zip)).endsWith("started\n");
-      assertThat(zip.resolve("archives/java-17.jsa.tried")).exists();
+      assertThat(zip.resolve("archives/java-25.aot.tried")).exists();
       assertThat(zip.resolve("archives/lock")).doesNotExist();
     }
   }
 
   @Test
-  void eachKindOfProcessorHasItsOwnArchiveOnJava25() throws Exception {
-    pretendToBeJava("25", "exit 0");
-    Path zip = unpacked();
-    for (String flags : List.of("sse2 avx512f", "sse2", "sse2")) {
-      pretendToBe("grep", "echo flags : " + flags); // reads /proc/cpuinfo
-      launchCopy(zip);
-    }
+  void archivesAreMadeWithoutMachineCodeSoThatTheyFitEachProcessor() throws Exception {
+    pretendToBeJava("25", "case $* in *--train) echo $* >" + scratch + "/training ;; esac");
+    launchCopy(unpacked());
 
-    assertThat(zip.resolve("archives").toFile().list((folder, name) -> name.endsWith(".aot.tried")))
-        .hasSize(2);
+    assertThat(scratch.resolve("training"))
+        .content(UTF_8)
+        .contains("-XX:AOTCacheOutput=", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
   }
 
   @Test
   void aMovedLabMakesItsArchivesAgain() throws Exception {
-    pretendToBeJava("17", "case $* in *--train) echo run >>" + scratch + "/trainings ;; esac");
+    pretendToBeJava("25", "case $* in *--train) echo run >>" + scratch + "/trainings ;; esac");
     Path zip = unpacked();
     launchCopy(zip);
     launchCopy(zip);
@@ -131,7 +128,7 @@ class LauncherTest {
 
   @Test
   void programsOfTheLabGetItsJavaAndLabRunGetsTheCallers() throws Exception {
-    pretendToBeJava("17", "echo other; command -v java");
+    pretendToBeJava("25", "echo other; command -v java");
     ProcessBuilder launcher = withOwnJava("#!/bin/sh\necho own; command -v java\n");
     Path own = scratch.toRealPath().resolve("unpacked/runtime/bin/java");
     Path other = scratch.resolve("bin/java");
@@ -162,7 +159,7 @@ class LauncherTest {
     Path java = Files.createDirectories(zip.resolve("runtime/bin")).resolve("java");
     Files.writeString(java, content);
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.writeString(zip.resolve("runtime/release"), "JAVA_VERSION=\"17\"\n");
+    Files.writeString(zip.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
     ProcessBuilder launcher = launcherOf(zip);
     launcher.environment().put("LAB_ARCHIVES", "never");
     return launcher;
@@ -180,7 +177,7 @@ class LauncherTest {
 
   @Test
   void aFirstBuildShowsHowManyFilesAreCompiled() throws Exception {
-    pretendToBeJava("17", "exit 0");
+    pretendToBeJava("25", "exit 0");
     pretendToBe("sleep", "exit 0"); // the launcher then reports without a delay
     pretendToBe(
         "mvn",
@@ -206,12 +203,12 @@ class LauncherTest {
   @Test
   void theLabStartsAndEndsWhileItsArchivesAreMade() throws Exception {
     pretendToBeJava(
-        "17",
+        "25",
         """
         case $* in *--train) ;; *) echo started; exit ;; esac
         echo run >>trainings
         for n in $(seq 600); do [ -e finish ] && break; sleep 0.1; done
-        touch java-17.jsa.new nodes-17.jsa.new\
+        touch java-25.aot.new nodes-25.aot.new\
         """);
     Path zip = unpacked();
     Path archives = zip.resolve("archives");
@@ -221,18 +218,18 @@ class LauncherTest {
     assertThat(answer(launcher).said()).isEqualTo("started\n");
     await().until(() -> Files.exists(archives.resolve("trainings")));
     assertThat(answer(launcher).said()).isEqualTo("started\n");
-    assertThat(archives.resolve("nodes-17.jsa")).doesNotExist();
+    assertThat(archives.resolve("nodes-25.aot")).doesNotExist();
 
     Files.createFile(archives.resolve("finish"));
-    await().until(() -> !Files.exists(archives.resolve("java-17.jsa.lock")));
+    await().until(() -> !Files.exists(archives.resolve("java-25.aot.lock")));
     assertThat(archives.toFile().list())
-        .contains("java-17.jsa", "nodes-17.jsa", "java-17.jsa.tried");
+        .contains("java-25.aot", "nodes-25.aot", "java-25.aot.tried");
     assertThat(archives.resolve("trainings")).hasContent("run");
   }
 
   @Test
   void archivesCanBeTurnedOff() throws Exception {
-    pretendToBeJava("17", "echo started");
+    pretendToBeJava("25", "echo started");
     Path zip = unpacked();
     ProcessBuilder launcher = launcherOf(zip);
     launcher.environment().put("LAB_ARCHIVES", "never");
@@ -245,7 +242,7 @@ class LauncherTest {
 
   @Test
   void rebuildsWhenASourceOfAnyModuleChanged() throws Exception {
-    pretendToBeJava("17", "echo started");
+    pretendToBeJava("25", "echo started");
     pretendToBe("mvn", "echo built >&2; exit 1");
     Path checkout = scratch.resolve("checkout");
     List<Path> sources = copyModules(checkout);
@@ -254,7 +251,7 @@ class LauncherTest {
     Path build = Files.createDirectories(home.resolve("builds/first"));
     Files.writeString(build.resolve("lab.jar"), "");
     Files.writeString(
-        build.resolve("java-17.jsa.tried"), build.toRealPath().resolve("lab.jar") + "\n");
+        build.resolve("java-25.aot.tried"), build.toRealPath().resolve("lab.jar") + "\n");
     Files.writeString(home.resolve("current"), "first\n");
     Files.setLastModifiedTime(home.resolve("current"), FileTime.from(BUILT));
 
@@ -271,7 +268,7 @@ class LauncherTest {
 
   @Test
   void aRebuildKeepsTheLastBuildAndEveryBuildInUse() throws Exception {
-    pretendToBeJava("17", "exit 0");
+    pretendToBeJava("25", "exit 0");
     pretendToBe("jar", "mkdir META-INF; : >META-INF/MANIFEST.MF");
     pretendToBe(
         "mvn",

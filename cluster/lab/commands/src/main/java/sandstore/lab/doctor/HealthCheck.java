@@ -23,7 +23,7 @@ public record HealthCheck(Path home, Map<String, String> environment) {
   public List<CheckFinding> run() throws InterruptedException {
     List<CheckFinding> findings = new ArrayList<>();
     String java = Runtime.version() + " in " + System.getProperty("java.home");
-    findings.add(ResourceChecks.java(Runtime.version().feature(), java));
+    findings.add(CheckFinding.ok("Java", java));
     LaunchChecks.javaOptions(environment).ifPresent(findings::add);
     LaunchChecks.archive(System.getProperties()).ifPresent(findings::add);
     findings.add(ResourceChecks.processors(Runtime.getRuntime().availableProcessors()));

@@ -63,18 +63,16 @@ final class LaunchChecks {
               "if the launcher has not replaced it in a few minutes, delete the files *.tried in "
                   + Path.of(archive).getParent()));
     }
-    String madeFor = archive.endsWith(".aot") ? "this Java and this processor" : "this Java";
     return Optional.of(
-        CheckFinding.ok("classes", Path.of(archive).getFileName() + ", made for " + madeFor));
+        CheckFinding.ok("classes", Path.of(archive).getFileName() + ", made for this Java"));
   }
 
-  /** A JVM ignores an archive that does not fit, unless it has {@code -Xshare:on}. */
+  /** A JVM ignores an archive that does not fit, unless it has {@code -XX:AOTMode=on}. */
   private static boolean fits(Properties system, String archive) throws InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(
-        NodeFlags.of(Runtime.version().feature(), system.getProperty("lab.jar", ""), archive));
-    command.addAll(List.of("-Xshare:on", "-cp", "nothing-else.jar", "-version"));
+    command.addAll(NodeFlags.of(system.getProperty("lab.jar", ""), archive));
+    command.addAll(List.of("-XX:AOTMode=on", "-cp", "nothing-else.jar", "-version"));
     ProcessBuilder java = new ProcessBuilder(command);
     JavaOptions.removeIgnored(java.environment());
     return succeeds(java);

@@ -23,12 +23,6 @@ final class ResourceChecks {
 
   private ResourceChecks() {}
 
-  static CheckFinding java(int feature, String version) {
-    return feature >= 17
-        ? ok("Java", version)
-        : problem("Java", version, "install Java 17 or newer, and set JAVA_HOME to it");
-  }
-
   static CheckFinding processors(int count) {
     return count >= 2
         ? ok("processors", Integer.toString(count))

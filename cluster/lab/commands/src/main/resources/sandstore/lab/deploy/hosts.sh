@@ -66,7 +66,7 @@ check_host() {
   esac
   version=${said#* version \"}
   major=${version%%[!0-9]*}
-  [ "${major:-0}" -ge 17 ] || give_up "$host has no Java 17 or later in the PATH of ssh"
+  [ "${major:-0}" -ge 25 ] || give_up "$host has no Java 25 or later in the PATH of ssh"
   [ $platform = ssh ] || on_host 'systemctl --user show-environment' ||
     give_up "$host has no systemd for this user: $said"
 }

@@ -43,7 +43,7 @@ final class HostsScriptTest {
   @BeforeEach
   void deploy() throws IOException {
     write("bin/ssh", SSH);
-    write("bin/java", "#!/bin/sh\necho 'openjdk version \"17\"'\n");
+    write("bin/java", "#!/bin/sh\necho 'openjdk version \"25\"'\n");
     write("d/lab/lab-shell/lab", LAB);
     write(
         "d/hosts.sh",

@@ -18,12 +18,6 @@ class HealthCheckTest {
   private static final long MIB = 1 << 20;
 
   @Test
-  void javaIsOldOrNot() {
-    assertThat(ResourceChecks.java(11, "11.0.2").level()).isEqualTo(Level.PROBLEM);
-    assertThat(ResourceChecks.java(17, "17.0.15").level()).isEqualTo(Level.OK);
-  }
-
-  @Test
   void memoryIsCountedInNodes() {
     assertThat(ResourceChecks.memory(300 * MIB, Optional.empty()).level()).isEqualTo(Level.PROBLEM);
     assertThat(ResourceChecks.memory(500 * MIB, Optional.empty()).level()).isEqualTo(Level.WARN);

@@ -42,7 +42,7 @@ class LaunchChecksTest {
     system.putAll(Map.of("lab.root", "/lab", "lab.build.log", "/lab/build.log"));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::remedy))
         .hasValue("unless LAB_ARCHIVES is never, the cause is in /lab/build.log");
-    Path archive = folder.resolve("nodes-25-123.aot");
+    Path archive = folder.resolve("nodes-25.aot");
     system.put("lab.nodes", archive.toString());
     assertThat(LaunchChecks.archive(system).orElseThrow().remedy()).contains("in the background");
     Files.createFile(archive);
@@ -57,11 +57,13 @@ class LaunchChecksTest {
       out.putNextEntry(new JarEntry(entry));
       Resources.copy(Resources.getResource(entry), out);
     }
-    Path archive = folder.resolve("nodes.jsa");
+    Path archive = folder.resolve("nodes.aot");
     Process training =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:ArchiveClassesAtExit=" + archive,
+                "-XX:AOTCacheOutput=" + archive,
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
                 "-Xbootclasspath/a:" + jar,
                 "-cp",
                 "nothing-else.jar",
@@ -74,7 +76,7 @@ class LaunchChecksTest {
     system.putAll(
         Map.of("lab.root", "/lab", "lab.jar", jar.toString(), "lab.nodes", archive.toString()));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::found))
-        .hasValue("nodes.jsa, made for this Java");
+        .hasValue("nodes.aot, made for this Java");
 
     Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
     assertThat(LaunchChecks.archive(system).orElseThrow().found()).contains("does not fit");

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The archive of a node's loaded classes, which the launcher may still be making. */
 final class ClassArchive {
-  private static final String FLAG = "-XX:SharedArchiveFile=";
+  private static final String FLAG = "-XX:AOTCache=";
 
   private ClassArchive() {}
 

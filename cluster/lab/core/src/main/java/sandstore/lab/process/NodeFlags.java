@@ -52,37 +52,34 @@ public final class NodeFlags {
 
           // Each thread keeps the buffer of 64 KiB with which it reads from a socket.
           "-Dio.grpc.netty.shaded.io.netty.allocator.maxCachedBufferCapacity=131072",
+          // Without these, Java warns about libraries that use native code or Unsafe.
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow",
+          // Machine code in an archive would crash on a processor with fewer instructions.
+          "-XX:-AOTAdapterCaching",
+          "-XX:-AOTStubCaching",
           "-Djava.awt.headless=true");
-
-  /** From Java 24 on, these two prevent warnings at each start. */
-  private static final List<String> SINCE_24 =
-      List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
   private NodeFlags() {}
 
   /**
-   * @param java feature release, e.g. 17
    * @param jar one jar with the whole class path, made by the launcher; or empty. The JVM's own
    *     loader reads it. That is faster than the loader for applications, which is written in Java
    *     and verifies each class: nodes start more slowly with that one.
    * @param archive archive of loaded classes of a node, made by the build; or empty. The JVM
    *     silently ignores an old one.
    */
-  public static List<String> of(int java, String jar, String archive) {
+  public static List<String> of(String jar, String archive) {
     List<String> flags = new ArrayList<>(ALWAYS);
     if (!jar.isEmpty()) {
       flags.add("-Xbootclasspath/a:" + jar);
     }
     if (!archive.isEmpty()) {
-      flags.add("-Xshare:auto");
-      flags.add("-XX:SharedArchiveFile=" + archive);
+      flags.add("-XX:AOTCache=" + archive);
       // Load the archive at its preferred address if that is free. Moving it costs 0.2 s.
       flags.add("-XX:ArchiveRelocationMode=0");
       flags.add("-Xlog:disable");
       flags.add("-Xlog:all=error:stderr");
-    }
-    if (java >= 24) {
-      flags.addAll(SINCE_24);
     }
     return List.copyOf(flags);
   }

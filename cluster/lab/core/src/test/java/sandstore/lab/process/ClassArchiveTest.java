@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClassArchiveTest {
   @Test
   void aNodeUsesTheArchiveAsSoonAsItExists(@TempDir Path folder) throws IOException {
-    Path archive = folder.resolve("nodes.jsa");
-    List<String> flags = NodeFlags.of(17, "lab.jar", archive.toString());
+    Path archive = folder.resolve("nodes.aot");
+    List<String> flags = NodeFlags.of("lab.jar", archive.toString());
     assertThat(ClassArchive.omitIfMissing(flags))
         .hasSize(flags.size() - 1)
-        .noneMatch(flag -> flag.contains("nodes.jsa"));
+        .noneMatch(flag -> flag.contains("nodes.aot"));
 
     Files.createFile(archive);
     assertThat(ClassArchive.omitIfMissing(flags)).isEqualTo(flags);

@@ -7,27 +7,27 @@ import org.junit.jupiter.api.Test;
 class NodeFlagsTest {
   @Test
   void nodesAreSmall() {
-    assertThat(NodeFlags.of(17, "", ""))
+    assertThat(NodeFlags.of("", ""))
         .contains("-Xms128m", "-Xmx640m", "-XX:+UseSerialGC")
-        .noneMatch(flag -> flag.contains("SharedArchive") || flag.contains("native-access"));
+        .noneMatch(flag -> flag.contains("AOTCache"));
   }
 
   /** The JVM accepts the second flag only after the first. */
   @Test
   void anIdleJvmDoesNotWakeEverySecond() {
-    assertThat(NodeFlags.of(17, "", ""))
+    assertThat(NodeFlags.of("", ""))
         .containsSubsequence(
             "-XX:+UnlockDiagnosticVMOptions", "-XX:GuaranteedSafepointInterval=10000");
   }
 
   @Test
   void theJarAndTheArchiveArePassedOn() {
-    assertThat(NodeFlags.of(17, "/a.jar", "/a.jsa"))
-        .contains("-Xbootclasspath/a:/a.jar", "-XX:SharedArchiveFile=/a.jsa");
+    assertThat(NodeFlags.of("/a.jar", "/a.aot"))
+        .contains("-Xbootclasspath/a:/a.jar", "-XX:AOTCache=/a.aot");
   }
 
   @Test
-  void laterJavaIsAskedNotToWarn() {
-    assertThat(NodeFlags.of(25, "", "")).contains("--enable-native-access=ALL-UNNAMED");
+  void javaIsAskedNotToWarn() {
+    assertThat(NodeFlags.of("", "")).contains("--enable-native-access=ALL-UNNAMED");
   }
 }

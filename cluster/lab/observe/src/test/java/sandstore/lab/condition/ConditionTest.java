@@ -162,6 +162,7 @@ class ConditionTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '^',
       value = {
         "leadr == 'node1' | 0 | there is no name leadr | did you mean leader?",
         "term > 1 && leadr == '' | 12 | there is no name leadr | did you mean leader?",

@@ -30,6 +30,7 @@ class UnknownValuesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
+      quoteCharacter = '`',
       value = {
         // Maps and lists with an unknown value in them, on either side, the same or not.
         "elections[1].tally == {'node4': 3} ; UNKNOWN",

@@ -27,7 +27,7 @@ class OlderEventsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      quoteCharacter = '#',
+      quoteCharacter = '`',
       textBlock =
           """
           CommitFile /a b        | kind: 'CommitFile' paths: '/a b'

@@ -59,19 +59,19 @@ class LogItemFormatTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      quoteCharacter = '#',
+      quoteCharacter = '`',
       textBlock =
           """
           commit_file { path: '/a b' }                | /a b          | CommitFile /a b
-          remove { path: '/"a" -> b ' }               | #/"a" -> b #  | Remove /"a" -> b
+          remove { path: '/"a" -> b ' }               | `/"a" -> b `  | Remove /"a" -> b
           rename { from: '/a /b' to: '/c' }           | /a /b,/c      | Rename /a /b /c
           rename { from: '/a' to: '/b /c' }           | /a,/b /c      | Rename /a /b /c
           copy_file { from: '/a' to: '/b' }           | /a,/b         | CopyFile /a /b
           join_files { path: '/bucket/my key' }       | /bucket/my key | JoinFiles /bucket/my key
           remove_versions { path: '/bucket/k' }       | /bucket/k     | RemoveVersions /bucket/k
-          open_session { client: '/a' }               | ##            | OpenSession /a
-          admit_node { node: 'node4' }                | ##            | AdmitNode node4
-          register_node { }                           | ##            | RegisterNode
+          open_session { client: '/a' }               | ``            | OpenSession /a
+          admit_node { node: 'node4' }                | ``            | AdmitNode node4
+          register_node { }                           | ``            | RegisterNode
           """)
   void aSummaryHasTheWholePathsAndItsReleasedLabel(String operation, String paths, String label)
       throws IOException {

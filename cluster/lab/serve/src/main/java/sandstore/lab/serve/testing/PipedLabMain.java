@@ -38,7 +38,7 @@ public final class PipedLabMain {
   public static void main(String[] args) throws IOException {
     Path home = Files.createTempDirectory("sandstore-test");
     LogFile.open(home.resolve("lab.log"), false, "WARN", Map.of("sandstore", "INFO"));
-    List<String> flags = new ArrayList<>(NodeFlags.of(Runtime.version().feature(), "", ""));
+    List<String> flags = new ArrayList<>(NodeFlags.of("", ""));
     flags.add("-XX:-BytecodeVerificationRemote"); // as with the launcher, for a faster start
     var main =
         new PipedLabMain(
