@@ -37,6 +37,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- the command part gives these sources to learners -->
+      <resource>
+        <directory>src/main/java/sandstore/lab/part/example</directory>
+        <targetPath>sandstore/lab/part/sources</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- tests of other modules use classes of these tests -->
       <plugin>

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventMemory;
+import sandstore.lab.eventtext.PartSentences;
 import sandstore.lab.health.LostWrites;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemKind;
@@ -67,8 +68,8 @@ public record HealthHeadlines(List<Problem> problems) {
   }
 
   /**
-   * For a status bar: the harm, then the faults, then the other problems. Empty for a healthy
-   * cluster.
+   * For a status bar: the harm, then the faults, then the other problems, then a learner's parts.
+   * Empty for a healthy cluster without parts.
    */
   public List<String> alerts(ClusterView view) {
     List<String> harm = new ArrayList<>();
@@ -84,7 +85,8 @@ public record HealthHeadlines(List<Problem> problems) {
         (isHarmful(problem) ? harm : lesser).add(problem.headline());
       }
     }
-    return Stream.of(harm, List.of(FaultSummary.of(view)), lesser)
+    return Stream.of(
+            harm, List.of(FaultSummary.of(view)), lesser, PartSentences.inUse(view.admin()))
         .flatMap(List::stream)
         .filter(text -> !text.isEmpty())
         .toList();

@@ -49,7 +49,7 @@ public record CoursePath(String title, List<Lesson> lessons) {
               "two-planes",
               "tour"),
           "Following a file",
-          List.of("chain", "slow-replica", "new-node"),
+          List.of("chain", "slow-replica", "new-node", "consistent-hashing", "failure-detectors"),
           "Real incidents",
           List.of("case-cloudflare", "case-ebs", "case-fsync"));
 

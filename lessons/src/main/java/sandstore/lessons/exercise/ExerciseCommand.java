@@ -23,6 +23,7 @@ import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.ImmediateCommand;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.part.PartExercise;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
@@ -36,6 +37,7 @@ import sandstore.lessons.ownraft.RaftOptions;
 import sandstore.lessons.ownraft.SaveWatcher;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
+import sandstore.wire.part.PartKind;
 
 /** It runs local code, so neither a lesson nor a network interface can use it. */
 @AutoService(LabCommand.class)
@@ -52,6 +54,8 @@ import sandstore.ownraft.puzzle.MissingRule;
       "  run searches in memory for a short run that breaks your Raft, and saves that run. Then",
       "  walk shows it in the live views, and replay plays it on real processes. A teacher tests a",
       "  folder of programs with grade. To store files with your Raft, use up --rules.",
+      "",
+      "placement and four more: you write a part of the store, and run scores it; see help part.",
       "",
       "no-vote-limit and four more: a Raft lacks one rule, and you break it with keys or clicks.",
       "",
@@ -109,6 +113,7 @@ public final class ExerciseCommand implements ImmediateCommand {
       return Iterables.concat(
               Exercise.CATALOG.names(),
               List.of(RaftExercise.NAME),
+              Stream.of(PartKind.values()).map(PartKind::word).toList(),
               Stream.of(MissingRule.values()).map(String::valueOf).toList())
           .iterator();
     }
@@ -148,6 +153,8 @@ public final class ExerciseCommand implements ImmediateCommand {
     Optional<MissingRule> puzzle = Optional.ofNullable(name).flatMap(MissingRule::named);
     if (action.equals("list")) {
       list(context);
+    } else if (meantPart(context).isPresent()) {
+      meantPart(context).get().run(action, raftOptions.languageOr("python"), watch);
     } else if (meansRaft(context)) {
       new RaftExercise(context, raftOptions).run(action, watch, name);
     } else if (name != null && !Iterables.contains(new Names(), name)) {
@@ -162,6 +169,23 @@ public final class ExerciseCommand implements ImmediateCommand {
     } else {
       runOnNodeRule(context);
     }
+  }
+
+  /** Without a name, the part whose file is newer than those of all other exercises. */
+  private Optional<PartActions> meantPart(CommandContext context) {
+    if (name != null || action.equals("start")) {
+      return Optional.ofNullable(name)
+          .flatMap(PartKind::named)
+          .map(kind -> new PartActions(context, kind));
+    }
+    long others =
+        Exercise.CATALOG.all().stream()
+            .mapToLong(other -> savedAt(file(context, other)))
+            .reduce(new RaftFolder(context.local(".")).savedAt(), Math::max);
+    return Stream.of(PartKind.values())
+        .map(kind -> new PartActions(context, kind))
+        .filter(part -> part.savedAt() > others)
+        .max(Comparator.comparingLong(PartActions::savedAt));
   }
 
   private boolean meansRaft(CommandContext context) {
@@ -205,6 +229,11 @@ public final class ExerciseCommand implements ImmediateCommand {
                 Style.STRONG.of(e.name()),
                 e.description(),
                 Style.DIM.of("after the lesson " + e.lesson()))));
+    text.addAll(List.of("", "Replace one decision of the store, in any language:"));
+    for (PartKind kind : PartKind.values()) {
+      text.add(
+          TextTable.row("%-16s%s", Style.STRONG.of(kind.word()), PartExercise.of(kind).decides()));
+    }
     text.addAll(List.of("", "Break a Raft that lacks one rule, without code:"));
     for (MissingRule rule : MissingRule.values()) {
       text.add(TextTable.row("%-25s%s", Style.STRONG.of(rule), rule.subject()));

@@ -20,7 +20,6 @@ import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.HostedNode;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
@@ -30,6 +29,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.OwnRaftMessage;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.part.ProgramException;
 import sandstore.wire.settings.OwnRaftSettings;
 import sandstore.wire.settings.TopologyKind;
 

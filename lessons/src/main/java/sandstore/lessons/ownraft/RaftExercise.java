@@ -19,7 +19,6 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.page.MarkdownText;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.report.FailureText;
 import sandstore.ownraft.report.SavedRun;
@@ -29,6 +28,7 @@ import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.ownraft.search.Simulation;
 import sandstore.proto.Event;
+import sandstore.wire.part.ProgramException;
 import sandstore.wire.settings.OwnRaftSettings;
 
 /** The actions of {@code exercise} for a learner's own Raft. */

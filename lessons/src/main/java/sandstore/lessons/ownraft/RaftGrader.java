@@ -18,7 +18,6 @@ import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.ProgramSubmissions;
 import sandstore.lessons.grade.SubmittedProgram;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
@@ -26,6 +25,7 @@ import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.part.ProgramException;
 
 /**
  * The action {@code exercise grade}: it searches the program of each submission, and writes the

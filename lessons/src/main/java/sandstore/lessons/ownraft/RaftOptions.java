@@ -43,7 +43,7 @@ public final class RaftOptions {
       names = "--language",
       paramLabel = "LANGUAGE",
       completionCandidates = Languages.class,
-      description = "raft: python (the default), java, javascript or go")
+      description = "python (the default) or java; for raft also javascript or go")
   @Nullable String language;
 
   @Option(
@@ -108,6 +108,11 @@ public final class RaftOptions {
   public boolean isUsed() {
     return runPrograms
         || Stream.of(language, rules, stage, steps, seed, moves, report).anyMatch(Objects::nonNull);
+  }
+
+  /** The word of {@code --language}. */
+  public String languageOr(String otherwise) {
+    return language().map(ProgramLanguage::toString).orElse(otherwise);
   }
 
   Optional<ProgramLanguage> language() {

@@ -19,7 +19,6 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 import sandstore.lessons.work.PracticeProgress;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.report.FailureText;
@@ -31,6 +30,7 @@ import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation;
+import sandstore.wire.part.ProgramException;
 
 /**
  * One {@code exercise run raft}: it plays the saved failure, searches the stages in order, and

@@ -21,7 +21,9 @@ import sandstore.wire.file.HomeFile;
 public record PracticeProgress(Path home) {
   private static final HomeFile FILE =
       new HomeFile(
-          "practice.txt", HomeFile.NONE, "ack|read|retry|fencing|no-[a-z-]+|(raft|review)/\\S+");
+          "practice.txt",
+          HomeFile.NONE,
+          "ack|read|retry|fencing|no-[a-z-]+|(raft|review|part)/\\S+");
   private static final int MAX_BYTES = 1 << 20;
 
   /** The names of the finished work; empty if there is no file yet. */

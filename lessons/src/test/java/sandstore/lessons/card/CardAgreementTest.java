@@ -26,7 +26,7 @@ final class CardAgreementTest {
   private static final Pattern NODE = Pattern.compile("\\bnode\\d");
   private static final Pattern PATH = Pattern.compile("(?<![\\w/:.])/[a-z]");
   private static final Pattern OLD_LOOKS =
-      Pattern.compile("(?i)\\b(dots?|ring|yellow|top line)\\b");
+      Pattern.compile("(?i)\\b(dots?|(?<=in the |in a )ring|yellow|top line)\\b");
 
   private static final String MEASUREMENT = "seen\\('\\w+Measured',[^()]*\\)";
 

@@ -296,12 +296,17 @@ public final class CommandContext {
         || source.access() == CommandSource.Access.SUGGESTED;
   }
 
+  /** Whether the user has typed the line outside a lesson. */
+  public boolean mayRunPrograms() {
+    return source.access() == CommandSource.Access.FULL && !isInLesson();
+  }
+
   /**
    * Throws a usage error unless the user has typed the line outside a lesson, which could have
    * suggested it.
    */
   public void requireRightToRunPrograms() {
-    if (source.access() != CommandSource.Access.FULL || isInLesson()) {
+    if (!mayRunPrograms()) {
       throw new UsageException(
           "this line would start a program, so it is refused in a lesson and over the network",
           "type it at the lab's prompt, after lesson quit");

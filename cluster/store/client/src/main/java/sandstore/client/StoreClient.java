@@ -45,6 +45,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.settings.Timing;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -188,6 +189,14 @@ public final class StoreClient implements AutoCloseable {
   public void timing(Timing timing) {
     resources.hedging().timing = timing;
     budget.backoff = timing.retry();
+  }
+
+  /**
+   * For the lab: lets a learner's parts choose the pause before a retry, and the replica of a read.
+   */
+  public void consult(PartAdvisor parts) {
+    budget.parts = parts;
+    resources.hedging().parts = parts;
   }
 
   /**

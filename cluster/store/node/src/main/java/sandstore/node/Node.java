@@ -29,14 +29,17 @@ import sandstore.node.observe.EventPublisher;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.EventTextLog;
 import sandstore.node.placement.ClusterCopies;
+import sandstore.node.placement.PartPlacement;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.repair.FencingIndex;
 import sandstore.node.repair.RepairExecutor;
+import sandstore.node.repair.RepairOrder;
 import sandstore.node.repair.RepairScheduler;
 import sandstore.node.repair.ReplicaDifferences;
 import sandstore.node.service.AdminEndpoint;
 import sandstore.node.service.ChunkEndpoint;
 import sandstore.node.service.ClusterEndpoint;
+import sandstore.node.service.Consultations;
 import sandstore.node.service.FaultEndpoint;
 import sandstore.node.service.FileEndpoint;
 import sandstore.node.service.MemberEndpoint;
@@ -80,6 +83,7 @@ public final class Node implements AutoCloseable {
   private final ChunkStore chunks;
   private final NodeMetadata metadata;
   private final SlowNodeTracker slowWriters;
+  private final Consultations consultations = new Consultations();
   private final PlacementPolicy placement;
   private final ClusterCopies copies;
   private final RepairScheduler scheduler;
@@ -176,7 +180,12 @@ public final class Node implements AutoCloseable {
             },
             parts);
     slowWriters = new SlowNodeTracker(reporter, network.channels()::sites, clock);
-    placement = PlacementPolicy.named(settings.placement());
+    placement =
+        new PartPlacement(
+            PlacementPolicy.named(settings.placement()),
+            consultations,
+            node -> metadata.journal().readLocal().namespace().replicaCounts().chunksOn(node));
+    metadata.membership().consult(consultations);
     copies = new ClusterCopies(settings.replicas(), settings.minReplicas(), faults::copies);
     scheduler =
         new RepairScheduler(
@@ -184,6 +193,7 @@ public final class Node implements AutoCloseable {
             metadata.journal(),
             metadata.membership(),
             placement,
+            RepairOrder.FEWEST_COPIES.unlessPart(consultations),
             chunks,
             differences,
             network.channels(),
@@ -263,7 +273,11 @@ public final class Node implements AutoCloseable {
             new ClusterEndpoint(settings, membership, journal),
             new MemberEndpoint(access, membership, scheduler),
             new FaultEndpoint(
-                sent -> operator.obey(faults, sent), journal, network.linkGate().holds(), channels),
+                sent -> operator.obey(faults, sent),
+                journal,
+                network.linkGate().holds(),
+                channels,
+                consultations),
             new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
             new AdminEndpoint(
                 new Metrics(

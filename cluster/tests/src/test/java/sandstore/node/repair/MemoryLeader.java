@@ -43,6 +43,7 @@ public final class MemoryLeader {
             peers,
             new LeaderProposals(journal, millis, peers::sites, Runnable::run),
             placement,
+            RepairOrder.FEWEST_COPIES,
             Runnable::run,
             this::observe,
             () -> {});
@@ -92,7 +93,7 @@ public final class MemoryLeader {
   }
 
   public void rebalance() {
-    leader.rebalance();
+    leader.rebalance(false);
   }
 
   public Optional<FaultTolerance> promise() {

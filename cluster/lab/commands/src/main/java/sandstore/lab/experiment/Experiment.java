@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.experiment;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.Iterables;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.LineLimits;
@@ -20,6 +23,8 @@ import sandstore.lab.syntax.UsageException;
  * @param trials of each variant, unless the command line gives another number
  * @param block the trials of a variant that share a new cluster; 0 lets {@link TrialSchedule}
  *     choose
+ * @param programs the folder of the files that {@code part use} may start; empty if it may start
+ *     none
  */
 public record Experiment(
     String name,
@@ -31,7 +36,8 @@ public record Experiment(
     List<Step> setup,
     int trials,
     int block,
-    List<Step> steps) {
+    List<Step> steps,
+    Optional<Path> programs) {
   static final String EXTENSION = ".experiment";
   static final int MAX_BYTES = 64 << 10;
   static final int MAX_VARIABLES = 2;
@@ -55,6 +61,32 @@ public record Experiment(
       DURATION,
       VALUE
     }
+  }
+
+  /** The same, with the right to start the programs of parts in this folder. */
+  public Experiment withPrograms(Path folder) {
+    return new Experiment(
+        name,
+        text,
+        title,
+        variables,
+        published,
+        about,
+        setup,
+        trials,
+        block,
+        steps,
+        Optional.of(folder));
+  }
+
+  /**
+   * The names of the files that a command starts as parts. The name of an example has no dot and no
+   * slash.
+   */
+  static Stream<String> programsOf(Statement statement) {
+    return statement.name().equalsIgnoreCase("part")
+        ? statement.values().stream().filter(CharMatcher.anyOf("./")::matchesAnyOf)
+        : Stream.empty();
   }
 
   /** Each combination of values. The first variable changes most slowly. */

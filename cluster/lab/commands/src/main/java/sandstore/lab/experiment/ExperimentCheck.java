@@ -2,6 +2,8 @@
 package sandstore.lab.experiment;
 
 import com.google.common.base.Ascii;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,6 +95,7 @@ final class ExperimentCheck {
       if (REFUSED.contains(Ascii.toLowerCase(statement.name()))) {
         throw new UsageException("an experiment cannot run " + statement.name());
       }
+      Experiment.programsOf(statement).forEach(this::requireProgram);
     }
     nodeCount(all)
         .ifPresent(nodes ->
@@ -105,6 +108,19 @@ final class ExperimentCheck {
                       "the cluster has no " + node.group(),
                       "up starts " + English.count(nodes, "node"));
                 }));
+  }
+
+  private void requireProgram(String name) {
+    Path folder =
+        experiment
+            .programs()
+            .orElseThrow(() ->
+                new UsageException(
+                    name + " is a program, so it is refused in a lesson and over the network",
+                    "part list names the examples"));
+    if (!Files.isRegularFile(folder.resolve(name))) {
+      throw new UsageException("there is no file " + name + " beside the script");
+    }
   }
 
   /** Empty if it is not plain from the script. */

@@ -9,10 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,17 +19,14 @@ import sandstore.lab.ClockUse;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.text.English;
 
 /** Lists, creates, runs and shows experiments. */
 @AutoService(LabCommand.class)
@@ -72,13 +65,9 @@ public final class ExperimentCommand implements LabCommand {
   static final String FIGURES =
       "    bench.p50, .p90, .p99, .p999, .max, .perSecond, .bytesPerSecond, .failed, .hedged%n"
           + "    users.attempts, .ok, .okPerSecond, .time%n"
-          + "    risk.percent, .fatal, .meanChunks, .expectedChunks, .worstChunks";
-
-  /**
-   * The homes of the labs in this process that run an experiment. Two at once would disturb each
-   * other.
-   */
-  private static final Set<Path> RUNNING = ConcurrentHashMap.newKeySet();
+          + "    risk.percent, .fatal, .meanChunks, .expectedChunks, .worstChunks, .fullest%n"
+          + "    rebalance.moved, .percent%n"
+          + "    events.PeerSuspected, or another kind: their number in this trial";
 
   /**
    * The experiments that {@code experiment run} finds by name.
@@ -155,9 +144,19 @@ public final class ExperimentCommand implements LabCommand {
     switch (action) {
       case "list" -> list(context);
       case "new" -> create(context);
-      case "show" -> showLast(context, ExperimentScripts.find(context, name));
-      default -> runAlone(context, ExperimentScripts.find(context, name));
+      case "show" -> session(context).showLast();
+      default -> {
+        var unused = session(context).run(trials, seed == null ? 1 : seed, again);
+      }
     }
+  }
+
+  private ExperimentSession session(CommandContext context) throws IOException {
+    return new ExperimentSession(
+        context,
+        ExperimentScripts.find(context, name),
+        files,
+        Style.sanitize(CommandLineParser.quoted(name)));
   }
 
   @Override
@@ -181,9 +180,6 @@ public final class ExperimentCommand implements LabCommand {
             || !(files.isEmpty() || action.equals("show")))) {
       throw new UsageException(
           "these options do not apply to experiment " + action, "they belong to experiment run");
-    }
-    if (trials != null && trials > Experiment.MAX_TRIALS) {
-      throw new UsageException("a variant has at most " + Experiment.MAX_TRIALS + " trials");
     }
   }
 
@@ -218,102 +214,5 @@ public final class ExperimentCommand implements LabCommand {
         "wrote " + Style.sanitize(file.toString()),
         Style.DIM.of(
             "edit it, and then: experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
-  }
-
-  private void showLast(CommandContext context, Experiment experiment) throws IOException {
-    Map<String, ChartUnit> units = ExperimentCheck.run(experiment, context.lab());
-    files.check(context);
-    TrialJournal.Stored last =
-        TrialJournal.latest(home(context), experiment)
-            .orElseThrow(() ->
-                new UsageException(
-                    "this script has not run in this home, or its lines have changed since",
-                    "experiment run " + Style.sanitize(CommandLineParser.quoted(name))));
-    report(context, new ExperimentResult(experiment, units, last.header(), last.records()));
-  }
-
-  private static Path home(CommandContext context) {
-    return context.lab().lifecycle().home().root();
-  }
-
-  private void runAlone(CommandContext context, Experiment experiment)
-      throws IOException, InterruptedException {
-    Map<String, ChartUnit> units = ExperimentCheck.run(experiment, context.lab());
-    files.check(context);
-    if (!RUNNING.add(context.lab().home())) {
-      throw new UsageException(
-          "another experiment runs, and the two would disturb each other", "jobs lists it");
-    }
-    try {
-      var header =
-          new TrialJournal.Header(
-              trials == null ? experiment.trials() : trials,
-              seed == null ? 1 : seed,
-              MachineText.describe());
-      TrialJournal journal = new TrialJournal(home(context), experiment, header);
-      List<TrialRecord> earlier = again ? List.of() : journal.unfinishedTrials();
-      journal.begin(earlier);
-      runTrials(context, journal, new ExperimentResult(experiment, units, header, earlier));
-    } finally {
-      RUNNING.remove(context.lab().home());
-    }
-  }
-
-  private void runTrials(CommandContext context, TrialJournal journal, ExperimentResult earlier)
-      throws IOException {
-    if (!earlier.trials().isEmpty()) {
-      context.note(
-          "continuing after %s of %s trials; --again would discard them"
-              .formatted(earlier.trials().size(), earlier.planned()));
-    }
-    ExperimentRun run =
-        new ExperimentRun(
-            context.lab().settings(), earlier, new RunProgress(context, journal, earlier));
-    Optional<CommandResult> failure = Optional.empty();
-    try {
-      failure = run.toEnd();
-    } catch (InterruptedException e) {
-      stopped(context, run.result());
-    }
-    if (failure.isPresent()) {
-      journal.discard();
-      context.propagateFailure(
-          new CommandResult(
-              1, "no trial has succeeded: " + failure.get().message(), failure.get().hint()));
-    }
-    journal.finish();
-    report(context, run.result());
-  }
-
-  private void stopped(CommandContext context, ExperimentResult result) throws IOException {
-    var unused = Thread.interrupted(); // the files must still be written
-    if (!result.trials().isEmpty()) {
-      report(context, result);
-    }
-    context.propagateFailure(
-        CommandResult.stopped(
-            "%s after %s of %s trials"
-                .formatted(CommandResult.INTERRUPTED, result.trials().size(), result.planned()),
-            1,
-            "the same line continues the run"));
-  }
-
-  private void report(CommandContext context, ExperimentResult result) throws IOException {
-    files.write(result);
-    List<String> text =
-        new ArrayList<>(
-            context.isInLesson() && context.showsCards()
-                ? ResultText.besideChart(result)
-                : ResultText.lines(result, context.lab().columns()));
-    if (!files.isEmpty()) {
-      text.add(Style.DIM.of("wrote " + Style.sanitize(English.and(files.paths()))));
-    } else if (!context.isInLesson()) {
-      text.add(
-          Style.DIM.of(
-              "to save it: experiment show "
-                  + Style.sanitize(CommandLineParser.quoted(name))
-                  + " --html FILE, or --csv, or --svg"));
-    }
-    context.result(ResultFields.of(result, files.paths()), text);
   }
 }

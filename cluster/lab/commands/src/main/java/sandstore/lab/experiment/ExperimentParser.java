@@ -219,7 +219,8 @@ public final class ExperimentParser {
             List.copyOf(setup),
             trials,
             block,
-            List.copyOf(steps));
+            List.copyOf(steps),
+            Optional.empty());
     if (experiment.measures().isEmpty()) {
       throw Experiment.mistake(
           name,

@@ -50,6 +50,11 @@ public record ExperimentResult(
     return samples(trials, measure);
   }
 
+  /** The values of a measure for one variant, which is numbered from 0. */
+  public Samples samples(String measure, int variant) {
+    return samples(trialsOf(experiment.variants().get(variant).name()), measure);
+  }
+
   private static Samples samples(List<TrialRecord> trials, String measure) {
     return Samples.of(trials, trial -> trial.values().getOrDefault(measure, Double.NaN));
   }

@@ -119,7 +119,8 @@ public final class ExperimentRun {
     }
     clusterNumber = slot.cluster();
     boolean isNew = cluster == null;
-    TrialCluster used = cluster == null ? new TrialCluster(like) : cluster;
+    TrialCluster used =
+        cluster == null ? new TrialCluster(like, result.experiment().programs()) : cluster;
     cluster = used;
     Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     ProcessorTimes before = ProcessorTimes.read();

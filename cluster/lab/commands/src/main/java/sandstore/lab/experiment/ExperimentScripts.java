@@ -59,8 +59,12 @@ final class ExperimentScripts {
       if (SHIPPED.contains(typed)) {
         context.note("this is your file " + withExtension(typed) + ", not the lab's own " + typed);
       }
-      return ExperimentParser.parse(
-          nameOf(file.get()), TextFile.read(file.get(), Experiment.MAX_BYTES).text());
+      Experiment own =
+          ExperimentParser.parse(
+              nameOf(file.get()), TextFile.read(file.get(), Experiment.MAX_BYTES).text());
+      return context.mayRunPrograms()
+          ? own.withPrograms(file.get().toAbsolutePath().resolveSibling(""))
+          : own;
     }
     if (!SHIPPED.contains(typed)) {
       throw new UsageException(

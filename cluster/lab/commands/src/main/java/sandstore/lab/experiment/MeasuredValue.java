@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.experiment;
 
+import com.google.common.base.CaseFormat;
+import com.google.common.base.Enums;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabCommand;
 import sandstore.lab.ResultFigure;
 import sandstore.lab.chart.ChartUnit;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.NumberExpression;
@@ -19,9 +22,13 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.Event;
 import sandstore.wire.text.English;
 
-/** What {@code measure NAME = …} reads: a figure in the result of a command, or an expression. */
+/**
+ * What {@code measure NAME = …} reads: a figure in the result of a command, a number of events, or
+ * an expression.
+ */
 record MeasuredValue(ChartUnit unit, Function<Source, Optional<Double>> reader) {
   private static final Pattern FIGURE = Pattern.compile("([a-z]+)\\.(\\w+)");
 
@@ -41,6 +48,9 @@ record MeasuredValue(ChartUnit unit, Function<Source, Optional<Double>> reader) 
    */
   static MeasuredValue of(String text, Lab lab, List<Statement> before) {
     Matcher figure = FIGURE.matcher(text);
+    if (figure.matches() && figure.group(1).equals("events")) {
+      return count(figure.group(2));
+    }
     List<ResultFigure> figures = figure.matches() ? figures(lab, figure.group(1)) : List.of();
     if (figures.isEmpty()) {
       return expression(text, lab);
@@ -65,6 +75,30 @@ record MeasuredValue(ChartUnit unit, Function<Source, Optional<Double>> reader) 
             trial.results().stream()
                 .flatMap(result -> found.reader().apply(result).stream())
                 .findFirst());
+  }
+
+  private static MeasuredValue count(String kind) {
+    Event.KindCase counted =
+        Enums.getIfPresent(
+                Event.KindCase.class, CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, kind))
+            .toJavaUtil()
+            .orElseThrow(() ->
+                new UsageException(
+                    "there is no event " + kind,
+                    "write its kind as events --json does, such as events.PeerSuspected"));
+    return new MeasuredValue(
+        ChartUnit.COUNT,
+        trial ->
+            trial
+                .lab()
+                .cluster()
+                .map(Cluster::events)
+                .filter(log -> log.first() <= trial.start().order() + 1)
+                .map(log ->
+                    (double)
+                        log.after(trial.start().order(), Integer.MAX_VALUE).stream()
+                            .filter(at -> at.event().getKindCase() == counted)
+                            .count()));
   }
 
   private static List<ResultFigure> figures(Lab lab, String command) {

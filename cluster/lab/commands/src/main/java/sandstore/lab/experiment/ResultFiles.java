@@ -17,7 +17,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 /** The options that write the result of an experiment to files. */
-final class ResultFiles {
+public final class ResultFiles {
   @Option(
       names = "--csv",
       paramLabel = "FILE",
@@ -38,7 +38,8 @@ final class ResultFiles {
 
   private final Map<OutputFile, Function<ExperimentResult, String>> files = new LinkedHashMap<>();
 
-  boolean isEmpty() {
+  /** Whether no file is asked for. */
+  public boolean isEmpty() {
     return csv == null && svg == null && html == null;
   }
 

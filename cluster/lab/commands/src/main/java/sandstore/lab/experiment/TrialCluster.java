@@ -4,6 +4,7 @@ package sandstore.lab.experiment;
 import com.google.common.collect.Iterables;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import sandstore.lab.command.network.FaultSeed;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.event.EventLog;
+import sandstore.lab.eventtext.PartSentences;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -33,6 +35,7 @@ import sandstore.lab.syntax.MarkedLine;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.Word;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.PartChanged;
 import sandstore.wire.settings.Timing;
 
 /**
@@ -60,9 +63,11 @@ final class TrialCluster implements Closeable {
   private final Map<String, Reply.Result> results = new ConcurrentHashMap<>();
   private final AtomicLong repliedNanos = new AtomicLong();
   private final List<EventTimes.Span> spans = new ArrayList<>();
+  private final Optional<Path> programs;
   private long seed;
 
-  TrialCluster(LabSettings like) throws IOException {
+  TrialCluster(LabSettings like, Optional<Path> programs) throws IOException {
+    this.programs = programs;
     folder = TrialFolder.create(like, "experiment");
     lab = folder.startLab();
     source =
@@ -111,6 +116,7 @@ final class TrialCluster implements Closeable {
         continue;
       }
       CommandResult result = run(line);
+      requireWorkingParts(step);
       if (!line.allows(result)) {
         throw new LineFailedException(
             step,
@@ -126,6 +132,15 @@ final class TrialCluster implements Closeable {
     return values;
   }
 
+  /** Otherwise the trial would measure the built-in rule under the name of the part. */
+  private void requireWorkingParts(Experiment.Step step) throws LineFailedException {
+    for (PartChanged part : lab.view().admin().getPartsList()) {
+      if (part.getState() == PartChanged.State.FAILED) {
+        throw new LineFailedException(step, new CommandResult(1, PartSentences.of(part), ""));
+      }
+    }
+  }
+
   private CommandResult run(MarkedLine line) throws InterruptedException {
     spans.clear();
     LinePlayer<Statement> player = this::run;
@@ -136,14 +151,21 @@ final class TrialCluster implements Closeable {
     Optional<Cluster> cluster = lab.cluster();
     cluster.ifPresent(up -> FaultSeed.of(up).set(seed));
     long after = lab.view().order();
-    long from = System.nanoTime();
-    repliedNanos.set(from);
-    CommandResult result = lab.runFrom(source, statement.source());
+    long began = System.nanoTime();
+    repliedNanos.set(began);
+    CommandSource from =
+        programs
+            .filter(in -> Experiment.programsOf(statement).findAny().isPresent())
+            .map(in -> new CommandSource(in, CommandSource.Access.FULL, source.replies()))
+            .orElse(source);
+    CommandResult result = lab.runFrom(from, statement.source());
     long replied =
-        repliedNanos.get() == from || result.status() != 0 ? System.nanoTime() : repliedNanos.get();
+        repliedNanos.get() == began || result.status() != 0
+            ? System.nanoTime()
+            : repliedNanos.get();
     spans.add(
         new EventTimes.Span(
-            cluster.equals(lab.cluster()) ? after : 0, lab.view().order(), from, replied));
+            cluster.equals(lab.cluster()) ? after : 0, lab.view().order(), began, replied));
     return result;
   }
 

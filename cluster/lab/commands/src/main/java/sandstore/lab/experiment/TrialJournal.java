@@ -4,6 +4,7 @@ package sandstore.lab.experiment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import java.io.FileOutputStream;
@@ -39,7 +40,7 @@ final class TrialJournal {
   private final Path finished;
   private final Path unfinished;
 
-  TrialJournal(Path home, Experiment experiment, Header header) {
+  TrialJournal(Path home, Experiment experiment, Header header) throws IOException {
     this.header = header;
     String name = prefix(experiment) + header.trials() + "_" + header.seed();
     finished = folder(home).resolve(name + FINISHED);
@@ -50,8 +51,11 @@ final class TrialJournal {
     return LabHome.privateFile(home, "experiments");
   }
 
-  /** The title, the explanations and the comments can change without losing the results. */
-  private static String prefix(Experiment experiment) {
+  /**
+   * The title, the explanations and the comments can change without losing the results. A part
+   * cannot.
+   */
+  private static String prefix(Experiment experiment) throws IOException {
     List<Object> parts =
         List.of(
             experiment.variables(),
@@ -61,7 +65,17 @@ final class TrialJournal {
                 .allSteps()
                 .map(step -> List.of(step.kind(), step.measure(), step.text()))
                 .toList());
-    return Hashing.sha256().hashString(parts.toString(), UTF_8).toString().substring(0, 16) + "_";
+    Hasher hash = Hashing.sha256().newHasher().putString(parts.toString(), UTF_8);
+    var statements =
+        experiment.variants().stream()
+            .flatMap(variant -> Experiment.statements(experiment.allSteps().toList(), variant));
+    for (String program : statements.flatMap(Experiment::programsOf).distinct().toList()) {
+      hash.putBytes(
+          MoreFiles.asByteSource(experiment.programs().orElseThrow().resolve(program))
+              .hash(Hashing.sha256())
+              .asBytes());
+    }
+    return hash.hash().toString().substring(0, 16) + "_";
   }
 
   /** The trials of an unfinished run. */
@@ -100,9 +114,10 @@ final class TrialJournal {
   static Optional<Stored> latest(Path home, Experiment experiment) throws IOException {
     List<Path> files =
         Files.isDirectory(folder(home)) ? MoreFiles.listFiles(folder(home)) : List.of();
+    String prefix = prefix(experiment);
     var newestFirst =
         files.stream()
-            .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix(experiment)))
+            .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
             .sorted(
                 Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed());
     for (Path file : newestFirst.toList()) {

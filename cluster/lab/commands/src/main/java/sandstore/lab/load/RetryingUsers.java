@@ -115,9 +115,7 @@ final class RetryingUsers implements AutoCloseable {
       while (!threads.isShutdown()) {
         for (int failures = 1; !save(client, path) && !threads.isShutdown(); failures++) {
           retrying.add(path);
-          sleep(
-              Math.max(
-                  MIN_PAUSE_MILLIS, settings.pause(cluster.view(), failures, random).toMillis()));
+          sleep(Math.max(MIN_PAUSE_MILLIS, settings.pause(cluster, failures, random).toMillis()));
         }
         retrying.remove(path);
         sleep(think / 2 + random.nextLong(think));

@@ -113,7 +113,7 @@ final class UserRace {
           throw e;
         }
       }
-      cluster.clock().sleep(settings.pause(cluster.view(), failures, random));
+      cluster.clock().sleep(settings.pause(cluster, failures, random));
     }
   }
 

@@ -4,9 +4,10 @@ package sandstore.lab.load;
 import java.time.Duration;
 import java.util.Random;
 import java.util.SplittableRandom;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
-import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.wire.part.RetryPause;
 import sandstore.wire.settings.Backoff;
 
 /**
@@ -32,8 +33,11 @@ record UserSettings(
   /**
    * The pause after so many failures in a row. No rule applies after {@code unsafe backoff off}.
    */
-  Duration pause(ClusterView view, int failures, Random random) {
-    Backoff rule = SafetySetting.off(view).contains(SafetySetting.BACKOFF) ? Backoff.NONE : retry;
+  Duration pause(Cluster cluster, int failures, Random random) {
+    RetryPause rule =
+        SafetySetting.off(cluster.view()).contains(SafetySetting.BACKOFF)
+            ? Backoff.NONE
+            : retry.unlessPart(cluster.parts());
     return rule.pause(pauses.from(), pauses.to(), failures, random.nextDouble());
   }
 }

@@ -70,6 +70,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
+import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
@@ -503,6 +504,21 @@ public final class Cluster implements AutoCloseable {
     return clients.own();
   }
 
+  /** Lets all clients of this lab ask a learner's parts. */
+  public void consult(PartAdvisor advisor) {
+    synchronized (faults) {
+      clients.consult(advisor);
+      if (s3 != null) {
+        s3.clients.consult(advisor);
+      }
+    }
+  }
+
+  /** The learner's parts. */
+  public PartAdvisor parts() {
+    return clients.parts();
+  }
+
   /** See {@link LabClients#observer}. */
   public StoreClient observer() {
     return clients.observer();
@@ -533,6 +549,7 @@ public final class Cluster implements AutoCloseable {
     synchronized (faults) { // so that the client misses no configuration
       if (s3 == null) {
         s3 = s3Factory.get();
+        s3.clients.consult(parts());
         if (closed) {
           s3.close();
         }

@@ -37,6 +37,14 @@ public final class Watchdog implements AutoCloseable {
     send("add " + pid);
   }
 
+  /**
+   * Like {@link #add}, for a process that leads a group. The whole group is killed, also after its
+   * leader has exited.
+   */
+  public void addGroup(long pid) throws IOException {
+    send("group " + pid);
+  }
+
   /** Forgets an exited process, because the system may reuse its id. */
   public void forget(long pid) throws IOException {
     send("gone " + pid);

@@ -1,6 +1,7 @@
 # Ends the nodes of a lab that has died. Read by `sh -c`.
 #
-# Standard input is a pipe that only the lab holds; on it come lines `add PID` and `gone PID`. When
+# Standard input is a pipe that only the lab holds; on it come lines `add PID`, `group PID` and
+# `gone PID`. When
 # the lab is gone, however it went, the pipe ends; then whatever is recorded and has not ended is
 # killed. SIGKILL ends stopped processes too.
 
@@ -20,12 +21,14 @@ started() {
 }
 
 recorded=""
+groups=""
 while read -r verb pid; do
   case $verb in
     add)
       start=$(started "$pid")
       [ -z "$start" ] || recorded="$recorded $pid/$start"
       ;;
+    group) groups="$groups $pid/$(started "$pid")" ;;
     gone)
       kept=""
       for one in $recorded; do
@@ -36,8 +39,13 @@ while read -r verb pid; do
   esac
 done
 
-for one in $recorded; do
+# While a group has a member, no other process can get its number.
+for one in $groups; do
   pid=${one%%/*}
-  [ "$(started "$pid")" != "${one#*/}" ] || kill -9 "$pid" 2>/dev/null
+  case $(started "$pid") in "" | "${one#*/}") kill -s KILL -- "-$pid" 2>/dev/null ;; esac
+done
+for one in $recorded $groups; do
+  pid=${one%%/*}
+  [ -z "${one#*/}" ] || [ "$(started "$pid")" != "${one#*/}" ] || kill -9 "$pid" 2>/dev/null
 done
 exit 0

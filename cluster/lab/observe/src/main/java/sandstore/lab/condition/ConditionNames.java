@@ -31,6 +31,8 @@ public final class ConditionNames {
           new Name("underReplicated", "int", "chunks with too few live copies, by the same count"),
           new Name(
               "healthy", "bool", "all nodes run and are up to date, and no chunk lacks a copy"),
+          new Name(
+              "noSpare", "int", "chunks that one more loss makes unreadable, by the same count"),
           new Name("lagChunks", "int", "chunks that a second site lacks, by the same count"),
           new Name("lagBytes", "int", "the bytes of these chunks"),
           new Name("lagSeconds", "int", "the age of the oldest write that a second site lacks"),

@@ -64,6 +64,14 @@ final class ConditionValues {
     values.put("files", () -> count(view.files()));
     values.put("chunks", () -> count(view.chunks()));
     values.put("underReplicated", () -> count(view.underReplicated()));
+    values.put(
+        "noSpare",
+        () ->
+            view.repairState()
+                .health()
+                .recent()
+                .<Object>map(count -> count.getRisks().getNoSpare())
+                .orElse(UNKNOWN));
     values.put("healthy", () -> healthy(view));
     Lag lag = view.siteState().lag();
     boolean counted = view.chunks().isPresent();

@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
 import sandstore.proto.ChunkId;
@@ -67,7 +68,9 @@ public final class ChunkSentences {
   public static String word(NodeChoice choice) {
     return Style.sanitize(
         switch (choice.getReason()) {
-          case CHOSEN, RANK, UNRECOGNIZED -> "rank " + choice.getRank();
+          case CHOSEN, RANK, UNRECOGNIZED ->
+              choice.getDetail().isEmpty() ? "rank " + choice.getRank() : "chosen";
+          case PART -> "not chosen";
           case ZONE -> "zone";
           case COPYSET -> "copyset";
           case SITE -> "site";
@@ -89,6 +92,7 @@ public final class ChunkSentences {
       case AVOIDED -> "it has just failed";
       case UNFIT -> choice.getDetail();
       case HAS_COPY -> "it has the chunk";
+      case PART -> "not chosen";
     };
   }
 
@@ -104,6 +108,20 @@ public final class ChunkSentences {
 
   /** The ranks of the chosen nodes, and why the others were passed over; empty without choices. */
   public static String placement(List<NodeChoice> choices, List<String> chosen) {
+    Optional<String> claim =
+        choices.stream()
+            .filter(choice -> choice.getReason() == NodeChoice.Reason.CHOSEN)
+            .map(NodeChoice::getDetail)
+            .filter(text -> !text.isEmpty())
+            .findFirst();
+    if (claim.isPresent()) {
+      return PartSentences.claim(claim.get())
+          + passedOver(
+              choices.stream()
+                  .filter(choice -> choice.getReason() != NodeChoice.Reason.PART)
+                  .toList(),
+              chosen);
+    }
     List<Integer> ranks =
         chosen.stream()
             .flatMap(node -> choices.stream().filter(choice -> choice.getNode().equals(node)))
@@ -181,12 +199,16 @@ public final class ChunkSentences {
   /** Each request of a read with its reason and its outcome. */
   static String requests(ChunkRead read) {
     return read.getRequestsList().stream()
-            .map(request -> request.getNode() + why(request) + " " + outcome(request))
+            .map(request ->
+                request.getNode() + why(request, read.getClaim()) + " " + outcome(request))
             .collect(Collectors.joining("; "))
         + passedOver(read.getPassedOverList(), List.of());
   }
 
-  private static String why(ReplicaRequest request) {
+  private static String why(ReplicaRequest request, String claim) {
+    if (!claim.isEmpty() && request.getReason() == ReplicaRequest.Reason.FIRST) {
+      return PartSentences.claim(claim);
+    }
     String after = " after " + millis(request.getSentMicros());
     return " ("
         + switch (request.getReason()) {

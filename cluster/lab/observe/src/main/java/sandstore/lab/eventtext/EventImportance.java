@@ -15,6 +15,12 @@ public enum EventImportance {
   public static EventImportance of(Event event) {
     return switch (event.getKindCase()) {
       case REPLICA_CORRUPT, CHUNK_LOST, DISK_FAILED, SNAPSHOT_DAMAGED, QUARANTINED -> LOUD;
+      case PART_CHANGED ->
+          switch (event.getPartChanged().getState()) {
+            case FAILED -> LOUD;
+            case RELOADED -> NOTE;
+            default -> ROUTINE;
+          };
       case NODE_EXITED -> event.getNodeExited().getByLab() ? ROUTINE : LOUD;
       case INVARIANT_JUDGED -> event.getInvariantJudged().getBroken() ? LOUD : ROUTINE;
       case ROLE_CHANGED -> leads(event.getRoleChanged().getRole()) ? NOTE : ROUTINE;

@@ -170,6 +170,7 @@ public final class EventNotifier {
         && !suspectedBefore(event)
         && !isAboutStartingNode(event)
         && (event.getRequestServed().getStatus() >= 500
+            || event.hasPartChanged()
             || !before.nodes().equals(after.nodes())
             || !before.heldMessages().equals(after.heldMessages())
             || !before.invariants().equals(after.invariants()));

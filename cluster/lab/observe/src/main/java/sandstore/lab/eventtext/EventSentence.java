@@ -191,8 +191,12 @@ public final class EventSentence {
               + fillTemplate("{under_replicated} under-replicated");
 
       // Members
-      case PEER_SUSPECTED -> fillTemplate(SILENCE + " and suspects that it is down");
-      case PEER_DEAD -> fillTemplate(SILENCE + " and considers it dead");
+      case PEER_SUSPECTED ->
+          fillTemplate(SILENCE + " and suspects that it is down")
+              + PartSentences.claim(event.getPeerSuspected().getClaim());
+      case PEER_DEAD ->
+          fillTemplate(SILENCE + " and considers it dead")
+              + PartSentences.claim(event.getPeerDead().getClaim());
       case PEER_ALIVE ->
           fillTemplate("{self} hears {peer} [through {via} ]")
               + (event.getPeerAlive().getAgain() ? "again" : "for the first time");
@@ -211,6 +215,7 @@ public final class EventSentence {
           fillTemplate("the recovery is confirmed: garbage collection is on again");
       case LATENCY_MEASURED ->
           "bench measured " + ChunkSentences.latency(event.getLatencyMeasured());
+      case PART_CHANGED -> PartSentences.of(event.getPartChanged());
       case EXPERIMENT_MEASURED -> ExperimentChart.sentence(event.getExperimentMeasured());
       case LOAD_MEASURED ->
           fillTemplate("users: {attempts:attempt} in one second, {ok} ok, {retrying} retrying");

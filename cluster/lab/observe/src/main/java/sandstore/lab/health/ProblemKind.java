@@ -40,6 +40,8 @@ public enum ProblemKind {
   BAD_LINKS(Severity.DEGRADED),
   /** A slow disk, a wrong clock, or a fault of the S3 server. */
   INJECTED_FAULT(Severity.DEGRADED),
+  /** A learner's program has failed, and the built-in rule decides in its place. */
+  PART_FAILED(Severity.DEGRADED),
   /** Certificates in use expire within 30 days, or have expired. */
   OLD_CERTIFICATES(Severity.NOTICE),
   SITE_LAG(Severity.NOTICE),

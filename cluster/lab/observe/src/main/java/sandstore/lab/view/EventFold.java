@@ -130,6 +130,7 @@ public final class EventFold {
           NOTE_ADDED,
           SITES_SET,
           ADMIN_STATE,
+          PART_CHANGED,
           RECOVERY_FORCED,
           RECOVERY_CONFIRMED,
           EXPERIMENT_MEASURED,

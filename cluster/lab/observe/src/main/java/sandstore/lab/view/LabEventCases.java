@@ -2,12 +2,15 @@ package sandstore.lab.view;
 
 import java.util.Collections;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import sandstore.proto.AdminState;
 import sandstore.proto.Event;
 import sandstore.proto.ExitReason;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.NodeExited;
 import sandstore.proto.NodeReachability;
 import sandstore.proto.NodeSpawned;
+import sandstore.proto.PartChanged;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
@@ -25,7 +28,10 @@ final class LabEventCases {
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
-      case ADMIN_STATE -> view.admin = event.getAdminState();
+      case ADMIN_STATE ->
+          view.admin =
+              event.getAdminState().toBuilder().addAllParts(view.admin.getPartsList()).build();
+      case PART_CHANGED -> view.admin = withPart(view.admin, event.getPartChanged());
       case CLOCK_CHANGED -> view.clock = view.clock.after(event.getClockChanged());
       case CLOCK_STEPPED -> view.clock = view.clock.after(event.getClockStepped());
       case TIMERS_LISTED -> view.clock = view.clock.after(event.getTimersListed());
@@ -178,5 +184,14 @@ final class LabEventCases {
   static void heldOrReleased(ViewDraft view, Event event) {
     view.held = view.held.after(view.order(), event);
     view.clock = view.clock.after(event.getRpcReleased());
+  }
+
+  private static AdminState withPart(AdminState admin, PartChanged change) {
+    var others =
+        admin.getPartsList().stream().filter(part -> !part.getPart().equals(change.getPart()));
+    var parts =
+        Stream.concat(others, Stream.of(change))
+            .filter(part -> part.getState() != PartChanged.State.OFF);
+    return admin.toBuilder().clearParts().addAllParts(parts.toList()).build();
   }
 }

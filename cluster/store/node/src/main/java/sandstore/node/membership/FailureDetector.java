@@ -1,11 +1,16 @@
 package sandstore.node.membership;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import sandstore.proto.Health;
 import sandstore.wire.NodeId;
 import sandstore.wire.clock.NamedTimer;
@@ -20,9 +25,18 @@ final class FailureDetector {
    * A peer's health changed. {@code before} is unknown until the peer was alive once. {@code
    * silentMillis} is the time since it was last heard.
    */
-  record Change(NodeId peer, Health before, Health health, long silentMillis) {}
+  record Change(NodeId peer, Health before, Health health, long silentMillis, String claim) {}
+
+  /**
+   * Messages that follow each other more closely belong to one burst, and say nothing about
+   * silences.
+   */
+  private static final int MIN_GAP_MILLIS = 20;
+
+  private static final int MAX_GAPS = 100;
 
   private static final class Peer {
+    final Queue<Integer> gapsMillis = EvictingQueue.create(MAX_GAPS);
     long heardMillis;
     boolean everAlive;
     Health health = Health.HEALTH_UNKNOWN;
@@ -34,16 +48,24 @@ final class FailureDetector {
     }
   }
 
-  private final long suspectMillis;
-  private final long deadMillis;
+  private SuspicionRule rule;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
   private long countsFromMillis = Long.MIN_VALUE;
   private long lastTickMillis = Long.MAX_VALUE;
 
-  FailureDetector(Collection<NodeId> others, long suspectMillis, long deadMillis) {
-    this.suspectMillis = suspectMillis;
-    this.deadMillis = deadMillis;
+  FailureDetector(Collection<NodeId> others, SuspicionRule rule) {
+    this.rule = rule;
     others.forEach(o -> peers.put(o, new Peer()));
+  }
+
+  /** Replaces the rule by one that is made from it. */
+  void decideBy(UnaryOperator<SuspicionRule> change) {
+    rule = change.apply(rule);
+  }
+
+  /** The silence before a new process of the peer says nothing about that process. */
+  void forgetGaps(NodeId id) {
+    Optional.ofNullable(peers.get(id)).ifPresent(peer -> peer.gapsMillis.clear());
   }
 
   /** Starts the timeout of the peers that were not heard yet. Call it before the first tick. */
@@ -75,8 +97,12 @@ final class FailureDetector {
     if (peer == null) {
       return List.of();
     }
+    long gap = nowMillis - Math.max(peer.heardMillis, countsFromMillis);
+    if (peer.everAlive && gap >= MIN_GAP_MILLIS) {
+      peer.gapsMillis.add(Ints.saturatedCast(gap));
+    }
     peer.heardMillis = nowMillis;
-    return become(from, peer, Health.ALIVE, 0);
+    return become(from, peer, Health.ALIVE, 0, "");
   }
 
   /**
@@ -95,10 +121,11 @@ final class FailureDetector {
     List<Change> changes = new ArrayList<>();
     peers.forEach((id, peer) -> {
       long silent = nowMillis - Math.max(peer.heardMillis, countsFromMillis);
-      if (silent >= deadMillis) {
-        changes.addAll(become(id, peer, Health.DEAD, silent));
-      } else if (silent >= suspectMillis && peer.health != Health.HEALTH_UNKNOWN) {
-        changes.addAll(become(id, peer, Health.SUSPECT, silent));
+      SuspicionRule.Limits limits = rule.limits(id, peer.gapsMillis);
+      if (silent >= limits.deadMillis()) {
+        changes.addAll(become(id, peer, Health.DEAD, silent, limits.claim()));
+      } else if (silent >= limits.suspectMillis() && peer.health != Health.HEALTH_UNKNOWN) {
+        changes.addAll(become(id, peer, Health.SUSPECT, silent, limits.claim()));
       }
     });
     return changes;
@@ -109,8 +136,10 @@ final class FailureDetector {
     List<NamedTimer> timers = new ArrayList<>();
     peers.forEach((id, peer) -> {
       boolean alive = peer.health == Health.ALIVE;
+      SuspicionRule.Limits limits = rule.limits(id, peer.gapsMillis);
       long due =
-          Math.max(peer.heardMillis, countsFromMillis) + (alive ? suspectMillis : deadMillis);
+          Math.max(peer.heardMillis, countsFromMillis)
+              + (alive ? limits.suspectMillis() : limits.deadMillis());
       if (peer.health != Health.DEAD) {
         var kind = alive ? NamedTimer.Kind.SUSPICION : NamedTimer.Kind.DEATH;
         timers.add(new NamedTimer(kind, id.name(), TimeUnit.MILLISECONDS.toNanos(due)));
@@ -119,12 +148,13 @@ final class FailureDetector {
     return timers;
   }
 
-  private static List<Change> become(NodeId id, Peer peer, Health health, long silent) {
+  private static List<Change> become(
+      NodeId id, Peer peer, Health health, long silent, String claim) {
     if (peer.health == health) {
       return List.of();
     }
     Change change =
-        new Change(id, peer.everAlive ? peer.health : Health.HEALTH_UNKNOWN, health, silent);
+        new Change(id, peer.everAlive ? peer.health : Health.HEALTH_UNKNOWN, health, silent, claim);
     peer.everAlive |= health == Health.ALIVE;
     peer.health = health;
     return List.of(change);

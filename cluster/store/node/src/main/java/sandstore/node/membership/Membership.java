@@ -33,12 +33,18 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.part.PartAdvisor;
+import sandstore.wire.part.PartKind;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.PeriodicTask;
 
 /** Sends and receives heartbeats, and reports changes in the health of peers. */
 public final class Membership implements AutoCloseable {
   private static final int BEATS_PER_TIMEOUT = 3;
+
+  /** A part can choose timeouts that are shorter than the time between two heartbeats. */
+  private static final long PART_CHECK_MILLIS = 50;
+
   private static final long STARTING_TIMEOUT_MILLIS = 20_000;
 
   /**
@@ -73,6 +79,8 @@ public final class Membership implements AutoCloseable {
   private volatile LeaderReport leaderReport = LeaderReport.NONE;
   private final Object reportLock = new Object();
   private final Set<NodeId> contacted = new HashSet<>(); // used only by the timer
+  private @Nullable Future<?> partChecks; // used only by the timer
+  private volatile PartAdvisor parts = PartAdvisor.NONE;
   private long rounds; // used only by the timer
   private ChunkRefusal sentRefusal = ChunkRefusal.getDefaultInstance(); // used only by the timer
   private volatile KnownNodes knownNodes;
@@ -106,13 +114,23 @@ public final class Membership implements AutoCloseable {
     this.mutual = schedule.mutual();
     this.knownNodes = KnownNodes.of(settings, MemberTable.EMPTY);
     this.detector =
-        new FailureDetector(settings.others(), timeout, settings.timing().deadAfter().toMillis());
+        new FailureDetector(
+            settings.others(),
+            SuspicionRule.fixed(timeout, settings.timing().deadAfter().toMillis()));
     activity.listen(this::recordContact);
   }
 
   /** Takes the members from this table from now on. The supplier must take no lock. */
   public void follow(Supplier<MemberTable> members) {
     table = members;
+  }
+
+  /** Lets a learner's part choose the timeouts, whenever one is in use. */
+  public void consult(PartAdvisor advisor) {
+    parts = advisor;
+    synchronized (detector) {
+      detector.decideBy(builtIn -> new PartSuspicion(settings.node(), builtIn, advisor, this::now));
+    }
   }
 
   /** Sets the callback that gets each state that a peer sends. It must not block. */
@@ -212,12 +230,32 @@ public final class Membership implements AutoCloseable {
     }
     adopt(report, now);
     // Before heartbeats begin, silence means nothing. So the first ones get time for their replies.
-    if (!starting && (mutual || ++rounds >= BEATS_PER_TIMEOUT)) {
+    if (!starting && (mutual || ++rounds >= BEATS_PER_TIMEOUT) && !checksForPart()) {
       reportChanges(
           detector ->
               mutual ? detector.tickUnlessPaused(now(), 2 * intervalMillis) : detector.tick(now()),
           "");
     }
+  }
+
+  /**
+   * Starts or ends the frequent checks of a part, and returns whether they run. They ignore this
+   * node's own pauses.
+   */
+  private boolean checksForPart() {
+    boolean wanted = parts.decides(PartKind.DETECTOR);
+    if (wanted && partChecks == null) {
+      Runnable check =
+          () ->
+              reportChanges(
+                  detector -> detector.tickUnlessPaused(now(), 3 * PART_CHECK_MILLIS), "");
+      partChecks =
+          PeriodicTask.withFixedDelay(beat, check, 0, PART_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    } else if (!wanted && partChecks != null) {
+      partChecks.cancel(false);
+      partChecks = null;
+    }
+    return wanted;
   }
 
   /** Whether heartbeats have arrived. In a large cluster, they must have named the learners. */
@@ -259,7 +297,12 @@ public final class Membership implements AutoCloseable {
 
   private void recordState(NodeId peer, HeartbeatRequest state) {
     long now = now();
-    last.put(peer, state);
+    HeartbeatRequest previous = last.put(peer, state);
+    if (previous != null && previous.getIncarnation() != state.getIncarnation()) {
+      synchronized (detector) {
+        detector.forgetGaps(peer);
+      }
+    }
     ChunkRefusal refusal = state.getRefusal();
     ChunkRefusal before = refusals.put(peer, refusal);
     if (before != null && !before.equals(refusal)) {
@@ -396,9 +439,18 @@ public final class Membership implements AutoCloseable {
               .setPeer(peer)
               .setVia(via)
               .setAgain(change.before() != Health.HEALTH_UNKNOWN);
-      case DEAD -> event.getPeerDeadBuilder().setPeer(peer).setSilentMillis(change.silentMillis());
+      case DEAD ->
+          event
+              .getPeerDeadBuilder()
+              .setPeer(peer)
+              .setSilentMillis(change.silentMillis())
+              .setClaim(change.claim());
       default ->
-          event.getPeerSuspectedBuilder().setPeer(peer).setSilentMillis(change.silentMillis());
+          event
+              .getPeerSuspectedBuilder()
+              .setPeer(peer)
+              .setSilentMillis(change.silentMillis())
+              .setClaim(change.claim());
     }
     events.report(event);
   }

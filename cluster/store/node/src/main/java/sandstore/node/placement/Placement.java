@@ -16,11 +16,17 @@ import sandstore.wire.NodeId;
  *     requested if there are not enough
  * @param reasons for the nodes that the policy has considered; a node that has won by its rank has
  *     {@code CHOSEN}. The screens show no reason for a node that is left out
+ * @param claim the name and the reason of a learner's part that has decided; otherwise empty
  */
-public record Placement(List<NodeId> nodes, Map<NodeId, Reason> reasons) {
+public record Placement(List<NodeId> nodes, Map<NodeId, Reason> reasons, String claim) {
   public Placement {
     nodes = List.copyOf(nodes);
     reasons = Map.copyOf(reasons);
+  }
+
+  /** A choice of a built-in policy. */
+  public Placement(List<NodeId> nodes, Map<NodeId, Reason> reasons) {
+    this(nodes, reasons, "");
   }
 
   /** A choice without reasons. */
@@ -43,12 +49,13 @@ public record Placement(List<NodeId> nodes, Map<NodeId, Reason> reasons) {
       if (reason == null) {
         continue;
       }
-      String detail = reason == Reason.ZONE ? member.zone() : "";
+      String detail = reason == Reason.ZONE ? member.zone() : reason == Reason.CHOSEN ? claim : "";
       if (reason == Reason.UNFIT || reason == Reason.AVOIDED) {
         detail = whyUnfit.apply(member.node());
         reason = detail.isEmpty() ? Reason.AVOIDED : Reason.UNFIT;
       }
-      var choice = NodeChoice.newBuilder().setNode(member.node().name()).setRank(rank);
+      var choice =
+          NodeChoice.newBuilder().setNode(member.node().name()).setRank(claim.isEmpty() ? rank : 0);
       choices.add(choice.setReason(reason).setDetail(detail).build());
     }
     return choices;

@@ -16,6 +16,14 @@ public interface PlacementPolicy extends PlacementName {
   Placement choose(PlacementRequest request);
 
   /**
+   * Whether {@link #choose} may wait for another process now, and so must not run on a thread of
+   * the network or of Raft.
+   */
+  default boolean mayBlock() {
+    return false;
+  }
+
+  /**
    * Finds a policy by name.
    *
    * @throws IllegalArgumentException if there is none

@@ -5,15 +5,20 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.node.placement.Placement;
+import sandstore.node.placement.PlacementRequest;
 import sandstore.proto.Balance;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.CopyReason;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ReplicaList;
 
 /**
@@ -33,6 +38,7 @@ final class RebalancePlan {
   private final double mean;
   private final List<Move> moves = new ArrayList<>();
   private boolean unsafeMoves;
+  private long examined;
 
   private RebalancePlan(Namespace namespace, NodeAvailability now) {
     this.now = now;
@@ -44,18 +50,60 @@ final class RebalancePlan {
     mean = bytes.values().stream().mapToLong(Long::longValue).average().orElse(0);
   }
 
-  /**
-   * Moves one replica of a chunk.
-   *
-   * @param fromPercent the bytes on the source before this move, in percent of the mean; likewise
-   *     for the target
-   */
-  record Move(PlacedChunk chunk, NodeId from, NodeId to, int fromPercent, int toPercent) {
+  /** Moves one replica of a chunk. */
+  record Move(PlacedChunk chunk, NodeId from, NodeId to, Supplier<String> cause) {
     CopyReason reason() {
-      String cause =
-          "%s had %s %% of the mean bytes of a node, and %s had %s %%"
-              .formatted(from, fromPercent, to, toPercent);
-      return CopyReason.newBuilder().setTask(CopyReason.Task.REBALANCE).setCause(cause).build();
+      return CopyReason.newBuilder()
+          .setTask(CopyReason.Task.REBALANCE)
+          .setCause(cause.get())
+          .build();
+    }
+  }
+
+  /**
+   * Moves one replica of each chunk to where the placement policy would put it now, as a store must
+   * that computes places and keeps no list. It leaves coded chunks alone.
+   */
+  static RebalancePlan byPlacement(Namespace namespace, NodeAvailability now) {
+    RebalancePlan plan = new RebalancePlan(namespace, now);
+    namespace.forEachChunk(plan::followPlacement);
+    return plan;
+  }
+
+  private void followPlacement(PlacedChunk chunk) {
+    if (chunk.redundancy().isCoded()) {
+      return;
+    }
+    examined++;
+    ChunkKey key = chunk.name().toKey();
+    Placement wanted =
+        now.placement()
+            .choose(
+                PlacementRequest.ofNew(
+                    key.upload(),
+                    key.index(),
+                    chunk.replicas().size(),
+                    now.candidates(List.of()),
+                    Set.of()));
+    Optional<NodeId> from =
+        chunk.replicas().stream()
+            .filter(node -> !wanted.nodes().contains(node) && now.serves(node))
+            .findFirst();
+    Optional<NodeId> to =
+        wanted.nodes().stream().filter(node -> !chunk.replicas().contains(node)).findFirst();
+    if (from.isPresent() && to.isPresent()) {
+      String claim = wanted.claim().isEmpty() ? "" : " (" + wanted.claim() + ")";
+      Move move =
+          new Move(
+              chunk,
+              from.get(),
+              to.get(),
+              () -> "the placement rule now chooses " + to.get() + claim);
+      if (isSafe(move, Set.of(), now)) {
+        moves.add(move);
+      } else {
+        unsafeMoves = true;
+      }
     }
   }
 
@@ -73,6 +121,7 @@ final class RebalancePlan {
   BeginResponse summary() {
     return BeginResponse.newBuilder()
         .setChunks(moves.size())
+        .setExamined(examined)
         .setBytes(moves.stream().mapToLong(move -> move.chunk().bytesOnNode()).sum())
         .setBalance(
             Balance.newBuilder()
@@ -101,7 +150,15 @@ final class RebalancePlan {
   }
 
   private Move move(PlacedChunk chunk, NodeId from, NodeId to) {
-    return new Move(chunk, from, to, percent(from), percent(to));
+    int fromPercent = percent(from);
+    int toPercent = percent(to);
+    return new Move(
+        chunk,
+        from,
+        to,
+        () ->
+            "%s had %s %% of the mean bytes of a node, and %s had %s %%"
+                .formatted(from, fromPercent, to, toPercent));
   }
 
   private int percent(NodeId node) {

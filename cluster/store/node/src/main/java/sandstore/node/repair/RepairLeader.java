@@ -89,6 +89,7 @@ final class RepairLeader {
       RepairPeers peers,
       LeaderProposals proposals,
       PlacementPolicy placement,
+      RepairOrder order,
       Executor thread,
       EventReporter reporter,
       Runnable copyEnded) {
@@ -97,7 +98,8 @@ final class RepairLeader {
     this.peers = peers;
     this.placement = placement;
     repair =
-        new ReplicationRepair(peers, proposals, thread, inputs.nanoTime(), reporter, copyEnded);
+        new ReplicationRepair(
+            peers, proposals, order, thread, inputs.nanoTime(), reporter, copyEnded);
     replicationCount =
         new ReplicationCount(reporter, proposals.clock(), inputs.nanoTime(), inputs.copies());
     gracePeriod = new GracePeriodReporter(reporter);
@@ -278,8 +280,9 @@ final class RepairLeader {
   }
 
   /** Plans moves that balance the nodes, and returns their size. */
-  BeginResponse rebalance() {
+  BeginResponse rebalance(boolean byPlacement) {
     Namespace namespace = journal.readLocal().namespace();
-    return repair.rebalance(namespace, cluster(namespace), inputs.nanoTime().getAsLong());
+    return repair.rebalance(
+        namespace, cluster(namespace), byPlacement, inputs.nanoTime().getAsLong());
   }
 }

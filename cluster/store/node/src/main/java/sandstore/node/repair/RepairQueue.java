@@ -1,23 +1,28 @@
 package sandstore.node.repair;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.PlacedChunk;
 
 /**
- * The chunks that need repair. Chunks with fewer readable replicas come first, then those that were
- * added earlier. A chunk is in the queue at most once. Not thread-safe.
+ * The chunks that need repair. The {@link RepairOrder} decides which come first, and of equal ones,
+ * those that were added earlier. A chunk is in the queue at most once. Not thread-safe.
  */
 final class RepairQueue {
-  private final List<Deque<PlacedChunk>> byReadable = new ArrayList<>();
+  private final RepairOrder order;
+  private final NavigableMap<Double, Deque<PlacedChunk>> byPriority = new TreeMap<>();
   private final Set<Object> names = new HashSet<>();
   private long bytes;
+
+  RepairQueue(RepairOrder order) {
+    this.order = order;
+  }
 
   /**
    * @param readable how many replicas can be read now; see {@link RepairPlanner#margin}
@@ -36,24 +41,26 @@ final class RepairQueue {
     if (!names.add(chunk.name())) {
       return;
     }
-    while (byReadable.size() <= readable) {
-      byReadable.add(new ArrayDeque<>());
-    }
-    insert.accept(byReadable.get(readable), chunk);
+    insert.accept(
+        byPriority.computeIfAbsent(
+            order.priority(chunk, readable), priority -> new ArrayDeque<>(1)),
+        chunk);
     bytes += chunk.bytesOnNode();
   }
 
   /** Removes and returns the most urgent chunk; null if the queue is empty. */
   @Nullable PlacedChunk poll() {
-    for (Deque<PlacedChunk> chunks : byReadable) {
-      PlacedChunk first = chunks.poll();
-      if (first != null) {
-        names.remove(first.name());
-        bytes -= first.bytesOnNode();
-        return first;
-      }
+    var urgent = byPriority.firstEntry();
+    if (urgent == null) {
+      return null;
     }
-    return null;
+    PlacedChunk first = urgent.getValue().remove();
+    if (urgent.getValue().isEmpty()) {
+      byPriority.pollFirstEntry();
+    }
+    names.remove(first.name());
+    bytes -= first.bytesOnNode();
+    return first;
   }
 
   int size() {
@@ -66,7 +73,7 @@ final class RepairQueue {
   }
 
   void clear() {
-    byReadable.clear();
+    byPriority.clear();
     names.clear();
     bytes = 0;
   }

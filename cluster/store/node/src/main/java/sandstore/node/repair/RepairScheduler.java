@@ -82,6 +82,7 @@ public final class RepairScheduler implements AutoCloseable {
       Journal journal,
       Membership membership,
       PlacementPolicy placement,
+      RepairOrder order,
       ChunkStore store,
       ReplicaDifferences differences,
       Channels channels,
@@ -106,7 +107,8 @@ public final class RepairScheduler implements AutoCloseable {
     proposals = new LeaderProposals(journal, System::currentTimeMillis, channels::sites, thread);
     var inputs = new RepairLeader.Inputs(membership::members, copies, repairSettings, clock::nanos);
     leader =
-        new RepairLeader(inputs, calls, proposals, placement, thread, reporter, this::requestTick);
+        new RepairLeader(
+            inputs, calls, proposals, placement, order, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, proposals);
   }
 
@@ -248,7 +250,8 @@ public final class RepairScheduler implements AutoCloseable {
             .thenApply(marked -> BeginResponse.newBuilder().setChunks(marked).build());
       case REBALANCE:
         requireLeader();
-        return CompletableFuture.supplyAsync(leader::rebalance, thread);
+        return CompletableFuture.supplyAsync(
+            () -> leader.rebalance(request.getRebalance().getByPlacement()), thread);
       default:
         throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "nothing was asked for");
     }

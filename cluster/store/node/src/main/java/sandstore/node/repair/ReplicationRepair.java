@@ -66,7 +66,7 @@ final class ReplicationRepair {
   private final ExcessReplicas excessReplicas;
 
   private final ReportedReplicas reported = new ReportedReplicas();
-  private final RepairQueue queue = new RepairQueue();
+  private final RepairQueue queue;
   private final FailedCopies failed = new FailedCopies();
   private final Deque<RebalancePlan.Move> moves = new ArrayDeque<>();
   private final Map<PlacedChunk, NodeId> removable = new LinkedHashMap<>();
@@ -96,12 +96,14 @@ final class ReplicationRepair {
   ReplicationRepair(
       RepairPeers peers,
       LeaderProposals proposals,
+      RepairOrder order,
       Executor thread,
       LongSupplier nanoTime,
       EventReporter reporter,
       Runnable copyEnded) {
     this.reporter = reporter;
     this.copyEnded = copyEnded;
+    this.queue = new RepairQueue(order);
     this.peers = peers;
     this.nanoTime = nanoTime;
     this.copies = new RunningCopies(peers, proposals, thread, reporter);
@@ -424,9 +426,13 @@ final class ReplicationRepair {
    * Plans moves that balance the nodes. They start when no chunk needs repair. While an earlier
    * plan runs, it returns that plan.
    */
-  BeginResponse rebalance(Namespace namespace, NodeAvailability cluster, long nowNanos) {
+  BeginResponse rebalance(
+      Namespace namespace, NodeAvailability cluster, boolean byPlacement, long nowNanos) {
     if (!rebalance.isRunning()) {
-      RebalancePlan plan = RebalancePlan.of(namespace, cluster);
+      RebalancePlan plan =
+          byPlacement
+              ? RebalancePlan.byPlacement(namespace, cluster)
+              : RebalancePlan.of(namespace, cluster);
       planned = plan.summary();
       moves.addAll(plan.moves());
     }

@@ -8,6 +8,8 @@ import sandstore.proto.ElectResponse;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ObeyResponse;
 import sandstore.proto.Orders;
+import sandstore.proto.PartAnswer;
+import sandstore.proto.PartQuestion;
 import sandstore.proto.ReleaseRequest;
 import sandstore.proto.ReleaseResponse;
 import sandstore.proto.TimersListed;
@@ -16,16 +18,25 @@ import sandstore.wire.Channels;
 import sandstore.wire.MessageHolds;
 import sandstore.wire.clock.NamedTimer;
 
-/** The gRPC service by which the lab sets faults, releases held messages and starts elections. */
+/**
+ * The gRPC service by which the lab sets faults, releases held messages, starts elections and
+ * answers for its parts.
+ */
 public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
   private final ToLongFunction<Orders> faults;
   private final Journal journal;
   private final MessageHolds holds;
   private final Channels channels;
+  private final Consultations consultations;
 
   /** Creates it. {@code faults} applies a configuration, and returns the active version. */
   public FaultEndpoint(
-      ToLongFunction<Orders> faults, Journal journal, MessageHolds holds, Channels channels) {
+      ToLongFunction<Orders> faults,
+      Journal journal,
+      MessageHolds holds,
+      Channels channels,
+      Consultations consultations) {
+    this.consultations = consultations;
     this.channels = channels;
     this.faults = faults;
     this.journal = journal;
@@ -36,6 +47,11 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
   public void obey(Orders request, StreamObserver<ObeyResponse> to) {
     UnaryReply.with(
         to, () -> ObeyResponse.newBuilder().setVersion(faults.applyAsLong(request)).build());
+  }
+
+  @Override
+  public StreamObserver<PartAnswer> consult(StreamObserver<PartQuestion> questions) {
+    return consultations.accept(questions);
   }
 
   @Override

@@ -114,7 +114,9 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         () ->
             access
                 .readFrom(request.getSeenIndex())
-                .thenApply(now -> planner.plan(request, now.namespace(), caller)));
+                .thenApplyAsync(
+                    now -> planner.plan(request, now.namespace(), caller),
+                    planner.placement().mayBlock() ? blocking : Runnable::run));
   }
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.service;
 
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -96,7 +97,10 @@ public record UploadPlanner(
             .setReplicas(wanted)
             .setMinReplicas(minReplicas)
             .setMinMayFall(minReplicas > rule.needed(redundancy));
-    for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
+    long needed =
+        request.hasBytes() ? (request.getBytes() - 1) / plan.getChunkSize() + 1 : MAX_PLAN;
+    long count = Longs.constrainToRange(Math.min(request.getCount(), needed), 1, MAX_PLAN);
+    for (int i = 0; i < count; i++) {
       int index = request.getFirstChunk() + i;
       if (!sites.isEmpty()) {
         new SiteChains(near(caller, sites), async, candidates, avoid, whyUnfit)

@@ -12,7 +12,8 @@ class FailureDetectorTest {
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
 
-  private final FailureDetector detector = new FailureDetector(List.of(ONE, TWO), 1000, 3000);
+  private final FailureDetector detector =
+      new FailureDetector(List.of(ONE, TWO), SuspicionRule.fixed(1000, 3000));
   private final StringBuilder trace = new StringBuilder();
 
   @Test

@@ -147,7 +147,7 @@ class PlacementReasonsTest {
                   && zones.contains(member.zone())
                   && choice.getDetail().equals(member.zone());
           case COPYSET -> overtaken && policy instanceof CopysetPlacement;
-          case SITE, UNRECOGNIZED -> false;
+          case SITE, PART, UNRECOGNIZED -> false;
         };
   }
 

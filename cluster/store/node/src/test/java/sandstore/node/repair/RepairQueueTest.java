@@ -25,7 +25,7 @@ final class RepairQueueTest {
                 RepairPlannerTest.nodes(2, 3, 4),
                 RepairPlannerTest.nodes(3, 4, 5),
                 RepairPlannerTest.nodes(1, 2, 5)));
-    RepairQueue repairQueue = new RepairQueue();
+    RepairQueue repairQueue = new RepairQueue(RepairOrder.FEWEST_COPIES);
 
     ChunkSurvey.addAll(
         repairQueue, namespace, new ReportedReplicas(), RepairPlannerTest.situation("1! 2! 3 4 5"));

@@ -57,7 +57,7 @@ final class ZoneRepairTest {
   void noMoveReliesOnADamagedCopy() {
     var move =
         new RebalancePlan.Move(
-            Chunks.placed(0, 1, nodes(1, 2, 3)), NodeId.of(3), NodeId.of(4), 150, 50);
+            Chunks.placed(0, 1, nodes(1, 2, 3)), NodeId.of(3), NodeId.of(4), () -> "");
     assertThat(RebalancePlan.isSafe(move, Set.of(), situation("1a 2b 3b 4a"))).isTrue();
     assertThat(RebalancePlan.isSafe(move, Set.of(NodeId.of(2)), situation("1a 2b 3b 4a")))
         .isFalse();

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import sandstore.wire.part.RetryPause;
 
 /** How long a client pauses before a retry (Brooker, "Exponential Backoff and Jitter", 2015). */
-public enum Backoff {
+public enum Backoff implements RetryPause {
   /** It retries at once. */
   NONE,
   /** Each pause is like the first one. */
@@ -19,12 +20,7 @@ public enum Backoff {
 
   private static final int MAX_DOUBLINGS = 20;
 
-  /**
-   * The pause before the next attempt.
-   *
-   * @param failures so far, from 1
-   * @param chance the share of the pause that jitter removes, from 0 to 1
-   */
+  @Override
   public Duration pause(Duration first, Duration longest, int failures, double chance) {
     int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, failures - 1));
     double doubled =

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import sandstore.rules.LogPosition;
 import sandstore.rules.PeerRole;
+import sandstore.wire.part.LineProgram;
+import sandstore.wire.part.ProgramException;
 
 /**
  * Reads and validates the JSON of the contract. Each method throws a {@link ProgramException} that
@@ -24,8 +26,6 @@ public record ContractReader(String node, List<String> nodes) {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final int MAX_MESSAGES = 1_000;
-  static final String OUTPUT_ADVICE =
-      "; print debug output to standard error, and the answer on one line";
 
   /** JavaScript has no larger exact integers. */
   private static final long MAX_NUMBER = 1L << 53;
@@ -92,7 +92,8 @@ public record ContractReader(String node, List<String> nodes) {
       }
     }
     throw new ProgramException(
-        "the program wrote a line that is not a JSON object" + place + OUTPUT_ADVICE, List.of());
+        "the program wrote a line that is not a JSON object" + place + LineProgram.OUTPUT_ADVICE,
+        List.of());
   }
 
   private ProgramState.Memory memory(JsonNode memory) {

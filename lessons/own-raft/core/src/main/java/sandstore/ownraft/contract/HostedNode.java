@@ -4,6 +4,7 @@ package sandstore.ownraft.contract;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.rules.PeerRole;
+import sandstore.wire.part.ProgramException;
 
 /**
  * A node's state, and what its host has observed since the node started. Immutable.

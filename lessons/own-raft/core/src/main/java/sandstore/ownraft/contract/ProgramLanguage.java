@@ -3,33 +3,27 @@ package sandstore.ownraft.contract;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import sandstore.wire.part.Interpreter;
 
 /**
  * The languages that have a skeleton. A program in any other language is named with {@code
  * --rules}.
  */
 public enum ProgramLanguage {
-  PYTHON("python3", "raft.py"),
-  JAVA("java", "Raft.java"),
-  JAVASCRIPT("node", "raft.mjs"),
-  GO("go run", "raft.go");
+  PYTHON("raft.py"),
+  JAVA("Raft.java"),
+  JAVASCRIPT("raft.mjs"),
+  GO("raft.go");
 
-  private final String interpreter;
   private final String fileName;
 
-  ProgramLanguage(String interpreter, String fileName) {
-    this.interpreter = interpreter;
+  ProgramLanguage(String fileName) {
     this.fileName = fileName;
   }
 
   /** The language of a file, by its extension in any case. */
   public static Optional<ProgramLanguage> ofFile(String name) {
-    return Stream.of(values())
-        .filter(language ->
-            name.toLowerCase(Locale.ROOT)
-                .endsWith(language.fileName.substring(language.fileName.indexOf('.'))))
-        .findFirst();
+    return Interpreter.ofFile(name).map(language -> valueOf(language.name()));
   }
 
   public String fileName() {
@@ -38,7 +32,7 @@ public enum ProgramLanguage {
 
   /** The line that runs the file in its folder. */
   public String command() {
-    return interpreter + " " + fileName;
+    return Interpreter.valueOf(name()).command() + " " + fileName;
   }
 
   /** Like {@link #command}, if the file uses other source files in or below its folder. */

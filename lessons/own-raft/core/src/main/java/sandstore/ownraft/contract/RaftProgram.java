@@ -2,6 +2,7 @@
 package sandstore.ownraft.contract;
 
 import java.util.List;
+import sandstore.wire.part.ProgramException;
 
 /** A Raft as a pure function. One instance can compute the steps of all nodes. */
 public interface RaftProgram {

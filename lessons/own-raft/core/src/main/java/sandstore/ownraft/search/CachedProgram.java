@@ -11,10 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
+import sandstore.wire.part.ProgramException;
 
 /**
  * Remembers the answers and the crashes of a program, because runs share many steps. It starts the

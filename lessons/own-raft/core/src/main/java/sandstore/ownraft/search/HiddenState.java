@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 import sandstore.ownraft.contract.ContractReader;
 import sandstore.ownraft.contract.ContractWriter;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.RaftProgram;
+import sandstore.wire.part.ProgramException;
 
 /** Detects a program whose answer depends on more than its input. */
 final class HiddenState {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.paper.PaperDifference;
+import sandstore.wire.part.ProgramException;
 
 /**
  * Searches for a run that breaks a program, shrinks that run, and confirms it in a new process. The

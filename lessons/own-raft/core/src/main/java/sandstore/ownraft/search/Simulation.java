@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.HostedNode;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.RaftProgram;
@@ -21,6 +20,7 @@ import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.ObservedStep;
 import sandstore.ownraft.paper.PaperComparison;
 import sandstore.ownraft.paper.PaperDifference;
+import sandstore.wire.part.ProgramException;
 
 /**
  * One run of a cluster, move by move. It ends at the first violation of a property. Not

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.wire.part.ProgramException;
 
 /** Programs that break the contract get a message with their input and their errors. */
 class ProgramProcessTest {

@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.search.Simulation;
+import sandstore.wire.part.ProgramException;
 
 /** A correct program with one change. */
 record RaftMutant(String description, RaftProgram program, RaftProgram original) {

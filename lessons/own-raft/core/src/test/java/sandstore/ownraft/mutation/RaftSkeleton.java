@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import sandstore.ownraft.contract.ProgramEntry;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.ProgramState;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.rules.LogPosition;
 import sandstore.rules.PeerRole;
+import sandstore.wire.part.ProgramException;
 
 /**
  * One step of a Raft that runs inside the test's JVM. It has the variables of the learners'

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.paper.PaperDifference;
 import sandstore.ownraft.paper.PaperRule;
@@ -22,6 +21,7 @@ import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.rules.PeerRole;
+import sandstore.wire.part.ProgramException;
 
 /**
  * What the search says about crashes, hidden state, harmless differences and a lack of progress.

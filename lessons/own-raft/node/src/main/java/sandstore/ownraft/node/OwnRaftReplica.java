@@ -16,7 +16,6 @@ import sandstore.node.journal.LogItemFormat;
 import sandstore.ownraft.contract.ContractWriter;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
-import sandstore.ownraft.contract.ProgramException;
 import sandstore.ownraft.contract.ProgramInput;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.contract.ProgramState;
@@ -25,6 +24,7 @@ import sandstore.ownraft.report.StepEvents;
 import sandstore.proto.NodeState;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.part.ProgramException;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.OwnRaftSettings;
 

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,6 +26,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Consistency;
 import sandstore.proto.PromisesRequest;
 import sandstore.proto.PromisesResponse;
+import sandstore.proto.ReplicaListCount;
 import sandstore.wire.NodeId;
 import sandstore.wire.text.English;
 
@@ -66,6 +68,8 @@ public final class Risk implements LabCommand {
    * @param worst the set that loses most; empty if none is fatal
    * @param withoutMajority the sets that leave no majority of the voters
    * @param unreadable the chunks that have too few copies already
+   * @param fullestPercent the chunks on the fullest node, in percent of the mean of the nodes that
+   *     are not draining
    */
   @ResultKind("risk")
   record Counted(
@@ -79,7 +83,8 @@ public final class Risk implements LabCommand {
       long worstChunks,
       long withoutMajority,
       long chunks,
-      long unreadable) {
+      long unreadable,
+      double fullestPercent) {
     double percent() {
       return 100.0 * fatal / sets;
     }
@@ -93,7 +98,8 @@ public final class Risk implements LabCommand {
         ResultFigure.of("meanChunks", ChartUnit.NUMBER, Counted.class, Counted::meanChunks),
         ResultFigure.of("expectedChunks", ChartUnit.NUMBER, Counted.class, Counted::expectedChunks),
         ResultFigure.of(
-            "worstChunks", ChartUnit.COUNT, Counted.class, risk -> (double) risk.worstChunks()));
+            "worstChunks", ChartUnit.COUNT, Counted.class, risk -> (double) risk.worstChunks()),
+        ResultFigure.of("fullest", ChartUnit.PERCENT, Counted.class, Counted::fullestPercent));
   }
 
   @Override
@@ -132,7 +138,9 @@ public final class Risk implements LabCommand {
             sets.worstChunks(),
             sets.withoutMajority(),
             sets.chunks(),
-            sets.unreadable());
+            sets.unreadable(),
+            fullestPercent(
+                answer, live.stream().filter(node -> view.abilities(node).keepsChunks()).toList()));
     List<String> text = describe(counted, units.size());
     text.add(
         Style.DIM.of(
@@ -142,6 +150,18 @@ public final class Risk implements LabCommand {
                     answer.getStamp().getAppliedIndex(),
                     asked)));
     context.result(counted, text);
+  }
+
+  private static double fullestPercent(PromisesResponse answer, List<NodeId> nodes) {
+    LongSummaryStatistics chunks =
+        nodes.stream()
+            .mapToLong(node ->
+                answer.getListsList().stream()
+                    .filter(list -> list.getNodesList().contains(node.name()))
+                    .mapToLong(ReplicaListCount::getChunks)
+                    .sum())
+            .summaryStatistics();
+    return chunks.getSum() == 0 ? 100 : 100 * chunks.getMax() / chunks.getAverage();
   }
 
   private static PromisesResponse ask(Cluster cluster, NodeId node, List<NodeId> live) {

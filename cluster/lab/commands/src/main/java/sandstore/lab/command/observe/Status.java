@@ -37,6 +37,7 @@ import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.eventtext.PartSentences;
 import sandstore.lab.health.ClockAdvice;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.ProblemText;
@@ -182,6 +183,7 @@ public final class Status implements LabCommand {
     if (cluster.hasOwnRaft()) {
       text.add(NodeText.OWN_RAFT);
     }
+    PartSentences.inUse(view.admin()).forEach(part -> text.add("a part decides: " + part));
     text.add(counts(document));
     text.add(CopiesText.of(cluster));
     Optional<Survival> survival = Survival.ofStore(view);

@@ -7,11 +7,15 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.Allow;
+import sandstore.lab.ClusterNeed;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.ResultFigure;
 import sandstore.lab.Rights;
+import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
@@ -30,7 +34,9 @@ import sandstore.wire.text.English;
 
 @AutoService(LabCommand.class)
 @Rights
-@Allow(to = {LESSON, REMOTE})
+@Allow(
+    to = {LESSON, REMOTE},
+    options = "--by-placement")
 @Command(
     name = "rebalance",
     headerHeading = "Copies",
@@ -41,6 +47,7 @@ import sandstore.wire.text.English;
       "nodes complete the current round.",
       "",
       "  rebalance now",
+      "  rebalance --by-placement",
       "",
       "Related words: balance, redistribute, spread."
     })
@@ -51,20 +58,28 @@ public final class Rebalance implements LabCommand {
   @Parameters(paramLabel = "now", arity = "0..1", description = "now")
   private String when = "now";
 
+  @Option(
+      names = "--by-placement",
+      description =
+          "instead, move one copy of each chunk to where the placement rule would put it now, as a store without a list of places must")
+  private boolean byPlacement;
+
   /**
    * @param bytes of the moved chunks
    * @param failed chunks
    * @param moved chunks
    * @param skipped planned moves that a change of the cluster made impossible or unsafe
+   * @param examined with {@code --by-placement}, the chunks whose place was computed
    */
   @ResultKind("rebalance")
-  record Moves(long bytes, long failed, long moved, long skipped) {
+  record Moves(long bytes, long failed, long moved, long skipped, long examined) {
     Moves plus(BeginResponse plan, RepairState.Work round) {
       return new Moves(
           bytes + round.bytesDone(),
           failed + round.problems(),
           moved + round.done(),
-          skipped + Math.max(0, plan.getChunks() - round.done() - round.problems()));
+          skipped + Math.max(0, plan.getChunks() - round.done() - round.problems()),
+          plan.getExamined());
     }
 
     String describe() {
@@ -77,13 +92,28 @@ public final class Rebalance implements LabCommand {
   }
 
   @Override
+  public List<ResultFigure> figures() {
+    return List.of(
+        ResultFigure.of("moved", ChartUnit.COUNT, Moves.class, moves -> (double) moves.moved()),
+        ResultFigure.of(
+            "percent",
+            ChartUnit.PERCENT,
+            Moves.class,
+            moves -> 100.0 * moves.moved() / moves.examined()));
+  }
+
+  @Override
   public void run(CommandContext context) throws InterruptedException {
     if (!when.equals("now")) {
       throw new UsageException("the only argument of rebalance is now", "rebalance now");
     }
+    if (byPlacement) {
+      followPlacement(context);
+      return;
+    }
     var request =
         BeginRequest.newBuilder().setRebalance(sandstore.proto.Rebalance.getDefaultInstance());
-    Moves moves = new Moves(0, 0, 0, 0);
+    Moves moves = new Moves(0, 0, 0, 0, 0);
     String end = UNFINISHED + "the cluster has changed meanwhile";
     // A round moves one copy of a chunk. The limit ends the command while clients keep writing.
     for (int rounds = 0; rounds <= Redundancy.MAX_COPIES; rounds++) {
@@ -106,6 +136,38 @@ public final class Rebalance implements LabCommand {
     }
     List<String> text = new ArrayList<>(List.of(moves.describe(), end));
     text.addAll(SkippedNodes.warning("left out", SkippedNodes.byLeader(context.view())));
+    context.result(moves, text);
+  }
+
+  /** One round only, because a rule that uses chance or the load would never stop moving. */
+  private static void followPlacement(CommandContext context) throws InterruptedException {
+    ClusterNeed.OWN_NODES.require(context.cluster(), "--by-placement");
+    if (!context.view().sites().isEmpty()) {
+      throw new UsageException("the sites decide the places in this cluster", "rebalance now");
+    }
+    long endedBefore = context.view().repairState().ended(WORK);
+    BeginResponse plan =
+        RepairText.begin(
+            context,
+            BeginRequest.newBuilder()
+                .setRebalance(sandstore.proto.Rebalance.newBuilder().setByPlacement(true)));
+    Moves moves = new Moves(0, 0, 0, 0, plan.getExamined());
+    if (plan.getChunks() > 0) {
+      moves = moves.plus(plan, awaitRound(context, endedBefore));
+    }
+    List<String> text = new ArrayList<>(List.of(moves.describe()));
+    text.add(
+        "the placement rule has another place for %s of %s (%s)"
+            .formatted(
+                plan.getChunks(),
+                English.count(plan.getExamined(), "chunk"),
+                ChartUnit.PERCENT.format(
+                    100.0 * plan.getChunks() / Math.max(1, plan.getExamined()))));
+    if (plan.getBalance().getUnsafeMoves()) {
+      text.add(
+          Style.WARN.of(
+              "further moves were left out, because they would lower the fault tolerance of a chunk"));
+    }
     context.result(moves, text);
   }
 

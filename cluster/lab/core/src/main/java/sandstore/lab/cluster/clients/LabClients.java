@@ -28,6 +28,7 @@ import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.events.RpcReporter;
+import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.settings.Timing;
 
 /**
@@ -56,6 +57,7 @@ public final class LabClients implements AutoCloseable {
   private final Channels channels;
   private final StoreClient own;
   private @Nullable UnrecordedClient observer;
+  private volatile PartAdvisor parts = PartAdvisor.NONE;
   volatile List<NodeRule> nodeRules = List.of();
   private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
 
@@ -99,6 +101,18 @@ public final class LabClients implements AutoCloseable {
     client.hedge(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeHedging));
   }
 
+  /** Lets these clients, and later ones, ask a learner's parts. */
+  public void consult(PartAdvisor advisor) {
+    parts = advisor;
+    own.consult(advisor);
+    unrecorded.forEach(other -> other.client().consult(advisor));
+  }
+
+  /** What {@link #consult} has set. */
+  public PartAdvisor parts() {
+    return parts;
+  }
+
   public StoreClient own() {
     return own;
   }
@@ -136,6 +150,7 @@ public final class LabClients implements AutoCloseable {
     unrecorded.add(other);
     other.follow(channels.book()); // after it is added, so that it misses no update
     other.client().timing(timing);
+    other.client().consult(parts);
     setSwitches(other.client(), config);
     return other;
   }

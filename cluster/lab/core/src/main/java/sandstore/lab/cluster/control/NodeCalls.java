@@ -114,6 +114,11 @@ public record NodeCalls(Channels channels) {
     }
   }
 
+  /** For a stream that stays open, and so has no timeout. */
+  public FaultServiceGrpc.FaultServiceStub consultation(NodeId node) {
+    return FaultServiceGrpc.newStub(channels.free(node));
+  }
+
   public FaultServiceGrpc.FaultServiceBlockingStub faults(NodeId node, Duration timeout) {
     return withTimeout(FaultServiceGrpc.newBlockingStub(channels.free(node)), timeout);
   }

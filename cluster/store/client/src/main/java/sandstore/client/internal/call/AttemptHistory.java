@@ -10,7 +10,7 @@ import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
-import sandstore.wire.settings.Backoff;
+import sandstore.wire.part.RetryPause;
 
 /**
  * Decides from the failed attempts of one operation what to do next. Pure: it uses no clock and no
@@ -120,7 +120,7 @@ public final class AttemptHistory {
    *
    * @param chance uniform in [0, 1)
    */
-  Duration pause(Backoff rule, double chance) {
+  Duration pause(RetryPause rule, double chance) {
     long longest = electing ? LONGEST_PAUSE_WITHOUT_LEADER_MILLIS : LONGEST_PAUSE_MILLIS;
     return rule.pause(
         Duration.ofMillis(FIRST_PAUSE_MILLIS), Duration.ofMillis(longest), pauses, chance / 2);
@@ -132,7 +132,7 @@ public final class AttemptHistory {
    *
    * @param remaining the time that the operation has left
    */
-  Duration pauseWhileStepping(Backoff rule, double chance, Duration remaining) {
+  Duration pauseWhileStepping(RetryPause rule, double chance, Duration remaining) {
     long millis = electing ? Math.min(LONGEST_PAUSE_MILLIS, remaining.toMillis() / 4) : 0;
     return Comparators.max(pause(rule, chance), Duration.ofMillis(millis));
   }

@@ -1,6 +1,7 @@
 package sandstore.client.internal.call;
 
 import java.time.Duration;
+import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.settings.Backoff;
 import sandstore.wire.transport.TokenBucket;
 
@@ -26,6 +27,9 @@ public final class RetryBudget {
 
   /** The rule for the pause before a retry. */
   public volatile Backoff backoff = Backoff.JITTER;
+
+  /** Can replace that rule. */
+  public volatile PartAdvisor parts = PartAdvisor.NONE;
 
   /**
    * Takes a token, on credit if necessary. Returns how long to wait for it: at most a second,

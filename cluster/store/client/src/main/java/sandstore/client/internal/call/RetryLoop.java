@@ -16,6 +16,7 @@ import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.part.RetryPause;
 import sandstore.wire.settings.Backoff;
 
 /** Tries one node after another until one replies, the deadline passes, or a failure is final. */
@@ -130,7 +131,7 @@ public record RetryLoop(
   }
 
   private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {
-    Backoff rule = budget.backoff;
+    RetryPause rule = budget.backoff.unlessPart(budget.parts);
     if (!budget.enabled || rule == Backoff.NONE) {
       return;
     }

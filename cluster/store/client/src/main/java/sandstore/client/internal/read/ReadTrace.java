@@ -42,6 +42,13 @@ final class ReadTrace {
     }
   }
 
+  /**
+   * Records the words of a learner's part that has chosen the order; empty for the built-in rule.
+   */
+  void claimed(String claim) {
+    read.setClaim(claim);
+  }
+
   /** Records a request for a fragment, from 1, or with 0 for a whole copy. */
   void asked(NodeId node, int fragment, ReplicaRequest.Reason reason) {
     read.setHedged(read.getHedged() || reason == ReplicaRequest.Reason.HEDGE);
@@ -94,6 +101,15 @@ final class ReadTrace {
   /** Reports the end of the read, whether it has succeeded or not. */
   void finish() {
     cancelOpen();
+    if (!read.getClaim().isEmpty()) {
+      read.getRequestsList()
+          .forEach(request ->
+              client
+                  .hedging()
+                  .waitedFor(
+                      request.getNode(),
+                      (request.getEndedMicros() - request.getSentMicros()) / 1e3));
+    }
     if (read.getRequestsCount() > 0) {
       client.listener().reading(read.setFinished(true).build());
     }

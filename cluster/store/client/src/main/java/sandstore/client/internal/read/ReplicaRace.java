@@ -3,6 +3,7 @@ package sandstore.client.internal.read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +57,17 @@ final class ReplicaRace implements AutoCloseable {
    * @param first why it asks the first replica
    * @param suspects nodes that are not worth a hedge
    */
-  @Nullable ChunkDownload run(List<NodeId> replicas, Reason first, Set<NodeId> suspects)
+  @Nullable ChunkDownload run(ReplicaChoice.Choice choice, Reason first, Set<NodeId> suspects)
       throws InterruptedException {
+    List<NodeId> replicas = choice.order();
     Duration usualLatency = client.hedging().begin().plus(client.travelTime());
+    Optional<Duration> hedgeAfter = choice.hedgeAfter().apply(usualLatency);
     Reason reason = first;
     for (int i = 0; i < replicas.size() && race.winner() == null && !deadline.passed(); i++) {
       ChunkDownload download = start(replicas.get(i), reason);
       reason = Reason.FAILOVER;
       if (download != null && i + 1 < replicas.size()) {
-        reason = awaitTurn(download, replicas.get(i + 1), usualLatency, suspects);
+        reason = awaitTurn(download, replicas.get(i + 1), usualLatency, hedgeAfter, suspects);
         StoreException failure = download.failure();
         if (failure != null) {
           trace.failed(download.node(), failure);
@@ -102,13 +105,18 @@ final class ReplicaRace implements AutoCloseable {
 
   /** Waits until the race has a winner, or the next replica should be asked, and returns why. */
   private Reason awaitTurn(
-      ChunkDownload last, NodeId next, Duration usualLatency, Set<NodeId> suspects)
+      ChunkDownload last,
+      NodeId next,
+      Duration usualLatency,
+      Optional<Duration> hedgeAfter,
+      Set<NodeId> suspects)
       throws InterruptedException {
     int rttMillis = client.rttMillis(last.node());
-    if (race.awaitWinner(List.of(last), usualLatency.plusMillis(rttMillis))) {
+    if (race.awaitWinner(List.of(last), hedgeAfter.orElse(usualLatency).plusMillis(rttMillis))) {
       return Reason.FAILOVER;
     }
     if (hedge == null
+        && hedgeAfter.isPresent()
         && !suspects.contains(next)
         && client.rttMillis(next) <= rttMillis
         && client.hedging().take()) {

@@ -65,7 +65,8 @@ final class ReplicaReader {
       if (round > 0) {
         call.deadline().pause(ReadFailures.PAUSE.multipliedBy(round));
       }
-      List<NodeId> untried = new ArrayList<>(order(piece, trace));
+      ReplicaChoice.Choice choice = choose(piece, trace);
+      List<NodeId> untried = new ArrayList<>(choice.order());
       BiConsumer<NodeId, StoreException> onFailure =
           (node, e) -> {
             untried.remove(node);
@@ -78,7 +79,7 @@ final class ReplicaReader {
         if (call.deadline().passed()) {
           throw ReadFailures.unreadable(piece, Failure.Code.TIMEOUT, problems);
         }
-        NodeId sender = download(piece, List.copyOf(untried), buffer, reason, trace, onFailure);
+        NodeId sender = download(piece, choice.among(untried), buffer, reason, trace, onFailure);
         if (sender != null) {
           trace.served(sender);
           client.awaitLink(sender, client.channels().self(), piece.length(), call);
@@ -104,7 +105,7 @@ final class ReplicaReader {
   /** Reads from the replica that replies first, and returns it. Returns null if the read failed. */
   private @Nullable NodeId download(
       Piece piece,
-      List<NodeId> replicas,
+      ReplicaChoice.Choice replicas,
       byte[] buffer,
       Reason reason,
       ReadTrace trace,
@@ -134,7 +135,13 @@ final class ReplicaReader {
     }
     return intact
         ? winner.node()
-        : download(piece, List.of(winner.node()), buffer, Reason.RECHECK, trace, onFailure);
+        : download(
+            piece,
+            replicas.among(List.of(winner.node())),
+            buffer,
+            Reason.RECHECK,
+            trace,
+            onFailure);
   }
 
   /**
@@ -162,15 +169,24 @@ final class ReplicaReader {
     return true;
   }
 
-  private List<NodeId> order(Piece piece, ReadTrace trace) {
+  private ReplicaChoice.Choice choose(Piece piece, ReadTrace trace) {
     if (only.isPresent()) {
-      return List.of(only.get());
+      return new ReplicaChoice.Choice(List.of(only.get()));
     }
     List<NodeId> nearest =
         piece.chunk().getReplicasList().stream()
             .map(NodeId::new)
             .sorted(Comparator.comparingInt(client::rttMillis))
             .toList();
+    ReplicaChoice builtIn =
+        (chunk, replicas) -> new ReplicaChoice.Choice(usualOrder(replicas, trace));
+    ReplicaChoice.Choice choice =
+        builtIn.unlessPart(client.hedging()).choose(piece.chunk().getId(), nearest);
+    trace.claimed(choice.claim());
+    return choice;
+  }
+
+  private List<NodeId> usualOrder(List<NodeId> nearest, ReadTrace trace) {
     List<NodeId> order = new ArrayList<>(nearest);
     Map<NodeId, String> conditions = new HashMap<>();
     boolean avoids = client.hedging().isOn();

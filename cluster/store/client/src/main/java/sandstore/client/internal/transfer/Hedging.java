@@ -1,8 +1,14 @@
 package sandstore.client.internal.transfer;
 
+import com.google.common.collect.EvictingQueue;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.settings.Timing;
 
 /**
@@ -17,6 +23,7 @@ public final class Hedging {
   static final int READS_PER_HEDGE = 20;
 
   private static final int MAX_SAMPLES = 128;
+  private static final int MAX_SAMPLES_OF_NODE = 16;
   private static final int MIN_SAMPLES = 8;
 
   /** The delay while there are too few samples. */
@@ -33,6 +40,10 @@ public final class Hedging {
   /** Says whether to hedge, and can give a fixed delay. */
   public volatile Timing timing = Timing.DEFAULT;
 
+  /** Can choose the replica and the delay. The budget holds all the same. */
+  public volatile PartAdvisor parts = PartAdvisor.NONE;
+
+  private final Map<String, Queue<Double>> recentOfNodes = new HashMap<>();
   private final Deque<Long> recentNanos = new ArrayDeque<>();
   private int saved = READS_PER_HEDGE;
   private long reads;
@@ -81,6 +92,21 @@ public final class Hedging {
     if (recentNanos.size() > MAX_SAMPLES) {
       recentNanos.remove();
     }
+  }
+
+  /**
+   * Records how long the client has waited for a node, also if another one was quicker. Only a part
+   * needs that.
+   */
+  public synchronized void waitedFor(String node, double millis) {
+    recentOfNodes
+        .computeIfAbsent(node, name -> EvictingQueue.create(MAX_SAMPLES_OF_NODE))
+        .add(millis);
+  }
+
+  /** The last such times, oldest first. */
+  public synchronized List<Double> recentMillis(String node) {
+    return List.copyOf(recentOfNodes.getOrDefault(node, new ArrayDeque<>()));
   }
 
   public synchronized Counts counts() {

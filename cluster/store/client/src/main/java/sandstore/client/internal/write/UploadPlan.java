@@ -2,6 +2,7 @@ package sandstore.client.internal.write;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.internal.call.CallContext;
@@ -32,7 +33,7 @@ final class UploadPlan {
   private final Set<String> avoid = new LinkedHashSet<>();
   private @Nullable PlanUploadResponse window;
   private int windowStart;
-  private int windowSize = WINDOW;
+  private OptionalLong length = OptionalLong.empty();
   private Policy changes;
 
   /**
@@ -46,9 +47,9 @@ final class UploadPlan {
     this.call = call;
   }
 
-  /** Requests no more chains than a file of this many bytes can need. */
-  synchronized void limitTo(long length) {
-    windowSize = (int) Math.min(WINDOW, length / StoragePolicy.MIN_CHUNK_SIZE + 1);
+  /** Requests no more chains than a file of this many bytes needs. */
+  synchronized void limitTo(long bytes) {
+    length = OptionalLong.of(bytes);
   }
 
   String path() {
@@ -142,16 +143,16 @@ final class UploadPlan {
   }
 
   private PlanUploadResponse request(int chunk, Set<String> suspects) throws InterruptedException {
-    PlanUploadRequest request =
+    PlanUploadRequest.Builder request =
         PlanUploadRequest.newBuilder()
             .setPath(path)
             .setUpload(upload)
             .setPolicy(changes)
             .setSeenIndex(call.trace().seenIndex())
             .setFirstChunk(chunk)
-            .setCount(windowSize)
-            .addAllAvoid(suspects)
-            .build();
-    return loop.read(FileServiceGrpc.getPlanUploadMethod(), request, call);
+            .setCount(WINDOW)
+            .addAllAvoid(suspects);
+    length.ifPresent(request::setBytes);
+    return loop.read(FileServiceGrpc.getPlanUploadMethod(), request.build(), call);
   }
 }

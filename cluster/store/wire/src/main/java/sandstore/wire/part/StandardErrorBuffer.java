@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.ownraft.contract;
+package sandstore.wire.part;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

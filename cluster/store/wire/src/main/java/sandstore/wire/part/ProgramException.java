@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.ownraft.contract;
+package sandstore.wire.part;
 
 import com.google.common.base.CharMatcher;
 import java.util.List;

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.wire.part;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import sandstore.wire.ProcessTree;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * A learner's program as a child process that answers each line with one line, with limits on its
+ * time and output. One thread at a time may call {@link #exchange}.
+ */
+public final class LineProgram implements AutoCloseable {
+  /** Follows a complaint about the output of a program. */
+  public static final String OUTPUT_ADVICE =
+      "; print debug output to standard error, and the answer on one line";
+
+  private static final int MAX_LINE_BYTES = 4 << 20;
+
+  private final Process process;
+  private final Duration timeout;
+  private final Duration startTimeout;
+  private final StandardErrorBuffer errors;
+  private final byte[] buffer = new byte[64 << 10];
+
+  /** A pipe has no timeout and ignores interrupts, so another thread uses it. */
+  private final ExecutorService pipe =
+      Executors.newSingleThreadExecutor(new DaemonThreads("program"));
+
+  private boolean hasAnswered;
+
+  /**
+   * Starts the program in a folder. It has the user's permissions.
+   *
+   * @param startTimeout for the first answer, because the program may have to be compiled
+   */
+  public LineProgram(List<String> command, Path folder, Duration timeout, Duration startTimeout)
+      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    builder
+        .environment()
+        .put("PYTHONHASHSEED", "0"); // the order of a set is then equal in all processes
+    this.timeout = timeout;
+    this.startTimeout = startTimeout;
+    process = builder.start();
+    errors = new StandardErrorBuffer(process.getErrorStream());
+  }
+
+  /**
+   * Sends a line, and reads the answer.
+   *
+   * @param reader throws {@link ProgramException} if the answer is invalid
+   * @throws ProgramException with the input, the output and the standard error; the program is then
+   *     ended
+   */
+  public <T> T exchange(String input, Function<String, T> reader) throws InterruptedException {
+    String output = "";
+    if (hasAnswered) {
+      errors.clear();
+    }
+    try {
+      output = await(pipe.submit(() -> writeAndRead(input)));
+      hasAnswered = true;
+      if (output.indexOf('\n') >= 0) {
+        throw moreThanOneLine();
+      }
+      return reader.apply(output);
+    } catch (ProgramException e) {
+      List<String> details = new ArrayList<>(List.of("its input: " + input));
+      output.lines().limit(3).forEach(line -> details.add("its output: " + line));
+      List<String> printed = standardError();
+      close();
+      details.add(printed.isEmpty() ? "its standard error is empty" : "its standard error:");
+      printed.forEach(line -> details.add("  " + line));
+      throw new ProgramException(String.valueOf(e.getMessage()), details);
+    }
+  }
+
+  private static ProgramException moreThanOneLine() {
+    return new ProgramException(
+        "the program wrote more than one line to standard output" + OUTPUT_ADVICE, List.of());
+  }
+
+  /** Returns the output up to a line end. */
+  private String writeAndRead(String input) throws IOException {
+    InputStream answers = process.getInputStream();
+    if (hasAnswered && !new String(answers.readNBytes(answers.available()), UTF_8).isBlank()) {
+      throw moreThanOneLine(); // it would be taken for the next answer
+    }
+    process.getOutputStream().write((input + "\n").getBytes(UTF_8));
+    process.getOutputStream().flush();
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    while (output.size() <= MAX_LINE_BYTES) {
+      int count = answers.read(buffer);
+      if (count < 0) {
+        throw new EOFException();
+      }
+      output.write(buffer, 0, count);
+      if (buffer[count - 1] == '\n') {
+        String text = output.toString(UTF_8).strip();
+        if (!text.isEmpty()) {
+          return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        }
+      }
+    }
+    throw new ProgramException(
+        "the program wrote more than " + (MAX_LINE_BYTES >> 20) + " MiB for one input", List.of());
+  }
+
+  private String await(Future<String> output) throws InterruptedException {
+    Duration limit = hasAnswered ? timeout : startTimeout;
+    try {
+      return SlicedWait.get(output, limit, errors::poll);
+    } catch (TimeoutException e) {
+      throw new ProgramException(
+          "the program did not answer within "
+              + limit.toSeconds()
+              + " s; look for an endless loop, and flush standard output after each line",
+          List.of());
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof ProgramException problem) {
+        throw problem;
+      }
+      String end =
+          process.waitFor(2, TimeUnit.SECONDS)
+              ? "ended with exit status " + process.exitValue()
+              : "closed its standard input or output";
+      throw new ProgramException("the program " + end + " before it answered", List.of());
+    }
+  }
+
+  /** The first and last lines that the program wrote to its standard error in the last exchange. */
+  public List<String> standardError() {
+    return errors.lines();
+  }
+
+  /** The id of its process. */
+  public long pid() {
+    return process.pid();
+  }
+
+  /** Kills the program and its children. */
+  @Override
+  public void close() {
+    List<ProcessHandle> children = ProcessTree.descendants(process);
+    process.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+    pipe.shutdownNow();
+  }
+}
