@@ -76,8 +76,7 @@ final class ArchitectureTest {
     ProgramStarts starts = new ProgramStarts(classes);
     assertThat(starts.starters())
         .extracting(method -> method.getOwner().getSimpleName())
-        .contains(
-            "CommandProcess", "PortForward", "HdfsSide", "ProgramProcess", "RuleCompiler", "Up");
+        .contains("CommandProcess", "PortForward", "HdfsSide", "LineProgram", "RuleCompiler", "Up");
     assertThat(starts.starters().stream().flatMap(one -> starts.unguardedWayTo(one).stream()))
         .isEmpty();
   }

@@ -3,6 +3,7 @@ package sandstore.junit;
 
 import java.lang.reflect.Constructor;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -108,8 +109,10 @@ final class LabResolver implements ParameterResolver, AfterEachCallback, AfterAl
         .flatMap(parent -> Stream.concat(Stream.of(own(parent)), shared(parent)));
   }
 
+  @SuppressWarnings("deprecation") // JUnit 5, which many projects use, lacks the newer method
   private static Labs stored(ExtensionContext context, Object key) {
-    return context.getStore(NAMESPACE).getOrComputeIfAbsent(key, unused -> new Labs(), Labs.class);
+    return Objects.requireNonNull(
+        context.getStore(NAMESPACE).getOrComputeIfAbsent(key, _ -> new Labs(), Labs.class));
   }
 
   private static String upLine(ExtensionContext context) {

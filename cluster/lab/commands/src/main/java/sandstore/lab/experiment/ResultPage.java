@@ -24,13 +24,13 @@ final class ResultPage {
 
   private static final String HEAD =
       """
-      <head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-      <title>%s</title><style>
+      <meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
+      <style>
       body{font:15px/1.45 sans-serif;max-width:48em;margin:2em auto;padding:0 1em;color:#222;background:#fff}
-      svg{max-width:100%%;height:auto}table{border-collapse:collapse;margin:1em 0;display:block;overflow-x:auto}
+      svg{max-width:100%;height:auto}table{border-collapse:collapse;margin:1em 0;display:block;overflow-x:auto}
       td,th{padding:.15em .8em .15em 0;border-bottom:1px solid #ddd;text-align:left}
       pre{background:#f4f4f4;padding:.8em;white-space:pre-wrap;overflow-wrap:anywhere}h2,h3{break-after:avoid}
-      </style></head><body>
+      </style>
       """;
 
   private static final String METHOD =
@@ -50,7 +50,9 @@ final class ResultPage {
 
   private String write(ExperimentResult result) {
     Experiment experiment = result.experiment();
-    html.append(HEAD.formatted(Markup.element(experiment.title())));
+    html.append("<head>").append(HEAD);
+    element("title", experiment.title());
+    html.append("</head><body>");
     element("h1", experiment.title());
     html.append(ResultSvg.of(result));
     table(ResultSentences.besidePaper(result));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.experiment;
 
-import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +40,7 @@ final class RunProgress implements ExperimentRun.Watcher {
   @Override
   public void ended(ExperimentResult now) throws IOException {
     result = now;
-    TrialRecord trial = Iterables.getLast(result.trials());
+    TrialRecord trial = result.trials().getLast();
     journal.add(trial);
     if (trial.hasFailed()) {
       context.note(Style.WARN.of("failed: " + ResultSentences.failure(trial)));
@@ -104,7 +103,7 @@ final class RunProgress implements ExperimentRun.Watcher {
             .sorted(Comparator.comparingDouble(row -> row.samples().median()))
             .toList();
     if (result.isComplete() && !rising.isEmpty()) {
-      event.setLowest(rising.get(0).name()).setHighest(Iterables.getLast(rising).name());
+      event.setLowest(rising.get(0).name()).setHighest(rising.getLast().name());
     }
     return event.build();
   }

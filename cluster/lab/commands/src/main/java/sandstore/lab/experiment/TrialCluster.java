@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.experiment;
 
-import com.google.common.collect.Iterables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -174,7 +173,7 @@ final class TrialCluster implements Closeable {
     EventTimes times =
         new EventTimes(
             lab.cluster().map(Cluster::events).orElseGet(() -> new EventLog(1, ClusterView.EMPTY)));
-    EventTimes.Span last = Iterables.getLast(spans);
+    EventTimes.Span last = spans.getLast();
     EventTimes.Span before = spans.get(Math.max(0, spans.size() - 2));
     long end =
         conditionOf(statement)

@@ -180,7 +180,7 @@ public final class PartCommand implements LabCommand {
       case "new" -> create(context);
       case "score" -> score(context, source(context));
       default -> {
-        if (action.equals("off") || Iterables.getLast(names).equals(BUILT_IN)) {
+        if (action.equals("off") || names.getLast().equals(BUILT_IN)) {
           off(context);
         } else {
           use(context, source(context));
@@ -193,7 +193,7 @@ public final class PartCommand implements LabCommand {
     return PartSource.find(
         context,
         names.size() == 2 ? PartKind.named(names.get(0)) : Optional.empty(),
-        Iterables.getLast(names),
+        names.getLast(),
         command);
   }
 
@@ -211,7 +211,7 @@ public final class PartCommand implements LabCommand {
             .or(() -> PartKind.named(names.get(0)))
             .orElseThrow(() -> noSuchPart(names.get(0)));
     boolean javaByDefault =
-        example.isPresent() || Iterables.getLast(names).endsWith(Interpreter.JAVA.extension());
+        example.isPresent() || names.getLast().endsWith(Interpreter.JAVA.extension());
     String chosen =
         language != null ? Ascii.toLowerCase(language) : javaByDefault ? "java" : "python";
     if (!chosen.equals("java") && (example.isPresent() || !chosen.equals("python"))) {

@@ -27,6 +27,7 @@ import sandstore.wire.error.ErrorText;
 import sandstore.wire.part.PartAdvisor;
 import sandstore.wire.part.PartKind;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.PeriodicTask;
 
 /**
  * The parts of one cluster. Nothing of them is stored, so they end with the cluster. Thread-safe.
@@ -98,8 +99,8 @@ final class PartHost implements PartAdvisor, AutoCloseable {
       install(part, PartChanged.State.IN_USE);
       watches.put(
           source.kind(),
-          timer.scheduleWithFixedDelay(
-              new Watch(part, version), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
+          PeriodicTask.withFixedDelay(
+              timer, new Watch(part, version), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
     }
     awaitNodes(connect(source.kind()));
     return part;

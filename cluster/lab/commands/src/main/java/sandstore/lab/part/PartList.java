@@ -106,6 +106,6 @@ final class PartList {
       lines.add(Style.DIM.of("its answer:    " + row.answer()));
     }
     lines.addAll(row.printed());
-    return lines;
+    return List.copyOf(lines);
   }
 }

@@ -3,7 +3,7 @@ package sandstore.lab.eventtext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,7 +64,7 @@ public final class LogPicture {
   }
 
   private static List<Long> columnStarts(List<NodeView> nodes) {
-    SortedSet<Long> starts = new TreeSet<>();
+    NavigableSet<Long> starts = new TreeSet<>();
     for (NodeView n : nodes) {
       boolean empty = n.lastIndex() < n.firstIndex();
       if (n.firstIndex() > 1) {

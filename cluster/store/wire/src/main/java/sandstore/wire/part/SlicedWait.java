@@ -6,11 +6,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import sandstore.wire.clock.RealTime;
 
 /**
  * Waits in slices, so that a pause of this process does not count against the one that it waits
  * for.
  */
+@RealTime("a program answers also while the clock is stopped")
 public final class SlicedWait {
   private static final long SLICE_MILLIS = 20;
 

@@ -23,7 +23,7 @@ final class CountedView {
   /** Waits only if the report would otherwise show nothing worse than a notice. */
   static void await(CommandContext context) throws InterruptedException {
     if (!isConclusive(context.view())) {
-      var unused = context.await(CountedView::isConclusive, TIMEOUT);
+      var _ = context.await(CountedView::isConclusive, TIMEOUT);
     }
   }
 

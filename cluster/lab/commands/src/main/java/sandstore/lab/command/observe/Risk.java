@@ -2,7 +2,6 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,7 +185,9 @@ public final class Risk implements LabCommand {
 
   private static List<String> describe(Counted risk, int units) {
     String sets =
-        risk.dying() == 1 ? risk.unit() + "s" : Iterables.get(SET_NAMES, risk.dying() - 2, "sets");
+        risk.dying() == 1
+            ? risk.unit() + "s"
+            : SET_NAMES.stream().skip(risk.dying() - 2).findFirst().orElse("sets");
     String all =
         risk.sets() + " " + (risk.sets() == 1 ? sets.substring(0, sets.length() - 1) : sets);
     String event =

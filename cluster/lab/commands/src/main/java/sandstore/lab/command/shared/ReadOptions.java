@@ -14,9 +14,7 @@ public final class ReadOptions {
 
   @Mixin private CallOptions options = new CallOptions();
 
-  /**
-   * @param bytes to read
-   */
+  /** The call for a read of so many bytes. */
   public Call call(CommandContext context, long bytes) {
     return options.call(context, bytes, stale);
   }
