@@ -76,8 +76,9 @@
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <!-- JRaft's old generated code does not run on protobuf 4.32 or 3.25. -->
-    <protobuf.version>4.37.1</protobuf.version>
+    <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not.
+         A client that was compiled with 4.37 fails in projects that use 4.36, as Spring Boot does. -->
+    <protobuf.version>4.36.2</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <reactor.version>3.9.1</reactor.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -98,8 +99,6 @@
     <license-plugin.version>2.11.0</license-plugin.version>
     <nullaway.version>0.14.4</nullaway.version>
     <plexus-compiler.version>2.17.1</plexus-compiler.version>
-    <!-- Generated code refuses an older runtime, and Spring Boot brings protobuf 4.36. -->
-    <protoc.version>4.36.2</protoc.version>
     <selenium.version>4.55.0</selenium.version>
 
     <!-- The modules that users depend on set this to false. -->

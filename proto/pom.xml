@@ -54,7 +54,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <!-- It picks the executables for this machine's system and processor itself. -->
-          <protoc>${protoc.version}</protoc>
+          <protoc>${protobuf.version}</protoc>
           <sourceDirectories>
             <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
           </sourceDirectories>

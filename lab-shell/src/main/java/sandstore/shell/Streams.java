@@ -31,6 +31,7 @@ final class Streams {
   }
 
   /** True if standard input and standard output are a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
   static boolean terminal() {
     Console console = System.console();
     return console != null && console.isTerminal();

@@ -138,7 +138,7 @@ final class PartTest {
         Awaitility.await("each part has failed")
             .atMost(Duration.ofMinutes(2))
             .until(() -> {
-              var unused = lab.run("users race --count 4; get /big copy --timeout 60s");
+              var _ = lab.run("users race --count 4; get /big copy --timeout 60s");
               return parts(lab, PartChanged.State.FAILED).size() == PartKind.values().length;
             });
         assertThat(parts(lab, PartChanged.State.FAILED))

@@ -102,7 +102,7 @@ final class EngineCostsTest {
                 engine.check.apply(input, budget).verdict(), THREADS.getCurrentThreadCpuTime()));
     Thread thread = new Thread(run, "engine");
     thread.start();
-    while (thread.isAlive() && THREADS.getThreadCpuTime(thread.getId()) < MAX_CPU_NANOS) {
+    while (thread.isAlive() && THREADS.getThreadCpuTime(thread.threadId()) < MAX_CPU_NANOS) {
       thread.join(20);
     }
     cancelled.set(true);

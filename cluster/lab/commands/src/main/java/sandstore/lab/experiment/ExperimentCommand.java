@@ -146,7 +146,7 @@ public final class ExperimentCommand implements LabCommand {
       case "new" -> create(context);
       case "show" -> session(context).showLast();
       default -> {
-        var unused = session(context).run(trials, seed == null ? 1 : seed, again);
+        var _ = session(context).run(trials, seed == null ? 1 : seed, again);
       }
     }
   }

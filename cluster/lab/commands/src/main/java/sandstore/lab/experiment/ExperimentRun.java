@@ -129,7 +129,7 @@ public final class ExperimentRun {
     try {
       if (isNew) {
         watcher.starting(variant.name());
-        var unused = used.play(result.experiment().setup(), variant, slot);
+        var _ = used.play(result.experiment().setup(), variant, slot);
       }
       used.awaitRandomPhase(slot.seed());
       values =

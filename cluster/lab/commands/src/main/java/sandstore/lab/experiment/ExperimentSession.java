@@ -120,7 +120,7 @@ public final class ExperimentSession {
   }
 
   private void stopped(ExperimentResult result) throws IOException {
-    var unused = Thread.interrupted(); // the files must still be written
+    var _ = Thread.interrupted(); // the files must still be written
     if (!result.trials().isEmpty()) {
       report(result);
     }

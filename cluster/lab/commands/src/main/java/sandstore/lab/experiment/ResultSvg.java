@@ -87,8 +87,12 @@ final class ResultSvg {
     return BEGINNING
         + String.format(
             Locale.ROOT,
-            " viewBox=\"0 0 %1$d %2$d\" width=\"%1$d\" height=\"%2$d\" role=\"img\" font-family=\"sans-serif\" font-size=\"12\">\n"
-                + "<title>%3$s</title><desc>%4$s</desc>\n<rect width=\"%1$d\" height=\"%2$d\" fill=\"#fff\"/>\n%5$s</svg>\n",
+            """
+             viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d" role="img" font-family="sans-serif" font-size="12">
+            <title>%3$s</title><desc>%4$s</desc>
+            <rect width="%1$d" height="%2$d" fill="#fff"/>
+            %5$s</svg>
+            """,
             WIDTH,
             top,
             Markup.element(result.experiment().title()),

@@ -218,7 +218,7 @@ final class TrialCluster implements Closeable {
     try (folder;
         lab) {
       // The data is not needed, so no node must close its files.
-      var unused = lab.cluster().map(up -> lab.runFrom(source, "kill all"));
+      var _ = lab.cluster().map(up -> lab.runFrom(source, "kill all"));
     }
   }
 }

@@ -74,7 +74,7 @@ final class UserRace {
       CompletionService<Long> users = new ExecutorCompletionService<>(threads);
       for (int user = 1; user <= settings.count(); user++) {
         Random random = settings.random(user);
-        var unused =
+        var _ =
             users.submit(() -> {
               start.await();
               return update(client, path, random);

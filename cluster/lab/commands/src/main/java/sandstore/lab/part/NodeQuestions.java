@@ -45,7 +45,7 @@ final class NodeQuestions implements StreamObserver<PartQuestion> {
       return;
     }
     PartAnswer declined = PartAnswer.newBuilder().setId(question.getId()).setDeclined(true).build();
-    var unused =
+    var _ =
         part.get()
             .map(running -> running.ask(question))
             .orElse(CompletableFuture.completedFuture(Optional.empty()))

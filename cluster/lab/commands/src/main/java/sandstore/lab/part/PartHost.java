@@ -215,7 +215,7 @@ final class PartHost implements PartAdvisor, AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      var unused = connect(part.source().kind());
+      var _ = connect(part.source().kind());
     }
 
     /** The old version decides until the new one has answered. */
@@ -240,7 +240,7 @@ final class PartHost implements PartAdvisor, AutoCloseable {
     streams
         .values()
         .forEach(stream -> {
-          var unused = stream.close();
+          var _ = stream.close();
         });
   }
 }

@@ -54,11 +54,12 @@ final class PartList {
                     context.lab().cluster().flatMap(cluster -> PartHost.of(cluster).get(kind))))
             .toList();
     List<String> text = new ArrayList<>();
-    for (PartKind kind : PartKind.values()) {
+    for (Row row : rows) {
+      PartKind kind = PartKind.named(row.part()).orElseThrow();
       text.add(
           Style.STRONG.of(TextTable.pad(kind.word(), NAME_WIDTH))
               + PartExercise.of(kind).decides());
-      lines(rows.get(kind.ordinal())).forEach(line -> text.add(" ".repeat(NAME_WIDTH) + line));
+      lines(row).forEach(line -> text.add(" ".repeat(NAME_WIDTH) + line));
     }
     text.add(Style.DIM.of("part new placement writes your own; part use ring tries an example"));
     context.result(new Listed(rows), text);

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sandstore.lab.process.DetachedCommand;
 import sandstore.lab.process.Watchdog;
 import sandstore.lab.reply.Style;
 import sandstore.proto.PartAnswer;
@@ -38,9 +37,7 @@ final class PartProcess implements AutoCloseable {
 
   PartProcess(PartSource source) throws IOException {
     this.source = source;
-    program =
-        new LineProgram(
-            DetachedCommand.of(source.command()), source.folder(), TIMEOUT, START_TIMEOUT);
+    program = source.launcher().orElseThrow().start(TIMEOUT, START_TIMEOUT);
     watchdog.addGroup(program.pid());
   }
 

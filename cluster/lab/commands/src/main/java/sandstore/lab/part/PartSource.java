@@ -27,9 +27,10 @@ import sandstore.wire.part.PartKind;
  *
  * @param name for messages
  * @param file its program, which is loaded again when it changes
- * @param command runs the program in the folder of that file; empty for an example
+ * @param launcher empty for an example
  */
-record PartSource(PartKind kind, String name, Optional<Path> file, List<String> command) {
+record PartSource(
+    PartKind kind, String name, Optional<Path> file, Optional<PartLauncher> launcher) {
   private static final int MARK_BYTES = 4096;
 
   /**
@@ -49,7 +50,7 @@ record PartSource(PartKind kind, String name, Optional<Path> file, List<String> 
             example.get().word() + " is an example of " + kind.word(),
             "part list names the examples of each part");
       }
-      return new PartSource(kind, example.get().word(), Optional.empty(), List.of());
+      return new PartSource(kind, example.get().word(), Optional.empty(), Optional.empty());
     }
     context.requireRightToRunPrograms();
     Path file = context.local(typed).toAbsolutePath();
@@ -65,7 +66,10 @@ record PartSource(PartKind kind, String name, Optional<Path> file, List<String> 
         named.isPresent() ? named.get() : kindOf(file, name),
         Style.sanitize(name),
         Optional.of(file),
-        command == null ? commandOf(file, name) : List.of("sh", "-c", command));
+        Optional.of(
+            new PartLauncher(
+                command == null ? commandOf(file, name) : List.of("sh", "-c", command),
+                file.resolveSibling(""))));
   }
 
   /** By the first line of a starter, or else by the name of the file. */

@@ -27,27 +27,6 @@ final class PartStarter {
           print(json.dumps(decide(json.loads(line))), flush=True)
       """;
 
-  private static final String JAVA_MAIN =
-      """
-      import java.io.*;
-      import java.nio.charset.*;
-      import java.util.*;
-      import java.util.regex.*;
-      import java.util.stream.*;
-
-      class Main {
-        public static void main(String[] args) throws IOException {
-          new %s().serve();
-        }
-      }
-
-      %s
-      // What follows is the same in each part. You need not read it.
-
-      %s
-      %s\
-      """;
-
   private PartStarter() {}
 
   static String python(PartKind kind) {
@@ -60,11 +39,30 @@ final class PartStarter {
 
   static String java(PartExample example) {
     return header(example.kind(), "// ")
-        + JAVA_MAIN.formatted(
-            example.newRule().getClass().getSimpleName(),
-            example.source(),
-            declarations(PartRule.class),
-            declarations(PartJson.class));
+        + """
+        import java.io.*;
+        import java.nio.charset.*;
+        import java.util.*;
+        import java.util.regex.*;
+        import java.util.stream.*;
+
+        class Main {
+          public static void main(String[] args) throws IOException {
+            new %s().serve();
+          }
+        }
+
+        %s
+        // What follows is the same in each part. You need not read it.
+
+        %s
+        %s\
+        """
+            .formatted(
+                example.newRule().getClass().getSimpleName(),
+                example.source(),
+                declarations(PartRule.class),
+                declarations(PartJson.class));
   }
 
   private static String header(PartKind kind, String comment) {

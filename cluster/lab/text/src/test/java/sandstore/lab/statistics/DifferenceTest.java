@@ -54,7 +54,14 @@ final class DifferenceTest {
       Samples.Interval interval = draw(count, () -> latency(random)).interval().orElseThrow();
       missed += interval.low() > 1 || interval.high() < 1 ? 1 : 0;
       different +=
-          new Difference(draw(count, () -> latency(random) - latency(random))).verdict()
+          new Difference(
+                          draw(
+                              count,
+                              () -> {
+                                double first = latency(random);
+                                return first - latency(random);
+                              }))
+                      .verdict()
                   == Difference.Verdict.NOISE
               ? 0
               : 1;
