@@ -86,11 +86,15 @@ public final class TestNodes {
     return ProcessTurn.isTaken() || "processes".equals(System.getProperty("test.nodes"));
   }
 
+  private static final String NATIVE = "--enable-native-access=ALL-UNNAMED";
+  private static final String UNSAFE = "--sun-misc-unsafe-memory-access=allow";
+
   /** The JVM flags that make the program {@code lab} start its nodes as {@link #settings} does. */
   public static List<String> labFlags() {
     return usesProcesses()
-        ? List.of("-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file())
-        : List.of(EmbeddedNodeLauncher.FLAG, "-Xmx512m");
+        ? List.of(
+            "-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file(), NATIVE, UNSAFE)
+        : List.of(EmbeddedNodeLauncher.FLAG, "-Xmx512m", NATIVE, UNSAFE);
   }
 
   private static LabSettings settings(String jars, String archive, List<String> more, Path folder) {

@@ -29,7 +29,7 @@ function followFrames(key, deliver) {
       expectMore();
       const lines = (rest + part.value).split('\n');
       rest = lines.pop();
-      deliver({lines});
+      if (lines.length) deliver({lines}); // a part of a frame does not say yet which cluster this is
     }
   }
 
