@@ -60,7 +60,7 @@ final class ExperimentTest {
               """
               vary delay 1ms 50ms
               up basic
-              ! stat /kept
+              ! expect operations.invoked > 0
               trials 6
                 slow client -> all $delay
                 measure write: mkdir /$delay-$trial
@@ -164,7 +164,7 @@ final class ExperimentTest {
   void theFatalPairsAreThoseWhoseDeathMakesAFileUnreadable() throws Exception {
     try (TestLab lab = new TestLab(home)) {
       lab.ok(
-          "up raft --nodes 5 --replicas 2 --placement random; repair grace 1h; repeat 4 put --text $i /f$i; wait healthy within 60s; risk 2");
+          "up raft --nodes 5 --replicas 2 --placement random; repair --grace 1h; repeat 4 put --text $i /f$i; wait healthy within 60s; risk 2");
       JsonNode counted = last(lab, "risk");
       Map<String, Integer> lost = new HashMap<>();
       for (Set<String> pair :

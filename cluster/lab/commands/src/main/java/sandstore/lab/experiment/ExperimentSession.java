@@ -136,7 +136,7 @@ public final class ExperimentSession {
     files.write(result);
     List<String> text =
         new ArrayList<>(
-            context.isInLesson() && context.showsCards()
+            context.isInLesson()
                 ? ResultText.besideChart(result)
                 : ResultText.lines(result, context.lab().columns()));
     if (!files.isEmpty()) {

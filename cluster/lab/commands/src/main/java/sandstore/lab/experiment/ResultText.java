@@ -3,9 +3,9 @@ package sandstore.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import sandstore.lab.chart.DotPlot;
 import sandstore.lab.chart.DotPlotLines;
+import sandstore.lab.eventtext.ExperimentChart;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 
@@ -41,10 +41,11 @@ final class ResultText {
 
   /** Only the sentences, for a picture that has the main chart. */
   static List<String> besideChart(ExperimentResult result) {
-    return Stream.concat(
-            ResultSentences.differences(result, result.mainChart()).stream(),
-            ResultSentences.warnings(result).stream().map(Style.WARN::of))
-        .toList();
+    DotPlot chart = result.mainChart();
+    List<String> lines = new ArrayList<>(List.of(ExperimentChart.medians(chart)));
+    lines.addAll(ResultSentences.differences(result, chart));
+    ResultSentences.warnings(result).forEach(warning -> lines.add(Style.WARN.of(warning)));
+    return lines;
   }
 
   private static int widest(List<List<String>> table, int column) {

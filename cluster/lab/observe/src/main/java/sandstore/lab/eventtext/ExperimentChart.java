@@ -40,7 +40,11 @@ public final class ExperimentChart {
     if (!event.getDone()) {
       return "the experiment " + Style.sanitize(event.getName()) + " has run " + progress(event);
     }
-    DotPlot chart = of(event);
+    return medians(of(event));
+  }
+
+  /** The median of each variant, in one line. */
+  public static String medians(DotPlot chart) {
     return "the medians of "
         + chart.title()
         + ": "

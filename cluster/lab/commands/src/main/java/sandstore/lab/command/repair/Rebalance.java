@@ -4,6 +4,7 @@ import static sandstore.lab.Allow.Caller.LESSON;
 import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,6 +29,7 @@ import sandstore.proto.Balance;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
+import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.text.English;
@@ -53,6 +55,7 @@ import sandstore.wire.text.English;
     })
 public final class Rebalance implements LabCommand {
   private static final String WORK = "rebalance";
+  private static final Duration REPORT_TIME = Duration.ofSeconds(5);
   private static final String UNFINISHED = "the nodes may not be balanced yet: ";
 
   @Parameters(paramLabel = "now", arity = "0..1", description = "now")
@@ -107,6 +110,7 @@ public final class Rebalance implements LabCommand {
     if (!when.equals("now")) {
       throw new UsageException("the only argument of rebalance is now", "rebalance now");
     }
+    awaitNewNodes(context);
     if (byPlacement) {
       followPlacement(context);
       return;
@@ -139,6 +143,32 @@ public final class Rebalance implements LabCommand {
     context.result(moves, text);
   }
 
+  /**
+   * The leader leaves out a node that has just joined or returned, until that node has reported.
+   */
+  private static void awaitNewNodes(CommandContext context) throws InterruptedException {
+    var _ = context.await(Rebalance::leaderKnowsItsNodes, REPORT_TIME);
+  }
+
+  private static boolean leaderKnowsItsNodes(ClusterView view) {
+    return !view.clock().isNormal()
+        || view.leader().stream()
+            .allMatch(leader ->
+                view.repairState()
+                    .health()
+                    .recent()
+                    .filter(count ->
+                        !count.getAwaitsReports()
+                            && count
+                                .getBelievedAliveList()
+                                .containsAll(
+                                    NodeId.names(
+                                        view.nodeIds(node ->
+                                            node.alive()
+                                                && view.connected(leader.id(), node.id())))))
+                    .isPresent());
+  }
+
   /** One round only, because a rule that uses chance or the load would never stop moving. */
   private static void followPlacement(CommandContext context) throws InterruptedException {
     ClusterNeed.OWN_NODES.require(context.cluster(), "--by-placement");
@@ -168,6 +198,7 @@ public final class Rebalance implements LabCommand {
           Style.WARN.of(
               "further moves were left out, because they would lower the fault tolerance of a chunk"));
     }
+    text.addAll(SkippedNodes.warning("left out", SkippedNodes.byLeader(context.view())));
     context.result(moves, text);
   }
 
