@@ -129,22 +129,22 @@ class MistakesTest {
             refused: the chunk size must be 64KiB to 64MiB
               the usual size is 8MiB
             refused: --chunk-size: "big" is not a size; sizes look like 64KiB, 8MiB, 300MB
-              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--dead-after=DURATION] [--election-timeout=RANGE] [--heartbeat=DURATION] [--hedge-after=DELAY] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--retry=RULE] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--suspect-after=DURATION] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: --nodes: 'two' is not a whole number, or far too large
-              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--dead-after=DURATION] [--election-timeout=RANGE] [--heartbeat=DURATION] [--hedge-after=DELAY] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--retry=RULE] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--suspect-after=DURATION] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: there is no pace quick
               paces are fast, real, slow, manual
             refused: there is no option --colour
-              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--dead-after=DURATION] [--election-timeout=RANGE] [--heartbeat=DURATION] [--hedge-after=DELAY] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--retry=RULE] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--suspect-after=DURATION] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: 'raft' does not belong here
-              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--tls=DIR]\
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--dead-after=DURATION] [--election-timeout=RANGE] [--heartbeat=DURATION] [--hedge-after=DELAY] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--retry=RULE] [--rtt=TIME] [--rules=COMMAND] [--sites=N+N+N] [--suspect-after=DURATION] [--tls=DIR]\
              [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: SIZE: "10XB" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)
@@ -157,9 +157,9 @@ class MistakesTest {
               durations look like 200ms, 5s, 2m
             refused: there is no name leadr (at character 13)
               did you mean leader? known names: topology, leader, leaders, term, nodes, faults,\
-             files, chunks, underReplicated, lagChunks, lagBytes, lagSeconds, crossedBytes,\
+             files, chunks, underReplicated, healthy, noSpare, lagChunks, lagBytes, lagSeconds, crossedBytes,\
              storedBytes, clientSite, corrupt, orphans, draining, drained,\
-             awaited, quorum, voters, learners, elections, operations, chain, p50Millis, p99Millis,\
+             awaited, quorum, voters, learners, elections, operations, chain, p50Millis, p99Millis, usersRetrying,\
              held, clock, health, unsafe, node(..), job(..)
             refused: equality is written == (at character 8)
               as in leader == 'node1'
