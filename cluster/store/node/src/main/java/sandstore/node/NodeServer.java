@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.proto.ClusterServiceGrpc;
+import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.wire.multiplex.MultiplexService;
@@ -69,6 +70,7 @@ record NodeServer(
     Set<String> nonBlocking = new HashSet<>();
     nonBlocking.add(FileServiceGrpc.getCommitFileMethod().getFullMethodName());
     nonBlocking.add(FileServiceGrpc.getManifestMethod().getFullMethodName());
+    nonBlocking.add(FaultServiceGrpc.getConsultMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getProposeMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getStatMethod().getFullMethodName());
     nonBlocking.add(ClusterServiceGrpc.getHeartbeatMethod().getFullMethodName());
