@@ -207,6 +207,15 @@ final class PartTest {
     }
   }
 
+  @Test
+  void aRebalanceRightAfterAJoinIncludesTheNewNode() {
+    try (TestLab lab = TestLab.withoutElections(home)) {
+      lab.ok(
+          "up raft --replicas 1 --chunk-size 64KiB; part use hash-mod-n; sample 2560KiB data; put data /data");
+      lab.ok("member add; rebalance --by-placement; wait node('node4').chunks > 0 within 30s");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"hash-mod-n, 65, 95", "ring, 5, 40"})
   void aNewNodeMovesWhatTheFormulaSays(String example, double least, double most) {

@@ -71,6 +71,7 @@ public final class Gc implements LabCommand {
           "garbage collection is off: orphans may be the data of lost files",
           "recover --confirm switches it on");
     }
+    SkippedNodes.awaitReports(context);
     Collect collect = Collect.newBuilder().setOlderMillis(older.toMillis()).build();
     long marked =
         RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();

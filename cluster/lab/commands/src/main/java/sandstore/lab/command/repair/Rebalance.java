@@ -4,7 +4,6 @@ import static sandstore.lab.Allow.Caller.LESSON;
 import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,7 +28,6 @@ import sandstore.proto.Balance;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
-import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.text.English;
@@ -55,7 +53,6 @@ import sandstore.wire.text.English;
     })
 public final class Rebalance implements LabCommand {
   private static final String WORK = "rebalance";
-  private static final Duration REPORT_TIME = Duration.ofSeconds(5);
   private static final String UNFINISHED = "the nodes may not be balanced yet: ";
 
   @Parameters(paramLabel = "now", arity = "0..1", description = "now")
@@ -110,7 +107,7 @@ public final class Rebalance implements LabCommand {
     if (!when.equals("now")) {
       throw new UsageException("the only argument of rebalance is now", "rebalance now");
     }
-    awaitNewNodes(context);
+    SkippedNodes.awaitReports(context);
     if (byPlacement) {
       followPlacement(context);
       return;
@@ -141,32 +138,6 @@ public final class Rebalance implements LabCommand {
     List<String> text = new ArrayList<>(List.of(moves.describe(), end));
     text.addAll(SkippedNodes.warning("left out", SkippedNodes.byLeader(context.view())));
     context.result(moves, text);
-  }
-
-  /**
-   * The leader leaves out a node that has just joined or returned, until that node has reported.
-   */
-  private static void awaitNewNodes(CommandContext context) throws InterruptedException {
-    var _ = context.await(Rebalance::leaderKnowsItsNodes, REPORT_TIME);
-  }
-
-  private static boolean leaderKnowsItsNodes(ClusterView view) {
-    return !view.clock().isNormal()
-        || view.leader().stream()
-            .allMatch(leader ->
-                view.repairState()
-                    .health()
-                    .recent()
-                    .filter(count ->
-                        !count.getAwaitsReports()
-                            && count
-                                .getBelievedAliveList()
-                                .containsAll(
-                                    NodeId.names(
-                                        view.nodeIds(node ->
-                                            node.alive()
-                                                && view.connected(leader.id(), node.id())))))
-                    .isPresent());
   }
 
   /** One round only, because a rule that uses chance or the load would never stop moving. */
