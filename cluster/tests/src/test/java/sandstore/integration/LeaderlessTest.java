@@ -22,6 +22,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.cluster.clients.ValueCall;
 import sandstore.lab.event.EventTimeline;
@@ -155,6 +156,63 @@ final class LeaderlessTest {
       lab.ok(
           String.join("; ", damage.remedy())
               + "; wait healthy && node('node2').keys == 20 within 60s");
+    }
+  }
+
+  /** Without the check, node1 and node3 would answer with the old value. */
+  @Test
+  void anOlderCopyOfAFolderIsQuarantinedAlsoIfItIsFromBeforeAWipe() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up leaderless --hints off --anti-entropy off; put --text old /k --w 3");
+      Path live = lab.lab().home().resolve("node1");
+      Path backup = folder.resolve("backup");
+      lab.ok("stop node1");
+      FolderCopies.copy(live, backup);
+      lab.ok("start node1; kill node3; put --text new /k --via node1; down");
+      FolderCopies.restore(backup, live);
+      var _ = lab.run("up");
+      lab.ok("wait node('node1').process == 'quarantined' within 30s; kill node2");
+      assertThat(lab.run("cat /k").message()).contains("quarantined");
+      lab.ok("start node2");
+      Problem older =
+          Iterables.find(Problems.of(lab.view()), p -> p.kind() == ProblemKind.QUARANTINED);
+      assertThat(older.withRecommendation()).contains("from a backup").doesNotContain("log");
+      lab.ok(String.join("; ", older.remedy()) + "; wait healthy within 60s");
+      assertThat(text(lab, "/k")).isEqualTo("new");
+
+      lab.ok("stop node1");
+      FolderCopies.restore(backup, live);
+      var _ = lab.run("start node1");
+      lab.ok("wait node('node1').process == 'quarantined' within 30s");
+      lab.ok("down; reset; up leaderless; put --text again /k --w 3");
+    }
+  }
+
+  @Test
+  void aHomeOfFormatNineKeepsItsValues() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up leaderless; put --text kept /k --w 3; down");
+      Path home = lab.lab().home();
+      Path properties = home.resolve("cluster.properties");
+      Files.writeString(properties, Files.readString(properties).replace("format=10", "format=9"));
+      for (int node = 1; node <= 3; node++) {
+        Files.delete(home.resolve(".sandstore/node" + node + ".stored"));
+      }
+      lab.ok("up");
+      assertThat(text(lab, "/k")).isEqualTo("kept");
+      assertThat(properties).content().contains("format=10");
+    }
+  }
+
+  @Test
+  @OnProcesses
+  void aPowerLossWithoutFsyncIsNotTakenForAnOlderCopy() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up leaderless; put --text old /k --w 3; unsafe fsync off; put --text new /k --w 3");
+      lab.ok("powerloss all");
+      var _ = lab.run("start all");
+      lab.ok("wait nodes.all(n, n.process in ['running', 'quarantined']) within 30s");
+      assertThat(lab.view().nodes().values()).noneMatch(node -> node.isQuarantinedFor("copy"));
     }
   }
 

@@ -2,12 +2,9 @@ package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,11 +26,11 @@ final class TwoHistoriesTest {
       Path home = lab.lab().home();
       lab.ok(
           "up raft; put --text zero /sunday; wait nodes.all(n, n.files == 1) within 60s; stop all");
-      copy(home.resolve("node2"), folder.resolve("backup"));
+      FolderCopies.copy(home.resolve("node2"), folder.resolve("backup"));
       lab.ok("start node1 node2; " + LEADS + "put --text one /monday");
       lab.ok("wait node('node1').files == 2 within 60s; stop node1 node2");
       List<Path> chunks = files(home.resolve("node1/chunks"));
-      restore(folder.resolve("backup"), home.resolve("node2"));
+      FolderCopies.restore(folder.resolve("backup"), home.resolve("node2"));
       lab.ok("start node2 node3; " + LEADS + "put --text two /tuesday");
       // Now the leader has no entry left that shows the difference.
       lab.ok("snapshot node2; snapshot node3; mkdir /later; snapshot node2; snapshot node3");
@@ -62,7 +59,7 @@ final class TwoHistoriesTest {
   /** Only node3 remembers, and it starts after the older folder. */
   private static void refuseOlderFolder(TestLab lab, Path backup) throws IOException {
     lab.ok("stop all");
-    restore(backup, lab.lab().home().resolve("node2"));
+    FolderCopies.restore(backup, lab.lab().home().resolve("node2"));
     lab.run("start node2; start node3");
     // It halts if a heartbeat of node3 comes before the election.
     lab.ok("wait node('node2').process in ['quarantined', 'exited'] within 60s; stop node3");
@@ -71,22 +68,9 @@ final class TwoHistoriesTest {
     lab.ok("wait node('node2').process == 'quarantined' within 60s");
   }
 
-  private static void restore(Path backup, Path live) throws IOException {
-    MoreFiles.deleteRecursively(live, RecursiveDeleteOption.ALLOW_INSECURE);
-    copy(backup, live);
-  }
-
   private static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(Files::isRegularFile).toList();
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path file : all.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
     }
   }
 }

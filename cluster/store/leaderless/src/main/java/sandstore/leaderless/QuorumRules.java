@@ -12,7 +12,7 @@ import sandstore.proto.QuorumSettings;
 /** The defaults of the settings, their words, and what the other choices risk. */
 public final class QuorumRules {
   /** The format of a home with a leaderless cluster. */
-  public static final int FORMAT = 9;
+  public static final int FORMAT = 10;
 
   /** As in Cassandra. */
   public static final int VIRTUAL_NODES = 16;

@@ -13,7 +13,7 @@ final class HashRingTest {
   private final HashRing ring = new HashRing(QuorumRules.defaults(5, 3));
   private final HashRing larger = new HashRing(QuorumRules.defaults(6, 3));
 
-  /** Homes of format 9 depend on these places. */
+  /** Homes depend on these places. */
   @Test
   void aKeyKeepsItsReplicasInEachBuild() {
     assertThat(NodeId.names(ring.replicas("/cart"))).containsExactly("node5", "node2", "node3");

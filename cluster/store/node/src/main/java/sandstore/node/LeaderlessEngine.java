@@ -4,6 +4,7 @@ package sandstore.node;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +17,10 @@ import org.slf4j.LoggerFactory;
 import sandstore.leaderless.ReplicaNode;
 import sandstore.leaderless.ReplicaStart;
 import sandstore.leaderless.VersionText;
-import sandstore.node.disk.Disk;
+import sandstore.node.disk.NoFsyncDisk;
 import sandstore.node.journal.JournalEvents;
 import sandstore.node.journal.QuarantinedException;
+import sandstore.node.leaderless.HighWaterMark;
 import sandstore.node.leaderless.ReplicaLoop;
 import sandstore.node.leaderless.ValueEndpoint;
 import sandstore.node.leaderless.VersionFile;
@@ -40,6 +42,7 @@ import sandstore.proto.ValueServiceGrpc;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.clock.ClockScheduler;
 import sandstore.wire.clock.NamedTimer;
+import sandstore.wire.file.HomeFile;
 import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.PeriodicTask;
@@ -78,8 +81,8 @@ final class LeaderlessEngine implements NodeEngine {
       loop = base.parts().add(open());
     } catch (QuarantinedException e) {
       LOG.error("quarantined", e);
-      Event.Builder event =
-          JournalEvents.quarantined(VersionFile.FOLDER, String.valueOf(e.getMessage()));
+      String what = e.what().equals(HighWaterMark.OLDER_COPY) ? e.what() : VersionFile.FOLDER;
+      Event.Builder event = JournalEvents.quarantined(what, String.valueOf(e.getMessage()));
       damage = event.getQuarantined();
       base.events().report(event);
     }
@@ -87,12 +90,19 @@ final class LeaderlessEngine implements NodeEngine {
 
   private ReplicaLoop open() throws IOException {
     NodeSettings settings = base.settings();
-    Disk disk = base.disk().disk();
+    NoFsyncDisk disk = base.disk().disk();
     boolean first = settings.generation() == 1 && base.disk().incarnation() == 1;
     if (!settings.fresh() && !disk.exists(settings.folder().resolve(VersionFile.FOLDER))) {
       throw new QuarantinedException(VersionFile.FOLDER, "its folder of versions is gone");
     }
-    VersionFile file = base.parts().add(new VersionFile(disk, settings.folder()));
+    Path markFile =
+        settings
+            .tokenFile()
+            .resolveSibling(HomeFile.PRIVATE_FOLDER)
+            .resolve(settings.node() + ".stored");
+    var mark = base.parts().add(new HighWaterMark(markFile, () -> !disk.hasSkippedForces()));
+    VersionFile file =
+        base.parts().add(new VersionFile(disk, settings.folder(), settings.generation(), mark));
     var start =
         new ReplicaStart(
             VersionText.actor(
@@ -100,7 +110,7 @@ final class LeaderlessEngine implements NodeEngine {
                 settings.generation(),
                 base.disk().incarnation(),
                 first ? 0 : new SecureRandom().nextLong()),
-            file.recover(),
+            file.recover(settings.fresh()),
             settings.generation() > 1 && !file.isCaughtUp());
     var around =
         new ReplicaLoop.Surroundings(

@@ -31,7 +31,7 @@ final class NewerHomeTest {
             .redirectErrorStream(true)
             .start();
     assertThat(new String(released.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains("format 9");
+        .contains("format 10");
     assertThat(released.waitFor()).isEqualTo(2);
     try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
       lab.runOrThrow("up; cat /k");

@@ -356,6 +356,7 @@ public final class EventSentence {
   private String quarantineCause() {
     return switch (event.getQuarantined().getWhat()) {
       case "peer" -> "its data conflicts with what its peers remember";
+      case "copy" -> "its data is out of date";
       case "meta" -> "it cannot trust its saved term and vote";
       // After an internal error, the field holds a whole clause.
       default ->

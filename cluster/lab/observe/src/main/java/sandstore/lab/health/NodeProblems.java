@@ -202,16 +202,21 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
     }
     commands.addAll(List.of("wipe " + id, "start " + id));
     String[] replace = commands.toArray(String[]::new);
-    return view.has(TopologyFeature.CONSENSUS)
-        ? throughLeader(problem, replacement(node), replace)
-        : problem.advise(
+    if (view.has(TopologyFeature.CONSENSUS)) {
+      return throughLeader(problem, replacement(node), replace);
+    }
+    Problem advised =
+        problem.advise(
             replacement(node),
             afterHeal(!view.faults().isEmpty() || hasBadDisk(List.of(id)), replace));
+    return view.has(TopologyFeature.LOG)
+        ? advised
+        : advised.discarding("the keys of " + id + ", with any write that only this node has");
   }
 
   private static String reason(Quarantined reported) {
     return switch (reported.getWhat()) {
-      case "peer", "history", "meta", "" -> reported.getReason();
+      case "peer", "copy", "history", "meta", "" -> reported.getReason();
       case "versions" -> "its file of versions is damaged: " + reported.getReason();
       case "log", "snapshot" ->
           "its " + reported.getWhat() + " is damaged: " + reported.getReason();
@@ -222,6 +227,9 @@ record NodeProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) {
   private static String replacement(NodeView node) {
     if (node.isQuarantinedFor("history")) {
       return "its folder may hold acknowledged writes that the others lack, so copy it first; then";
+    }
+    if (node.isQuarantinedFor("copy")) {
+      return "put its newest folder back, or let it fetch its keys from the other replicas";
     }
     return node.isQuarantinedFor("peer")
         ? "put its newest folder back, or let it join as a new member"

@@ -95,8 +95,14 @@ public enum NodeFact {
     return of(view).stream().filter(fact -> !fact.label(screen).isEmpty()).toList();
   }
 
-  /** The same with the values of a node: {@code log 7, commit 5}. */
+  /**
+   * The same with the values of a node: {@code log 7, commit 5}. Empty for a replica that has not
+   * counted its keys, such as one in quarantine.
+   */
   public static String text(Screen screen, ClusterView view, NodeView node, String separator) {
+    if (view.has(TopologyFeature.QUORUMS) && !node.state().getReplica().hasTotals()) {
+      return "";
+    }
     return on(screen, view).stream()
         .map(fact -> fact.label(screen) + " " + fact.of(node))
         .collect(Collectors.joining(separator));

@@ -12,13 +12,20 @@ import java.nio.file.Path;
  */
 public final class NoFsyncDisk extends ForwardingDisk {
   private volatile boolean skipsForce;
+  private volatile boolean hasSkipped;
 
   public NoFsyncDisk(Disk disk) {
     super(disk);
   }
 
   public void skipForce(boolean skip) {
+    hasSkipped |= skip;
     skipsForce = skip;
+  }
+
+  /** Whether forces were ever switched off in this process. */
+  public boolean hasSkippedForces() {
+    return hasSkipped;
   }
 
   @Override

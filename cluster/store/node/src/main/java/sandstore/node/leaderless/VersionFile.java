@@ -36,6 +36,8 @@ public final class VersionFile implements Closeable {
   private record Place(long index, int bytes) {}
 
   private final RecordLog records;
+  private final HighWaterMark mark;
+  private final long generation;
   private final Map<Slot, Place> places = new HashMap<>();
   private final Map<Slot, KeyVersions> unwritten = new LinkedHashMap<>();
   private long liveBytes;
@@ -46,12 +48,25 @@ public final class VersionFile implements Closeable {
    *
    * @throws QuarantinedException if durable records are missing
    */
-  public VersionFile(Disk disk, Path nodeFolder) throws IOException {
+  public VersionFile(Disk disk, Path nodeFolder, long generation, HighWaterMark mark)
+      throws IOException {
     records = RecordLog.open(disk, nodeFolder.resolve(FOLDER));
+    this.generation = generation;
+    this.mark = mark;
   }
 
-  /** Reads all records, and returns the summaries of the live ones. Call it once, first. */
-  public List<KeyVersions> recover() throws IOException {
+  /**
+   * Reads all records, and returns the summaries of the live ones. Call it once, first.
+   *
+   * @param fresh whether this is the node's first start in its cluster, or after a wipe
+   * @throws QuarantinedException if the file is an older copy
+   */
+  public List<KeyVersions> recover(boolean fresh) throws IOException {
+    if (fresh && records.lastIndex() == 0) {
+      mark.clear();
+      mark.advance(end());
+    }
+    mark.requireReached(end());
     Map<Slot, KeyVersions> live = new LinkedHashMap<>();
     for (long index = records.firstIndex(); index <= records.lastIndex(); index++) {
       KeyVersions state = read(index);
@@ -62,6 +77,12 @@ public final class VersionFile implements Closeable {
       }
     }
     return List.copyOf(live.values());
+  }
+
+  /** The term of a record is the generation that wrote it. */
+  private HighWaterMark.Position end() {
+    long last = records.lastIndex();
+    return new HighWaterMark.Position(last == 0 ? generation : records.term(last), last);
   }
 
   private KeyVersions read(long index) throws IOException {
@@ -105,10 +126,11 @@ public final class VersionFile implements Closeable {
     List<RecordLog.Entry> entries = new ArrayList<>();
     for (KeyVersions state : states) {
       long index = records.lastIndex() + entries.size() + 1;
-      entries.add(new RecordLog.Entry(index, 1, state.toByteArray()));
+      entries.add(new RecordLog.Entry(index, generation, state.toByteArray()));
       place(state, index);
     }
     records.append(entries);
+    mark.advance(end());
   }
 
   /** The free space that {@link #compact} may need; 0 while less than half of the file is dead. */
@@ -116,11 +138,14 @@ public final class VersionFile implements Closeable {
     return records.bytes() > 2 * liveBytes + SLACK_BYTES ? 2 * COMPACTED_BYTES : 0;
   }
 
-  /** Frees the oldest records. A removal among them can go, because all older records go too. */
+  /**
+   * Frees the oldest records. A removal among them can go, because all older records go too. The
+   * last record stays, because {@link #end} needs its term.
+   */
   void compact() throws IOException {
     List<KeyVersions> live = new ArrayList<>();
     long index = records.firstIndex();
-    for (long bytes = 0; bytes < COMPACTED_BYTES && index <= records.lastIndex(); index++) {
+    for (long bytes = 0; bytes < COMPACTED_BYTES && index < records.lastIndex(); index++) {
       KeyVersions state = read(index);
       bytes += state.getSerializedSize();
       Place place = places.get(Slot.of(state));

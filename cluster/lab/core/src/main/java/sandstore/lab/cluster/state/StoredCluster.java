@@ -103,9 +103,10 @@ public record StoredCluster(
         throw new IllegalArgumentException(
             "format " + format + ", which this version does not know");
       }
+      TopologyKind topology = ClusterSpec.parseTopology(p.getProperty("topology", ""));
       ClusterSpec spec =
           new ClusterSpec(
-              ClusterSpec.parseTopology(p.getProperty("topology", "")),
+              topology,
               number(p, "nodes"),
               number(p, "zones"),
               number(p, "replicas"),
@@ -114,7 +115,9 @@ public record StoredCluster(
               p.getProperty("pace", ""),
               Timing.read(key -> p.getProperty(key, "")),
               SiteLayout.read(p),
-              format == QuorumRules.FORMAT ? readQuorum(p) : QuorumSettings.getDefaultInstance());
+              topology.has(TopologyFeature.QUORUMS)
+                  ? readQuorum(p)
+                  : QuorumSettings.getDefaultInstance());
       int copies = p.containsKey("copies") ? number(p, "copies") : spec.replicas();
       if (copies < 1 || copies > Math.max(Redundancy.MAX_COPIES, spec.quorum().getReplicas())) {
         throw new IllegalArgumentException(
@@ -213,11 +216,12 @@ public record StoredCluster(
 
   /**
    * Gives a home that can hold versions the newest rules, because those of format 3 can lose
-   * versions. Formats 1 and 2 stay.
+   * versions. Formats 1 and 2 stay. A leaderless home gets the newest format of its own.
    */
   public StoredCluster upgraded() {
-    return format > ObjectKeys.FORMAT && format < NEWEST_FORMAT
-        ? new StoredCluster(cluster, spec, nodeList, NEWEST_FORMAT, copies)
+    int newest = spec.has(TopologyFeature.QUORUMS) ? QuorumRules.FORMAT : NEWEST_FORMAT;
+    return format > ObjectKeys.FORMAT && format < newest
+        ? new StoredCluster(cluster, spec, nodeList, newest, copies)
         : this;
   }
 
