@@ -205,7 +205,8 @@ class HabitsTest {
   @Test
   void aWordHasAnExampleFromThisCluster() {
     ok("wait leader != '' within 30s");
-    assertThat(ok("help Quorum")).contains("2 of the voters node1, node2 and node3 are a majority");
+    assertThat(ok("help Quorum"))
+        .contains("2 of the voters node1, node2 and node3 are a majority", "in a leaderless store");
     assertThat(ok("help log matching")).startsWith("AppendEntries: ");
     assertThat(ok("help ★")).contains("in watch overview", "leads in term");
     Glossary.TERMS.forEach(term -> assertThat(ok("help " + term.title())).contains(term.meaning()));
