@@ -112,15 +112,6 @@ final class RecordedCards implements LearnerScreen, AutoCloseable {
     return List.copyOf(stops);
   }
 
-  /**
-   * Whether a prediction was not tested, because the cluster did something that was not planned.
-   */
-  boolean hasUngradedVerdict() {
-    return stops.stream()
-        .flatMap(stop -> stop.card().verdict().stream())
-        .anyMatch(verdict -> verdict.answers().isEmpty());
-  }
-
   /** Whether the path was given up, because its task names other nodes than the fork's. */
   boolean namesOtherNodes() {
     return namesOtherNodes;

@@ -122,14 +122,6 @@ public final class SiteFolder implements LessonSite {
       } finally {
         made.forEach(RecordedCards::close);
       }
-      if (result.passed() && made.get(0).hasUngradedVerdict()) {
-        result =
-            new LessonTrial.Result(
-                result.lesson(),
-                result.path(),
-                result.seconds(),
-                "the run differed from one of its questions");
-      }
       failures += made.stream().anyMatch(RecordedCards::namesOtherNodes) ? 0 : 1;
       if (result.passed() || failures == ATTEMPTS || attempt == ATTEMPTS_FOR_SAME_NODES) {
         synchronized (this) {

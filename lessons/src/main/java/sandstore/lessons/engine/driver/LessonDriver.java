@@ -70,7 +70,7 @@ final class LessonDriver {
   /** The view when the lesson last began to wait for the learner. */
   private ClusterView restingView = ClusterView.EMPTY;
 
-  /** The first line of the lesson whose result was not the one that the lesson announces. */
+  /** The first line or prediction of the lesson that did not end as the lesson announces. */
   private volatile Optional<String> surprise = Optional.empty();
 
   private volatile boolean noNodeRan;
@@ -103,6 +103,10 @@ final class LessonDriver {
 
   Optional<String> surprise() {
     return surprise;
+  }
+
+  private synchronized void noteSurprise(String what) {
+    surprise = surprise.or(() -> Optional.of(what));
   }
 
   synchronized List<Output> apply(Input input) {
@@ -252,7 +256,7 @@ final class LessonDriver {
     if (line.allows(result)) {
       return;
     }
-    surprise = surprise.or(() -> Optional.of(line.surprise(lesson.file(), result)));
+    noteSurprise(line.surprise(lesson.file(), result));
     if (result.status() != 0) {
       throw new UsageException(
           "the lesson cannot go on from here",
@@ -383,6 +387,15 @@ final class LessonDriver {
         return List.of();
       }
       record(verdict);
+      if (verdict.offPlan()) {
+        noteSurprise(
+            "%s:%s: the prediction %s on \"%s\" was not graded, because the run left the plan of its task"
+                .formatted(
+                    lesson.file(),
+                    question.line(),
+                    question.id(),
+                    lesson.screens().get(screen).title()));
+      }
       String tables = graded.offPlan() ? "" : graded.evidence().tables(question);
       return Stream.of(
               texts.printer().lines(verdict.card()),

@@ -379,7 +379,7 @@ public final class LessonSession implements CardSequence {
     return driver.folder.player(replies);
   }
 
-  /** The first line of the lesson that has not ended as the lesson says, and how it has ended. */
+  /** The first line or prediction that has not ended as the lesson says, and how it has ended. */
   public Optional<String> surprise() {
     return driver.surprise();
   }

@@ -194,6 +194,8 @@ final class SimulatedLearner {
       }
       grades.put(id, checks.correctChoice(id).orElseThrow());
     }
+    session().checks().awaitResults();
+    requireNoSurprise();
     for (CardSpan card : present.cards()) {
       if (card.moment().isPresent() && !checks.await(() -> checks.moment(card) > 0, timeout)) {
         throw new OffScriptException(

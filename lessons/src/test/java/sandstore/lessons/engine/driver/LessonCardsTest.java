@@ -219,6 +219,42 @@ final class LessonCardsTest {
   }
 
   @Test
+  void lessonTestReportsAPredictionThatTheSolutionLeavesUngraded() throws IOException {
+    start(
+        4,
+        "basic",
+        """
+        ## One
+        ```try id=made
+        Make /a.
+        check made: seen('OperationOk', event.path == '/a')
+        step made: mkdir /a
+        ```
+        ```hint for=made
+        1. Use `mkdir`.
+        ```
+        ```solution for=made
+        mkdir /a
+        ```
+        ```predict id=outcome
+        The lesson kills the node, which the task has not planned. Is it dead then?
+        a) Yes
+        b) No
+        when: seen('NodeExited', true)
+        right a: !node('node1').alive
+        right b: node('node1').alive
+        because: So it is.
+        ```
+        ```lab
+        kill node1
+        ```
+        Last.
+        """);
+    assertThat(learner.types("lesson quit; lesson test a.md"))
+        .contains("a.md:21: the prediction outcome on \"One\" was not graded");
+  }
+
+  @Test
   void onlyTheLessonsOwnStopHoldsItsLines() throws IOException {
     start(
         4,
