@@ -55,6 +55,11 @@ public final class MarkdownText {
     return blocks(PARSER.parse(InterfaceText.forTerminal(markdown)), width);
   }
 
+  /** The words of one paragraph, on one line and without styles. */
+  public static String plain(String markdown) {
+    return Style.strip(inline(PARSER.parse(markdown), false)).replace(NO_BREAK, ' ');
+  }
+
   private static List<String> blocks(Node parent, int width) {
     List<String> lines = new ArrayList<>();
     for (Node node = parent.getFirstChild(); node != null; node = node.getNext()) {

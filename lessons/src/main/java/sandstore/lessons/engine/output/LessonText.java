@@ -19,6 +19,7 @@ import sandstore.lessons.engine.checks.CheckEvent;
 import sandstore.lessons.engine.checks.Obstacle;
 import sandstore.lessons.engine.checks.TaskHelp;
 import sandstore.lessons.engine.checks.TaskWatch.CheckStatus;
+import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
@@ -221,7 +222,9 @@ public record LessonText(CardPrinter printer, String kind) {
       ScreenPart.Question question, String choice, Map<String, Integer> votes) {
     String answer =
         votes.isEmpty()
-            ? choice + Style.DIM.of(") " + question.choices().getOrDefault(choice, ""))
+            ? choice
+                + Style.DIM.of(
+                    MarkdownText.plain(") " + question.choices().getOrDefault(choice, "")))
             : Joiner.on(", ").withKeyValueSeparator(" ").join(votes);
     return List.of(Style.DIM.of("  noted: ") + answer, "");
   }

@@ -212,6 +212,27 @@ final class LessonCardsTest {
   }
 
   @Test
+  void aNotedAnswerShowsNoMarkdown() throws IOException {
+    start(
+        4,
+        "basic",
+        """
+        ## One
+        ```predict id=first
+        Which command stores a file?
+        a) `put a`, **at once**
+        b) `get`
+        when: files > 0
+        right a: true
+        right b: false
+        because: So it is.
+        ```
+        Last.
+        """);
+    assertThat(learner.types("a")).contains("noted: a) put a, at once");
+  }
+
+  @Test
   void lessonTestReportsAMomentThatNeverComes() throws IOException {
     start(4, "none", "## One\n<!-- moment: files > 0 -->\nHere it was stored.\n");
     assertThat(learner.types("lesson quit; lesson test a.md"))
