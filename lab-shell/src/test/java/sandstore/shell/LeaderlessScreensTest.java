@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,6 +25,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.command.ReplayCommand;
 
 /** No reply and no view of a leaderless cluster speaks of what it does not have. */
 @Tag("slow")
@@ -97,5 +102,32 @@ final class LeaderlessScreensTest {
       assertThat(all).contains("no quorum for", "2 siblings", "hint for", "1st replica");
       assertThat(lab.run("kill leader", _ -> {}).message()).contains("leaderless has no leader");
     }
+  }
+
+  @Test
+  void aRecordingReplaysWithTheRingAndWithoutALeader() throws IOException {
+    List<View> views;
+    try (Lab lab = new LocalLab(TestNodes.withoutElections(folder))) {
+      lab.runOrThrow("up leaderless --nodes 5 --virtual-nodes 1; put --text a /note --w 3");
+      lab.runOrThrow("kill node1; cat /note");
+      lab.runOrThrow("record run.rec");
+      views = List.copyOf(ViewCatalog.of(lab.view()));
+    }
+    assertThat(replayed("ring"))
+        .contains("1 point for each node", "■ /note")
+        .contains("node5 1st replica", "node1 2nd replica", "node4 3rd replica");
+    for (View view : views) {
+      assertThat(replayed(view.name())).as(view.name()).doesNotContainPattern(OF_OTHER_TOPOLOGIES);
+    }
+  }
+
+  /** The last frame of the recording, and its description. */
+  private String replayed(String view) throws IOException {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(printed, true, UTF_8);
+    ReplayCommand replay = new ReplayCommand(folder.resolve("run.rec"), view, "");
+    replay.once(out, "120x36", false);
+    replay.describe(out);
+    return printed.toString(UTF_8);
   }
 }

@@ -75,6 +75,12 @@ class GoldenTest {
     all.add(Arguments.of("stopped", "all", "80x24", "unicode"));
     all.add(Arguments.of("stopped", "overview", "80x24", "unicode"));
     all.add(Arguments.of("slow", "all", "80x24", "ascii"));
+    for (String size : List.of("80x24", "120x40")) {
+      all.add(Arguments.of("one-point", "ring", size, "unicode"));
+      all.add(Arguments.of("missed-key", "trees", size, "unicode"));
+    }
+    all.add(Arguments.of("sixteen-points", "ring", "120x40", "unicode"));
+    all.add(Arguments.of("missed-key", "trees", "80x24", "ascii"));
     return all.stream();
   }
 
@@ -120,6 +126,9 @@ class GoldenTest {
       case "held" -> Stories.held();
       case "unsafe" -> Stories.calm().unsafe(SafetySetting.FSYNC, SafetySetting.READS);
       case "struck" -> Stories.struck();
+      case "one-point" -> Scene.leaderless(1).reads("node5", "/note");
+      case "sixteen-points" -> Scene.leaderless(16).reads("node5", "/note");
+      case "missed-key" -> Stories.missedKey();
       default -> throw new IllegalArgumentException(story);
     };
   }

@@ -11,6 +11,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.SafetySetting;
+import sandstore.leaderless.QuorumRules;
 import sandstore.proto.ChunkCounts;
 import sandstore.proto.ChunkCrossed;
 import sandstore.proto.ChunkId;
@@ -40,6 +41,7 @@ import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
 import sandstore.proto.PeerSuspected;
 import sandstore.proto.PendingTimer;
+import sandstore.proto.QuorumCounted;
 import sandstore.proto.ReplicaRepaired;
 import sandstore.proto.ReplicationCounted;
 import sandstore.proto.ReplicatorMoved;
@@ -57,6 +59,7 @@ import sandstore.proto.SurveyStamp;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
 import sandstore.proto.TimersListed;
+import sandstore.proto.TreesCompared;
 import sandstore.proto.VoteCast;
 import sandstore.wire.NodeId;
 
@@ -106,6 +109,43 @@ public final class Scene {
       scene.node(node, Event.newBuilder().setNodeState(state));
     }
     return scene;
+  }
+
+  /** Five nodes of a leaderless cluster, with this many points on the ring for each. */
+  static Scene leaderless(int points) {
+    Scene scene = new Scene();
+    for (int i = 1; i <= 5; i++) {
+      String node = "node" + i;
+      scene.lab(
+          Event.newBuilder()
+              .setNodeSpawned(
+                  NodeSpawned.newBuilder().setNode(node).setPid(100).setIncarnation(1)));
+      scene.node(
+          node,
+          Event.newBuilder()
+              .setNodeState(
+                  NodeState.newBuilder()
+                      .setTopology("leaderless")
+                      .setZone("zone1")
+                      .setRole(Role.REPLICA)
+                      .setUptoSequence(1)));
+    }
+    return scene.lab(
+        Event.newBuilder()
+            .setQuorumSet(QuorumRules.defaults(5, 3).toBuilder().setVirtualNodes(points)));
+  }
+
+  /** The node has begun a read of this key. */
+  Scene reads(String node, String key) {
+    return node(
+        node,
+        Event.newBuilder()
+            .setQuorumCounted(
+                QuorumCounted.newBuilder().setKey(key).setCoordinator(node).setNeeded(2)));
+  }
+
+  Scene compared(String node, TreesCompared.Builder trees) {
+    return node(node, Event.newBuilder().setTreesCompared(trees));
   }
 
   Scene after(long millis) {

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
+import sandstore.leaderless.MerkleTree;
 import sandstore.proto.HeldFate;
+import sandstore.proto.TreesCompared;
 
 /** What the golden frames show. */
 public final class Stories {
@@ -70,6 +72,22 @@ public final class Stories {
     scene.sent(40, "node1", "node4", "AppendEntries", 1);
     scene.dropped(40, "node1", "node4", "AppendEntries");
     return scene.after(60);
+  }
+
+  /** node3 lacks one key of node1, so one hash differs on each level of their Merkle trees. */
+  static Scene missedKey() {
+    TreesCompared.Builder trees =
+        TreesCompared.newBuilder().setPeer("node3").setShared(120).setFinished(true);
+    for (int depth = 0; depth <= MerkleTree.DEPTH; depth++) {
+      int hashes = depth == 0 ? 1 : MerkleTree.FANOUT;
+      TreesCompared.Level.Builder level =
+          trees.addLevelsBuilder().setCompared(hashes).setDiffering(1);
+      for (int i = 0; i < hashes; i++) {
+        long hash = 0x1357_9bdf_0246_8aceL * (1 + i + MerkleTree.FANOUT * depth);
+        level.addOwn(hash).addTheirs(i == 4 * depth ? ~hash : hash);
+      }
+    }
+    return Scene.leaderless(1).compared("node1", trees.setSent(1).addKeys("/note"));
   }
 
   /** One message was delivered by hand, one dropped; two requests and two replies still wait. */
