@@ -10,6 +10,12 @@
 /** Beside other panes, rows of a higher rank are left out. */
 const USUAL_RANK = {versions: 3, ring: 0, trees: 0};
 
+/** The pixels between the texts of two nodes. A value that is too long even in its shortest wording wraps. */
+const CELL_GAP = 8;
+
+/** The items of a value such as `book,-tea`, so that it wraps after a comma. */
+const listItems = (/** @type {string} */ text) => text.split(/(?<=,)(?=\S)/).map(item => h('span', {}, item));
+
 /**
  * The panes below the messages.
  * @param {PictureView} view
@@ -29,12 +35,12 @@ function drawReplicaPane({ring, columns, parts, isCloseUp}, part) {
   const {title, note, rows} = ring[part];
   const isSubject = isCloseUp || parts.includes(part);
   const draw = (/** @type {ReplicaCell | undefined} */ cell, /** @type {number} */ room) =>
-    h('span', {class: `cell ${cell?.tone ?? ''}`, title: cell?.texts[0]}, cell && columns.fit(room, cell.texts));
+    h('span', {class: `cell ${cell?.tone ?? ''}`, title: cell?.texts[0]}, cell && listItems(columns.fit(room, cell.texts)));
   const drawReplicaRow = (/** @type {ReplicaRow} */ {label, cells, strip}) => h('div', {class: 'columns'},
     h('span', {class: `label ${label.tone}`}, columns.fit(columns.label, label.texts)),
     strip.length
       ? h('span', {class: 'strip'}, strip.map(cell => draw(cell, 0.8 * columns.width * columns.nodes.length / strip.length)))
-      : columns.nodes.map(({id}) => draw(cells[id], columns.width)));
+      : columns.nodes.map(({id}) => draw(cells[id], columns.width - CELL_GAP)));
   return drawPane(title.replace('Merkle t', 'T'), note,
     h('div', {class: 'scroll replicas', tabindex: 0, role: 'group', 'aria-label': title},
       rows.filter((/** @type {ReplicaRow} */ row) => isSubject || row.rank <= USUAL_RANK[part]).map(drawReplicaRow),

@@ -37,7 +37,9 @@ final class TreeRows {
       int rank = depth == 0 ? 1 : 2;
       rows.add(
           PaneRow.across(
-              PaneCell.of(Ink.DIM, "  " + node), cells(level, i -> hex(level.getOwn(i))), rank));
+              PaneCell.of(Ink.DIM, "  " + node),
+              cells(level, i -> hex(level.getOwn(i), differs(level, i))),
+              rank));
       rows.add(
           PaneRow.across(
               PaneCell.of(
@@ -49,7 +51,7 @@ final class TreeRows {
       rows.add(
           PaneRow.across(
               PaneCell.of(Ink.DIM, "  " + trees.getPeer()),
-              cells(level, i -> hex(level.getTheirs(i))),
+              cells(level, i -> hex(level.getTheirs(i), differs(level, i))),
               rank));
     }
     if (trees.getFinished()) {
@@ -82,9 +84,10 @@ final class TreeRows {
         .toList();
   }
 
-  /** The start of a hash, in several lengths. */
-  private static String[] hex(long hash) {
+  /** The start of a hash, in several lengths. In a narrow pane, only differing hashes remain. */
+  private static String[] hex(long hash, boolean differs) {
     String all = HexFormat.of().toHexDigits(hash);
-    return new String[] {all, all.substring(0, 4), all.substring(0, 2)};
+    String shortest = all.substring(0, 2);
+    return new String[] {all, all.substring(0, 4), shortest, differs ? shortest : ""};
   }
 }
