@@ -29,7 +29,7 @@ import sandstore.lessons.script.Lesson;
 
 /**
  * Writes the site with {@code lesson site}, and reads it in Chromium and Firefox from files. {@code
- * -Dsite=FOLDER} reads a site that is already written.
+ * -Dsite=FOLDER} reads the lessons of a site that is already written.
  */
 @Tag("slow")
 final class SiteTest {
@@ -205,7 +205,10 @@ final class SiteTest {
   }
 
   static Stream<String> lessons() {
-    return LessonCatalog.lessons().stream().map(Lesson::id);
+    String written = System.getProperty("site");
+    return LessonCatalog.lessons().stream()
+        .map(Lesson::id)
+        .filter(id -> written == null || Files.exists(Path.of(written, "lesson-" + id + ".html")));
   }
 
   @Tag("prove")
