@@ -35,6 +35,14 @@ class NodeFaultPictureTest {
   }
 
   @Test
+  void differentClocksAreNotMerged() {
+    Scene scene = Scene.five();
+    scene.reports("lab", "fault_set { node_rule { node: 'node2' skew_millis: 600000 } }");
+    scene.reports("lab", "fault_set { node_rule { node: 'node3' skew_millis: 3600000 } }");
+    assertThat(picture(scene)).contains("node2: its clock is 10 min ahead").doesNotContain("(also");
+  }
+
+  @Test
   void aStateOfSeveralNodesIsInThePlural() {
     Scene scene = Scene.five();
     scene.reports("node1", "draining_set { index: 100 node: 'node2' on: true }");

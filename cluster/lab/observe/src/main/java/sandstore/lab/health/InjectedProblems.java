@@ -184,7 +184,7 @@ record InjectedProblems(ClusterView view, Map<NodeId, NodeAbilities> abilities) 
     }
     String headline = Style.sanitize(NodeFault.describe(rest.build()));
     String effect =
-        NodeFault.isFault(rest.clearSkewMillis().build())
+        NodeFault.isFault(rest.clone().clearSkewMillis().build())
             ? "some requests may be slow or fail"
             : "its timestamps and leases are wrong";
     return Stream.of(

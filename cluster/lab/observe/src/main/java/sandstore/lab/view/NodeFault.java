@@ -124,6 +124,8 @@ public final class NodeFault {
   private static String offset(long millis) {
     return millis % 3_600_000 == 0
         ? millis / 3_600_000 + " h"
-        : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+        : millis % 60_000 == 0 && millis > 60_000
+            ? millis / 60_000 + " min"
+            : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 }
