@@ -76,7 +76,8 @@ final class DrillTest {
       ClassPoll poll = Quiz.in(lab).orElseThrow().polls().get(0);
       poll.choices().keySet().forEach(letter -> poll.vote("phone " + letter, letter));
       assertThat(learner.types("answer").replace("\n┃", ""))
-          .contains("1 of " + poll.choices().size() + " said so");
+          .as("each choice has one vote, and a question can have two right ones")
+          .containsPattern("[12] of " + poll.choices().size() + " said so");
       assertThat(learner.types("quit")).contains("no answer was counted");
       assertThat(lab.position()).matches("detective 2/\\d+ \\?");
     }

@@ -100,7 +100,11 @@ final class LeaderlessEngine implements NodeEngine {
             .tokenFile()
             .resolveSibling(HomeFile.PRIVATE_FOLDER)
             .resolve(settings.node() + ".stored");
-    var mark = base.parts().add(new HighWaterMark(markFile, () -> !disk.hasSkippedForces()));
+    var mark =
+        base.parts()
+            .add(
+                new HighWaterMark(
+                    base.disk().systemDisk(), markFile, () -> !disk.hasSkippedForces()));
     VersionFile file =
         base.parts().add(new VersionFile(disk, settings.folder(), settings.generation(), mark));
     var start =

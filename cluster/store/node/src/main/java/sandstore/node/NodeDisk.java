@@ -16,12 +16,14 @@ import sandstore.wire.settings.NodeSettings;
 /**
  * The disk of a node, with its layers.
  *
+ * @param systemDisk the innermost layer, for what is outside the node's folder
  * @param faultyDisk the layer that the fault configuration makes slow, full or broken
  * @param disk the outermost layer, which all other parts use
  * @param faultConfig the fault configuration that the lab wrote before the start
  * @param incarnation how often the node was started on this folder
  */
 record NodeDisk(
+    Disk systemDisk,
     FaultyDisk faultyDisk,
     TimedDisk timedDisk,
     NoFsyncDisk disk,
@@ -41,6 +43,6 @@ record NodeDisk(
     NoFsyncDisk disk = new NoFsyncDisk(PowerLossDisk.open(timedDisk, folder));
     disk.skipForce(rule.getUnsafeFsync());
     long incarnation = NodeIdentity.begin(disk, settings).incarnation();
-    return new NodeDisk(faultyDisk, timedDisk, disk, faultConfig, incarnation);
+    return new NodeDisk(systemDisk, faultyDisk, timedDisk, disk, faultConfig, incarnation);
   }
 }

@@ -4,11 +4,10 @@ package sandstore.node.leaderless;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.BooleanSupplier;
+import sandstore.node.disk.Disk;
+import sandstore.node.disk.DiskFile;
 import sandstore.node.journal.QuarantinedException;
 
 /**
@@ -38,20 +37,19 @@ public final class HighWaterMark implements Closeable {
 
   private static final int BYTES = 2 * Long.BYTES;
 
-  private final FileChannel file;
+  private final DiskFile file;
   private final BooleanSupplier durable;
 
   /**
    * Opens or creates the mark.
    *
+   * @param disk without injected faults, because the mark is not on the node's own disk
    * @param durable whether each fsync of this process has reached the disk
    */
-  public HighWaterMark(Path path, BooleanSupplier durable) throws IOException {
-    Files.createDirectories(path.resolveSibling(""));
+  public HighWaterMark(Disk disk, Path path, BooleanSupplier durable) throws IOException {
+    disk.makeFolders(path.resolveSibling(""));
     this.durable = durable;
-    file =
-        FileChannel.open(
-            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    file = disk.open(path, Disk.Mode.CREATE_OR_WRITE);
   }
 
   /** Deletes the mark of an earlier cluster, or of a wiped folder. */
@@ -62,7 +60,7 @@ public final class HighWaterMark implements Closeable {
   /** Throws a {@link QuarantinedException} if the node's file has been longer than it is now. */
   void requireReached(Position found) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-    if (file.read(bytes, 0) == BYTES
+    if (file.readFully(bytes, 0)
         && found.isBefore(new Position(bytes.getLong(0), bytes.getLong(Long.BYTES)))) {
       throw new QuarantinedException(
           OLDER_COPY, "its folder lacks writes that it had stored, like a copy from a backup");
@@ -72,7 +70,7 @@ public final class HighWaterMark implements Closeable {
   void advance(Position reached) throws IOException {
     if (durable.getAsBoolean()) {
       ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-      file.write(bytes.putLong(reached.generation()).putLong(reached.records()).flip(), 0);
+      file.writeFully(bytes.putLong(reached.generation()).putLong(reached.records()).flip(), 0);
     }
   }
 
