@@ -43,6 +43,7 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
     fields.put("count", card.count());
     fields.put("text", MarkdownTree.of(card.text()));
     fields.put("choices", card.choices().stream().map(CardFields::choice).toList());
+    card.field().ifPresent(field -> fields.put("field", field));
     fields.put("checklist", card.checklist().stream().map(CardFields::tick).toList());
     card.verdict().ifPresent(verdict -> fields.put("verdict", verdict(verdict)));
     fields.put("tally", tally().stream().map(CardFields::votes).toList());
@@ -123,12 +124,19 @@ record CardFields(Card card, Optional<ClassPoll> poll, boolean quiz, Optional<Lo
       // A lesson takes no answer without a vote.
       boolean answers = quiz || poll.filter(open -> open.answers() > 0).isPresent();
       return Map.of(
-          "label", quiz ? "Reveal" : "Close the vote", "line", answers ? "answer" : "skip");
+          "label",
+          quiz || takesSentence() ? "Reveal" : "Close the vote",
+          "line",
+          answers ? "answer" : "skip");
     }
     if (card.onward().isEmpty() && card.actions().contains("show")) {
       return Map.of("label", "Show the next step", "line", "show");
     }
     return Map.of("label", "Continue", "line", card.onward());
+  }
+
+  private boolean takesSentence() {
+    return card.field().filter(field -> !field.takesNumber()).isPresent();
   }
 
   private List<String> help() {

@@ -27,6 +27,7 @@ import sandstore.lessons.script.Lesson;
  *   <li>{@code output}: the lines and replies that led to it, each with its time
  *   <li>{@code question}: the id of the question that it asks or grades
  *   <li>{@code verdicts}: the verdict for each answer
+ *   <li>{@code range}: the smallest and the largest right number
  *   <li>{@code words}: see {@link ClusterWords}
  *   <li>{@code looks}: the replies of the commands that the card names, and that only observe
  *   <li>{@code moves}: what the reader can do. Each is {@code right} or not, plays {@code from} a
@@ -137,6 +138,9 @@ final class SiteLesson {
         .ifPresent(answers -> {
           fields.put("question", answers.question());
           fields.put("verdicts", Maps.transformValues(answers.verdicts(), CardFields::verdict));
+          if (!answers.range().isEmpty()) {
+            fields.put("range", answers.range());
+          }
         });
     return fields;
   }

@@ -4,7 +4,7 @@
 /* exported Ballot */
 
 class Ballot {
-  /** @type {Record<string, string>} by poll, the letter that this browser chose */
+  /** @type {Record<string, string>} by poll, the answer of this browser */
   #chosen = JSON.parse(stored('localStorage', 'answer') ?? '{}');
   /** @type {Record<string, string>} by poll, why the vote was not taken */
   #problems = {};
@@ -25,7 +25,7 @@ class Ballot {
   reader(poll) {
     const chosen = this.#chosen[poll];
     if (chosen) return {chosen, advice: `Your answer is ${chosen}.`};
-    return {choose: letter => this.#vote(poll, letter), advice: this.#problems[poll] ?? 'Your answer is anonymous.'};
+    return {choose: answer => this.#vote(poll, answer), advice: this.#problems[poll] ?? 'Your answer is anonymous.'};
   }
 
   /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws a card of a lesson, a puzzle or a quiz, with its buttons.
-/* global SIGNS, h, capital, count, codeWords */
+/* global SIGNS, h, capital, count, codeWords, drawAnswerField */
 /* exported drawCard, drawCardButtons, fitCard */
 
 /** @typedef {any[]} Prose the tree that MarkdownTree.java makes */
@@ -24,6 +24,7 @@
  * @property {number} count
  * @property {Prose} text
  * @property {CardChoice[]} choices
+ * @property {AnswerField} [field]
  * @property {{state: keyof typeof TICKS, label: Prose}[]} checklist
  * @property {{ruling: string, headline: Prose, evidence: Prose}} [verdict]
  * @property {{letter: string, text: Prose, votes: number, right: boolean}[]} tally
@@ -42,7 +43,7 @@
 /**
  * What this browser adds to a card.
  * @typedef {object} CardReader
- * @property {(letter: string) => void} [choose] absent if it cannot answer now
+ * @property {(answer: string) => void} [choose] absent if it cannot answer now
  * @property {string} [chosen] its vote
  * @property {string} [advice]
  * @property {number} [votes] of the whole class, while the question is open
@@ -73,7 +74,7 @@ function drawCard(card, reader) {
       verdict && h('div', {class: 'evidence'}, prose(verdict.evidence)),
       h('div', {class: 'situation'}, prose(card.situation)),
       h('div', {}, prose(card.text)),
-      h('div', {class: 'choices'}, card.choices.map(choice => drawChoice(choice, reader))),
+      h('div', {class: 'choices'}, card.choices.map(choice => drawChoice(choice, reader)), card.field && drawAnswerField(card.field, reader)),
       h('ul', {class: 'checklist'}, card.checklist.map(({state, label}) => drawTick(practised ? 'ticked' : state, label))),
       h('div', {class: 'notice'}, prose(card.notice)),
       drawTally(card)),
@@ -104,7 +105,7 @@ function drawTally({tally}) {
   const max = tally.reduce((sum, row) => sum + row.votes, 0);
   return max > 0 && h('div', {class: 'tally', role: 'group', 'aria-label': 'The votes of the class'}, tally.map(({letter, text, votes, right}) =>
     h('div', {class: right && 'right'}, h('progress', {value: votes, max, 'aria-hidden': 'true'}),
-      h('b', {}, `${letter}) `), h('span', {}, prose(text)), h('b', {}, right && ` ${SIGNS.YES.glyph}`, ` ${votes}`))));
+      h('b', {}, letter && `${letter}) `), h('span', {}, prose(text)), h('b', {}, right && ` ${SIGNS.YES.glyph}`, ` ${votes}`))));
 }
 
 /**

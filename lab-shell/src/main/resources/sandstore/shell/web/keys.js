@@ -32,7 +32,7 @@ class Keys {
     this.#acting = acting;
     addEventListener('keydown', event => {
       const {target} = event;
-      if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Shift' || !(target instanceof Element) || target.closest('#line, #move, select')) return;
+      if (event.ctrlKey || event.metaKey || event.altKey || event.key === 'Shift' || !(target instanceof Element) || target.closest('#line, #move, .answer-field, select')) return;
       if (!event.defaultPrevented && this.#press(event, target)) event.preventDefault();
     });
   }

@@ -63,7 +63,7 @@ class LessonPage {
 
   /** Gives the keys back to the card, unless the reader is typing. */
   focusCard() {
-    if (this.card && !document.activeElement?.matches('input[id=line], dialog[open] *')) $('card').focus({preventScroll: true});
+    if (this.card && !document.activeElement?.matches('input[id=line], input[id=answer], dialog[open] *')) $('card').focus({preventScroll: true});
   }
 
   /**
@@ -127,8 +127,9 @@ class LessonPage {
   #reader(card) {
     const poll = card.asks ? this.#source.newest.view.lesson.polls.find(one => !one.counts) : undefined;
     // Only its own button closes the vote of a class, so the presenter's click is a vote.
-    if (this.#runner && !(card.presented && poll)) return {votes: poll?.answers, hasSelected: this.#hasSelected, advice: this.#source.newest.view.lesson.advice, choose: card.asks ? letter => this.#move(`answer ${letter}`) : undefined};
+    if (this.#runner && !(card.presented && poll)) return {votes: poll?.answers, hasSelected: this.#hasSelected, advice: this.#source.newest.view.lesson.advice, choose: card.asks ? answer => this.#move(answerLine(card, answer)) : undefined};
     if (poll) return {votes: poll.answers, ...this.#ballot.reader(poll.id)};
+    if (card.asks && card.presented) return {advice: 'The class discusses this question.'};
     return {advice: card.asks ? 'You watch this lesson; your key cannot answer it.' : undefined};
   }
 
@@ -155,7 +156,8 @@ class LessonPage {
     this.#moves = true;
     this.#leftAt = this.#source.end;
     await this.#runner.turnCard(line);
-    this.#turned = {card, at: performance.now()};
+    // The reader may correct a refused number at once.
+    this.#turned = card?.field && line.startsWith('answer -- ') ? {} : {card, at: performance.now()};
     this.#moves = false;
   }
 

@@ -7,7 +7,7 @@
  * @typedef {object} SiteProgress
  * @property {string} [edition] of the lesson; all but `done` belongs to it
  * @property {number} card the place of the last card that the reader has reached by reading, from 0
- * @property {Record<string, string>} answers by question, the first chosen letter; empty if it was skipped
+ * @property {Record<string, string>} answers by question, the first answer; empty if it was skipped
  * @property {Record<number, string[]>} moves by the place of a task, the lines of its steps so far
  * @property {{right: number, all: number}} [score]
  * @property {boolean} done

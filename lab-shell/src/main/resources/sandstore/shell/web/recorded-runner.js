@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Stands in for the lab on the site. It judges nothing: each line leads to a card that the lab has recorded.
-/* global $, render, ReaderProgress, RecordedTask, CLOCK_STEP, drawMoves, drawMovesOn, scoreText */
+/* global $, render, ReaderProgress, RecordedTask, CLOCK_STEP, drawMoves, drawMovesOn, scoreText, readAnswer, verdictOn */
 /* exported RecordedRunner */
 
 /** A longer step plays faster. */
@@ -90,7 +90,7 @@ class RecordedRunner {
 
   /** @param {string} line of a card's button */
   turnCard(line) {
-    const [command, letter = ''] = line.split(' ');
+    const [command, ...words] = line.split(' ');
     if (command === 'finish') return this.#player.seek(this.#source.end);
     return this.#turn(async () => {
       const {task} = this;
@@ -100,7 +100,7 @@ class RecordedRunner {
         case 'retake': return this.#saved.retake(this.#source.lesson.id).then(() => this.#place = 0);
         case 'resume': return this.#place = this.#progress.card;
         case 'back': return this.#place--;
-        default: return this.#leaveCard(letter);
+        default: return this.#leaveCard(words.join(' '));
       }
     });
   }
@@ -147,16 +147,21 @@ class RecordedRunner {
 
   /**
    * The saved place moves only when the reader leaves that card, so a look ahead does not move it.
-   * @param {string} letter the answer, if the card asks; empty skips the question
+   * @param {string} words the answer, if the card asks; empty skips the question
    */
-  async #leaveCard(letter) {
-    const {card: {asks}, question = ''} = this.#cards[this.#place];
+  async #leaveCard(words) {
+    const {card: {asks, field}, question = ''} = this.#cards[this.#place];
+    const read = readAnswer(field, words);
+    if (read.problem !== undefined) {
+      this.#advice = read.problem;
+      return;
+    }
     const [from, last] = [this.#place, this.#cards.length - 1];
     this.#place = Math.min(last, from + 1);
     await this.#change(saved => {
-      const answers = asks ? {[question]: letter, ...saved.answers} : saved.answers;
+      const answers = asks ? {[question]: read.answer, ...saved.answers} : saved.answers;
       const card = saved.card === from ? this.#place : saved.card;
-      const rulings = this.#cards.flatMap(one => one.verdicts ? [one.verdicts[answers[one.question ?? '']]?.ruling] : []);
+      const rulings = this.#cards.flatMap(one => one.verdicts && !one.verdicts.noted ? [verdictOn(one, answers[one.question ?? ''])?.ruling] : []);
       return {answers, card, done: saved.done || card === last, score: {right: rulings.filter(ruling => ruling === 'right').length, all: rulings.length}};
     });
   }
@@ -245,7 +250,7 @@ class RecordedRunner {
       back: this.#place ? 'back' : '',
       help: [asks && 'skip', task.lines.length > 0 && (task.isOpen ? 'undo' : 'retry'), isAhead && 'resume go to your place', isLast && !isAhead && 'retake'].flatMap(line => line || []),
       choices: card.choices.map(choice => ({...choice, chosen: choice.letter === answer})),
-      verdict: !verdicts ? card.verdict : answer === undefined ? unanswered(verdicts) : verdicts[answer],
+      verdict: !verdicts ? card.verdict : answer === undefined ? unanswered(verdicts) : verdictOn(this.#cards[this.#place], answer),
     }, this.#advice || (isAhead ? `You look ahead. Your place is card ${progress.card + 1}.`
       : isLast ? scoreText(progress) && `Your first answers: ${scoreText(progress)}.`
         : card.asks && !asks ? answer ? 'Your first answer counts.' : 'You skipped this question.' : ''));

@@ -14,6 +14,7 @@
  * @property {Record<string, string>} looks
  * @property {string} [question]
  * @property {Record<string, Card['verdict']>} [verdicts]
+ * @property {string[]} [range]
  * @property {RecordedMove[]} [moves]
  */
 

@@ -87,7 +87,8 @@ return JSON.parse(cards).flatMap(card => {
             .number(12)
             .count(34)
             .actions(List.of("hint", "undo", "retry", "solution", "skip"));
-    ClassPoll prediction = new ClassPoll("What happens?", Map.of("a", "This.", "b", "That."));
+    ClassPoll prediction =
+        new ClassPoll("What happens?", Map.of("a", "This.", "b", "That."), letter -> letter);
     prediction.close(card.kind() == Card.Kind.TASK ? Map.of("a", 70, "b", 50) : Map.of());
     return new CardFields(shown.build(), Optional.of(prediction), false, Optional.empty()).toMap();
   }

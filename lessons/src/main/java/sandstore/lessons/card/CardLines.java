@@ -38,6 +38,9 @@ public final class CardLines {
           choice.letter(),
           columns);
     }
+    card.field()
+        .ifPresent(
+            field -> add(rows, Style.STRONG.of(">") + " ", field.instruction(), "", columns));
     card.checklist()
         .forEach(tick -> add(rows, sign(tick.state()) + " ", tick.label(), "", columns));
     return rows;

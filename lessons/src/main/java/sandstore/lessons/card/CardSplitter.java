@@ -94,6 +94,7 @@ public final class CardSplitter {
     ScreenPart last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
     if (last instanceof ScreenPart.Question question) {
       return card.kind(Card.Kind.QUESTION)
+          .field(question.field())
           .choices(
               question.choices().entrySet().stream()
                   .map(choice -> new Card.Option(choice.getKey(), choice.getValue(), false))

@@ -21,11 +21,14 @@ public final class VerdictCards {
   /**
    * The verdict for one learner.
    *
-   * @param answer the learner's letter; empty if the question was skipped
+   * @param answer in its stored form; empty if the question was skipped
    * @param evidence one sentence in Markdown, or empty
    */
   public static Card ofLearner(
       ScreenPart.Question question, Optional<String> answer, String right, String evidence) {
+    if (question.field().isPresent()) {
+      return card(question, OpenVerdicts.ofLearner(question, answer));
+    }
     Map<String, Card.Judgement> all =
         Maps.toMap(
             Sets.union(question.choices().keySet(), Set.of("")),
@@ -39,7 +42,7 @@ public final class VerdictCards {
             evidence,
             "",
             List.of(),
-            Optional.of(new Card.Answers(question.id(), all))));
+            Optional.of(new Card.Answers(question.id(), all, List.of()))));
   }
 
   private static Card.Judgement judge(
@@ -80,6 +83,9 @@ public final class VerdictCards {
       Map<String, Integer> votes,
       String right,
       String evidence) {
+    if (question.field().isPresent()) {
+      return card(question, OpenVerdicts.ofClass(question, answer, votes));
+    }
     if (votes.isEmpty()) {
       return answer.isPresent()
           ? card(question, judge(question, "The class said ", answer.get(), right, evidence))

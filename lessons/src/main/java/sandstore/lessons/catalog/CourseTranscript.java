@@ -2,6 +2,7 @@ package sandstore.lessons.catalog;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import sandstore.lab.reply.Markup;
 import sandstore.lessons.catalog.LearnerProgress.Prediction;
 import sandstore.lessons.script.Lesson;
@@ -33,6 +34,9 @@ public final class CourseTranscript {
       page.append("\n## Each prediction\n");
       all.forEach(lesson -> appendPredictions(page, LessonTexts.withoutRun(lesson), progress));
     }
+    String sentences =
+        all.stream().map(lesson -> sentences(lesson, progress)).collect(Collectors.joining());
+    page.append(sentences.isEmpty() ? "" : "\n## Answers in sentences\n" + sentences);
     return page.toString().lines().toList();
   }
 
@@ -60,8 +64,24 @@ public final class CourseTranscript {
       Lesson lesson, ScreenPart.Question question, Prediction prediction) {
     String said = question.choice(prediction.said());
     String was = prediction.right() ? "" : "- it was " + question.choice(prediction.was()) + "\n";
-    return "\n**%s.** %s\n\n- said %s\n%s- %s\n"
-        .formatted(cell(lesson.title()), oneLine(question.text()), said, was, question.because());
+    return entry(lesson, question, "- said " + said + "\n" + was);
+  }
+
+  private static String sentences(Lesson lesson, LearnerProgress progress) {
+    return LessonTexts.withoutRun(lesson)
+        .questions()
+        .flatMap(question ->
+            progress
+                .sentence(lesson.id(), question.id())
+                .map(text -> entry(lesson, question, "- wrote: " + Markup.markdown(text) + "\n"))
+                .stream())
+        .collect(Collectors.joining());
+  }
+
+  private static String entry(Lesson lesson, ScreenPart.Question question, String items) {
+    String because = question.because().isEmpty() ? "" : "- " + question.because() + "\n";
+    return "\n**%s.** %s\n\n%s%s"
+        .formatted(cell(lesson.title()), oneLine(question.text()), items, because);
   }
 
   private static String cell(String text) {

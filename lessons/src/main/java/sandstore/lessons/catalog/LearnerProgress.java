@@ -22,6 +22,7 @@ import sandstore.wire.file.HomeFile;
  * at elections 2                        resumes at the second screen
  * done elections 2026-03-01 hints 2     done; two hints in the best run
  * predicted elections/split c c         predicted c; it was c
+ * wrote elections/why It has no quorum.  a sentence for the teacher
  * value elections/2.3{leader} node4     screen 2 has shown this value; back shows it again
  * </pre>
  *
@@ -32,7 +33,7 @@ public final class LearnerProgress {
       new HomeFile(
           "lessons.txt",
           "# How far you are in the lessons",
-          "at [a-z0-9-]+ [0-9]+|done [a-z0-9-]+ [0-9]{4}-.*|(predicted|value) \\S+/.*");
+          "at [a-z0-9-]+ [0-9]+|done [a-z0-9-]+ [0-9]{4}-.*|(predicted|wrote|value) \\S+/.*");
   private static final String VALUE = "value ";
   private static final String HEADING =
       "# How far you are in the lessons. Remove a line to forget it.";
@@ -166,6 +167,21 @@ public final class LearnerProgress {
     if (!lines.containsKey(key(line))) {
       keep(line);
     }
+  }
+
+  /** Saves the answer to a question that takes a sentence. Only the first one counts. */
+  public synchronized void wrote(String lesson, String question, String sentence) {
+    if (sentence(lesson, question).isEmpty()) {
+      keep("wrote " + lesson + "/" + question + " " + sentence);
+    }
+  }
+
+  /** The first sentence that the learner wrote for a question. */
+  public synchronized Optional<String> sentence(String lesson, String question) {
+    String key = "wrote " + lesson + "/" + question;
+    return Optional.ofNullable(presented ? null : lines.get(key))
+        .map(line -> line.substring(key.length()).strip())
+        .filter(sentence -> !sentence.isEmpty());
   }
 
   /** Values that the lesson has shown, by place and expression. */

@@ -26,16 +26,18 @@ import sandstore.lessons.engine.input.CardSequence;
       "You cannot change an answer. When you present a lesson to a class (lesson start",
       "--present), type each letter with its number of votes. Without arguments, the command then",
       "counts the votes from the web page (serve web).",
+      "A number alone also works. A sentence is the rest of the line; in a script, put it in quotes.",
       "",
       "  answer b",
+      "  answer 33.5",
       "  b",
       "  a 12 b 7"
     })
 public final class AnswerCommand implements ImmediateCommand {
   @Parameters(
-      paramLabel = "LETTER",
+      paramLabel = "ANSWER",
       arity = "0..*",
-      description = "a, b, c .., or the words of a choice")
+      description = "a, b, c .., the words of a choice, a number, or a sentence")
   private List<String> words = List.of();
 
   @Override

@@ -82,6 +82,7 @@ public abstract class Quiz implements CardSequence {
         question.byLetter(),
         Optional.empty(),
         new TreeMap<>(),
+        Optional.empty(),
         "",
         "",
         List.of(),

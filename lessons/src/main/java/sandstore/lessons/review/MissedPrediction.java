@@ -32,7 +32,7 @@ public record MissedPrediction(
 
   /**
    * Finds nothing for a lesson from another course, or for a line of the progress file that names
-   * no choice.
+   * no answer.
    */
   private static Stream<MissedPrediction> find(LearnerProgress.Prediction graded) {
     return LessonCatalog.lessons().stream()
@@ -41,7 +41,7 @@ public record MissedPrediction(
         .flatMap(lesson ->
             lesson
                 .question(graded.question())
-                .filter(question -> question.choices().containsKey(graded.was()))
+                .filter(question -> question.accepts(graded.was()))
                 .map(question -> new MissedPrediction(lesson, question, graded))
                 .stream());
   }

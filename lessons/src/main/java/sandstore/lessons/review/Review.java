@@ -67,7 +67,12 @@ public final class Review implements CardSequence {
     coming.clear();
     addTexts(cards().situation());
     coming.add(
-        builder(Card.Kind.QUESTION).text(cards().question()).choices(options).back("back").build());
+        builder(Card.Kind.QUESTION)
+            .text(cards().question())
+            .choices(options)
+            .field(question().field())
+            .back("back")
+            .build());
     advance(context);
   }
 
@@ -111,8 +116,8 @@ public final class Review implements CardSequence {
   }
 
   /**
-   * Takes a letter or the words of a choice. A right answer removes the prediction from later
-   * reviews.
+   * Takes a letter, the words of a choice, or a number. A right answer removes the prediction from
+   * later reviews.
    *
    * @throws UsageException if no question is open, or the words are no answer
    */
@@ -124,7 +129,7 @@ public final class Review implements CardSequence {
     ScreenPart.Question question = question();
     String letter = new Audience(false).readAnswer(question, words);
     LearnerProgress.Prediction graded = missed.get(index).graded();
-    boolean right = letter.equals(graded.was());
+    boolean right = question.isRight(letter).orElse(letter.equals(graded.was()));
     if (right) {
       new PracticeProgress(lab.home()).finish(missed.get(index).progressName());
     }
@@ -132,7 +137,7 @@ public final class Review implements CardSequence {
         new Card.Judgement(
             right ? Card.Ruling.RIGHT : Card.Ruling.WRONG,
             (right ? "**Right.** You said " : "**Not quite.** You said " + letter + ". It was ")
-                + question.choice(graded.was()),
+                + question.choice(right ? letter : graded.was()),
             "");
     coming.add(
         builder(Card.Kind.VERDICT)
@@ -186,7 +191,7 @@ public final class Review implements CardSequence {
   public Optional<String> rewrite(String typed) {
     return typed.strip().matches("quit|q")
         ? Optional.of("review quit")
-        : TypedAnswer.command(typed, question().choices(), false);
+        : TypedAnswer.command(typed, question(), false);
   }
 
   @Override

@@ -201,8 +201,9 @@ final class BlockReader {
     List<NamedCondition> guiding =
         body.clauses.stream().filter(c -> GUIDING.contains(c.kind())).toList();
     if (checks.size() + guiding.size() + deadEnds.size() != body.clauses.size()
-        || !body.choices.isEmpty()) {
-      wrong(line, kind + " takes checks (check, hold, never), but no choices");
+        || !body.choices.isEmpty()
+        || body.isOpen) {
+      wrong(line, kind + " takes checks (check, hold, never), but no choices and no answer");
     }
     for (NamedCondition offer : guiding) {
       if (checks.stream().noneMatch(c -> c.name().equals(offer.name()))) {
@@ -283,14 +284,18 @@ final class BlockReader {
               ? "predict needs one `when: CONDITION`, which says when to grade the answer"
               : "ask is graded at once, so it takes no `when:`");
     }
-    if (body.choices.size() < 2 || !body.choices.keySet().equals(right.keySet())) {
+    if (body.isOpen) {
+      if (kind.equals("predict") || !right.isEmpty()) {
+        wrong(line, "a number or a sentence is the answer of an ask, which has no `right` lines");
+      }
+    } else if (body.choices.size() < 2 || !body.choices.keySet().equals(right.keySet())) {
       wrong(
           line,
           kind
               + " needs choices a) b) .., and for each choice a line like `right a: CONDITION`"
               + (format < 5 ? "" : ", or one line like `answer: a`"));
     }
-    if (body.because.isEmpty()) {
+    if (body.because.isEmpty() && !body.isOpen) {
       wrong(line, kind + " needs `because: TEXT`");
     }
     if (body.clauses.stream()
@@ -303,6 +308,7 @@ final class BlockReader {
         body.choices,
         when.stream().findFirst(),
         right,
+        body.number,
         body.because,
         about,
         takeEvidence(),

@@ -3,11 +3,13 @@ package sandstore.lessons.script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.script.NamedCondition.Kind;
 
 /**
@@ -28,6 +30,11 @@ final class FenceBody {
   final SortedMap<String, String> choices = new TreeMap<>();
   final List<NamedCondition> clauses = new ArrayList<>();
   String because = "";
+
+  /** Whether the answer is a number or a sentence. */
+  boolean isOpen;
+
+  Optional<ExpectedNumber> number = Optional.empty();
 
   private FenceBody() {}
 
@@ -58,6 +65,11 @@ final class FenceBody {
         String rest = String.join("\n", lines.subList(i, end)).substring(column - 1);
         body.add(keyword, rest, firstLine + i, column);
         i = end - 1;
+      } else if (format >= 5
+          && answer.matches()
+          && body.choices.isEmpty()
+          && isOpen(answer.group(1))) {
+        body.openAnswer(answer.group(1), format, firstLine + i, wrong);
       } else if (format >= 5 && answer.matches()) {
         body.fixAnswer(answer.group(1), firstLine + i, wrong);
       } else if (KEYWORD_LIKE.matcher(line).matches()) {
@@ -65,7 +77,7 @@ final class FenceBody {
             firstLine + i,
             "a clause is written `check NAME: CONDITION` (hold, never and right likewise),"
                 + " `when: CONDITION` or `because: TEXT`; names are small letters, digits, -");
-      } else if (!body.clauses.isEmpty() || !body.because.isEmpty()) {
+      } else if (!body.clauses.isEmpty() || !body.because.isEmpty() || body.isOpen) {
         if (!line.isBlank()) {
           wrong.accept(firstLine + i, "text must come before the first clause");
         }
@@ -88,7 +100,9 @@ final class FenceBody {
    */
   private void fixAnswer(String letter, int line, BiConsumer<Integer, String> wrong) {
     if (!choices.containsKey(letter)) {
-      wrong.accept(line, "answer takes the letter of a choice above it");
+      wrong.accept(
+          line,
+          "answer takes the letter of a choice above it; without choices, a number or the word sentence");
     }
     choices
         .keySet()
@@ -96,6 +110,25 @@ final class FenceBody {
             clauses.add(
                 new NamedCondition(
                     Kind.RIGHT, choice, String.valueOf(choice.equals(letter)), line, 1)));
+  }
+
+  private static boolean isOpen(String answer) {
+    return answer.equalsIgnoreCase("sentence") || ExpectedNumber.beginsWithNumber(answer);
+  }
+
+  private void openAnswer(String answer, int format, int line, BiConsumer<Integer, String> wrong) {
+    if (format < 6) {
+      wrong.accept(line, "a number or a sentence as the answer needs format: 6");
+    } else if (isOpen) {
+      wrong.accept(line, "there are two answers");
+    }
+    isOpen = true;
+    try {
+      number =
+          Optional.of(answer).filter(ExpectedNumber::beginsWithNumber).map(ExpectedNumber::parse);
+    } catch (UsageException e) {
+      wrong.accept(line, "answer: " + e.getMessage());
+    }
   }
 
   private static boolean continues(String line) {

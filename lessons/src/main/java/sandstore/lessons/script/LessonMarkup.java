@@ -61,6 +61,13 @@ final class LessonMarkup {
     return INVISIBLE.removeFrom(line);
   }
 
+  /** A learner's text with single blanks, and without characters that a terminal would execute. */
+  static String oneLine(String typed) {
+    CharMatcher blank = CharMatcher.whitespace();
+    CharMatcher refused = CharMatcher.forPredicate(LessonMarkup::isRefused).and(blank.negate());
+    return blank.trimAndCollapseFrom(refused.removeFrom(typed), ' ');
+  }
+
   /** Whether a terminal would execute the character, or reorder the text. */
   static boolean isRefused(char c) {
     boolean joins = c == '\u200C' || c == '\u200D'; // letters, and the parts of an emoji

@@ -2,9 +2,12 @@ package sandstore.lessons.script;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import sandstore.lab.card.Card;
 import sandstore.lab.reply.Markup;
+import sandstore.lab.syntax.UsageException;
 
 /** A part of a screen. */
 public sealed interface ScreenPart {
@@ -29,11 +32,13 @@ public sealed interface ScreenPart {
   record Look(String view, String text, int line) implements ScreenPart {}
 
   /**
-   * A question with choices. With {@code when} it is a prediction: it is graded later. Without
-   * {@code when} it is graded at once.
+   * A question. With {@code when} it is a prediction: it is graded later. Without {@code when} it
+   * is graded at once. An answer has a <i>stored form</i>: a letter, a number in its plain
+   * spelling, or one line of text.
    *
-   * @param choices by letter
+   * @param choices by letter; empty if it takes a number or a sentence
    * @param right by letter: when this choice is the right one
+   * @param number present if it takes a number
    * @param about the concept that it tests, as words joined by {@code -}; empty for none
    * @param evidence what its verdict shows: words such as {@code logs}, or one condition
    */
@@ -43,11 +48,91 @@ public sealed interface ScreenPart {
       SortedMap<String, String> choices,
       Optional<NamedCondition> when,
       SortedMap<String, NamedCondition> right,
+      Optional<ExpectedNumber> number,
       String because,
       String about,
       List<String> evidence,
       int line)
       implements ScreenPart {
+    /** The most characters of a sentence. */
+    public static final int LONGEST_SENTENCE = 1_000;
+
+    /** What the learner answers with. */
+    public enum Kind {
+      CHOICE,
+      NUMBER,
+      /** The teacher reads it. The lab does not grade it. */
+      SENTENCE
+    }
+
+    public Kind kind() {
+      return !choices.isEmpty() ? Kind.CHOICE : number.isPresent() ? Kind.NUMBER : Kind.SENTENCE;
+    }
+
+    /**
+     * Returns the stored form of an answer.
+     *
+     * @throws UsageException if the text is no answer to this question
+     */
+    public String readAnswer(String typed) {
+      String line = LessonMarkup.oneLine(typed);
+      if (line.isEmpty()) {
+        throw new UsageException("the answer is missing", "answer " + letters());
+      }
+      int length = line.codePointCount(0, line.length());
+      if (length > LONGEST_SENTENCE) {
+        throw new UsageException(
+            "an answer has at most %s characters, and this one has %s"
+                .formatted(LONGEST_SENTENCE, length));
+      }
+      return switch (kind()) {
+        case CHOICE -> readLetter(line);
+        case NUMBER -> number.orElseThrow().readAnswer(line);
+        case SENTENCE -> line;
+      };
+    }
+
+    private String readLetter(String typed) {
+      String letter = typed.toLowerCase(Locale.ROOT).replaceAll("^\\(|[).]$", "");
+      if (!choices.containsKey(letter)) {
+        throw new UsageException("this is not the letter of a choice", "answer " + letters());
+      }
+      return letter;
+    }
+
+    /** Whether the text is the stored form of an answer to this question. */
+    public boolean accepts(String stored) {
+      try {
+        return readAnswer(stored).equals(stored);
+      } catch (UsageException refused) {
+        return false;
+      }
+    }
+
+    /** The grade of an answer; empty for a sentence, and if only the run decides. */
+    public Optional<Boolean> isRight(String stored) {
+      return number
+          .map(expected -> accepts(stored) && expected.contains(stored))
+          .or(() -> fixedChoice().map(stored::equals));
+    }
+
+    private Optional<String> fixedChoice() {
+      List<NamedCondition> possible =
+          right.values().stream().filter(c -> !c.condition().strip().equals("false")).toList();
+      return possible.size() == 1 && possible.getFirst().condition().strip().equals("true")
+          ? Optional.of(possible.getFirst().name())
+          : Optional.empty();
+    }
+
+    /** The field for the answer on a card; empty if the question has choices. */
+    public Optional<Card.AnswerField> field() {
+      return kind() == Kind.CHOICE
+          ? Optional.empty()
+          : Optional.of(
+              new Card.AnswerField(
+                  number.isPresent(), number.map(ExpectedNumber::unit).orElse("")));
+    }
+
     /** The condition whose {@code seen} calls name the events that prove the answer. */
     public Optional<String> evidenceEvents() {
       return evidence.stream().filter(Question::namesEvents).findFirst();
@@ -57,18 +142,23 @@ public sealed interface ScreenPart {
       return evidence.startsWith("seen(");
     }
 
-    /** A choice with its letter: {@code b) Two}. */
-    public String choice(String letter) {
-      return Markup.markdown(letter) + ") " + choices.getOrDefault(letter, "");
+    /** A stored answer in Markdown: {@code b) Two}, {@code 33 ms}, or the sentence. */
+    public String choice(String stored) {
+      return switch (kind()) {
+        case CHOICE -> Markup.markdown(stored) + ") " + choices.getOrDefault(stored, "");
+        case NUMBER -> number.orElseThrow().withUnit(stored);
+        case SENTENCE -> Markup.markdown(stored);
+      };
     }
 
-    /** The letters of its choices: {@code a, b, c}. */
+    /** What may follow the command {@code answer}: {@code a, b, c}, or a placeholder. */
     public String letters() {
-      return String.join(", ", choices.keySet());
+      return kind() == Kind.CHOICE ? String.join(", ", choices.keySet()) : kind().name();
     }
 
     Question with(String newText, SortedMap<String, String> newChoices, String newBecause) {
-      return new Question(id, newText, newChoices, when, right, newBecause, about, evidence, line);
+      return new Question(
+          id, newText, newChoices, when, right, number, newBecause, about, evidence, line);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -19,15 +20,19 @@ public final class ClassPoll {
   private final String id = UUID.randomUUID().toString();
   private final String question;
   private final Map<String, String> choices;
+  private final UnaryOperator<String> reader;
   private final Set<String> voters = new HashSet<>();
   private final Map<String, Integer> counts = new TreeMap<>();
   private boolean closed;
 
   /**
    * @param question Markdown
-   * @param choices Markdown, by letter
+   * @param choices Markdown, by letter; empty if the question takes a number
+   * @param reader returns the form under which an answer is counted, or throws a {@link
+   *     UsageException}
    */
-  public ClassPoll(String question, Map<String, String> choices) {
+  public ClassPoll(String question, Map<String, String> choices, UnaryOperator<String> reader) {
+    this.reader = reader;
     this.question = question;
     this.choices = choices;
   }
@@ -51,13 +56,14 @@ public final class ClassPoll {
    * @param voter a random word that one browser keeps
    * @throws UsageException if the answer is not counted
    */
-  public synchronized void vote(String voter, String choice) {
+  public synchronized void vote(String voter, String answer) {
     if (closed || voters.size() == MAX_VOTERS) {
       throw new UsageException("this question takes no more answers");
     }
-    if (!choices.containsKey(choice)) {
+    if (!choices.isEmpty() && !choices.containsKey(answer)) {
       throw new UsageException("the question has no such choice");
     }
+    String choice = reader.apply(answer);
     if (!voters.add(voter)) {
       throw new UsageException("this browser has already answered");
     }

@@ -208,10 +208,17 @@ final class LineRunner {
               ? new CommandResult(
                   unknown.status(),
                   unknown.message(),
-                  "to answer the question, type its letter; " + unknown.hint())
+                  "to answer the question, %s; %s".formatted(howToAnswer(), unknown.hint()))
               : unknown);
     }
     return check(found.get(), statement, source);
+  }
+
+  private String howToAnswer() {
+    return lab.card()
+        .field()
+        .map(field -> field.instruction().replace("`", ""))
+        .orElse("type its letter");
   }
 
   private Prepared check(CommandLine parser, Statement statement, CommandSource source) {

@@ -64,8 +64,8 @@ public interface SessionExtension extends AutoCloseable {
   }
 
   /**
-   * If the line is the whole text of a choice of an open question, returns the command that gives
-   * this answer.
+   * If the line answers an open question in free words, such as the whole text of a choice, returns
+   * the command that gives this answer.
    */
   default Optional<String> answerIn(String line) {
     return Optional.empty();

@@ -21,7 +21,10 @@ record CardKeys(Card card, boolean typing, boolean pictured, boolean cut, boolea
       all.add(new KeyButton("PgDn", "more text", CardControl.SCROLL_DOWN));
     }
     if (card.asks()) {
-      all.add(new KeyButton("type the letter", "and Enter, or click", CardControl.LINE));
+      all.add(
+          card.field().isPresent()
+              ? new KeyButton("type the answer", "and Enter", CardControl.LINE)
+              : new KeyButton("type the letter", "and Enter, or click", CardControl.LINE));
     } else if (CardBox.isDone(card)) {
       all.add(new KeyButton("done: Enter", "or type next", CardControl.ONWARD));
     } else if (!card.onward().isEmpty()) {

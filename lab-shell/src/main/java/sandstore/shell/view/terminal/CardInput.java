@@ -41,14 +41,19 @@ record CardInput(ViewState state, CommandBar bar, CardScreen screen) {
         .filter(control -> options.mode() == Mode.LOOKING);
   }
 
-  /** Whether a key in the picture is the letter of a choice, and so begins a line. */
+  /** Whether a key in the picture can be the first one of an answer, and so begins a line. */
   boolean isAnswer(KeyPress key) {
     ViewOptions options = state.options();
     return options.mode() == Mode.LOOKING
         && options.selection() == null
         && options.card().asks()
-        && options.card().choices().stream()
-            .anyMatch(choice -> choice.letter().equals(String.valueOf(key.character())));
+        && beginsAnswer(options.card(), String.valueOf(key.character()));
+  }
+
+  private static boolean beginsAnswer(Card card, String typed) {
+    return card.field()
+        .map(field -> typed.matches(field.takesNumber() ? "[-0-9]" : "a"))
+        .orElseGet(() -> card.choices().stream().anyMatch(choice -> choice.letter().equals(typed)));
   }
 
   /**

@@ -25,6 +25,7 @@ public sealed interface CheckEvent {
    * The right answer to a question is known.
    *
    * @param answer of the learner; empty if it was skipped
+   * @param right a letter, or the middle of the right numbers; empty for a sentence
    * @param offPlan a slip may have changed the outcome
    */
   record Graded(

@@ -13,13 +13,15 @@ import sandstore.lab.condition.ConditionResult;
 import sandstore.lab.condition.ConditionWatch;
 import sandstore.lab.condition.JobStates;
 import sandstore.lab.view.ClusterView;
+import sandstore.lessons.script.ExpectedNumber;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.proto.Event;
 
 /**
  * A question of a screen. It waits for the answer, then for the condition {@code when}. It is
- * graded once: when one choice is right and all others are known to be wrong.
+ * graded once: when one choice is right and all others are known to be wrong. A number or a
+ * sentence is graded with its answer.
  */
 final class QuestionWatch {
   private final ScreenPart.Question question;
@@ -93,6 +95,9 @@ final class QuestionWatch {
     if (open || view.order() < reachedAt || graded.isPresent() || !canBeGraded(view, jobs)) {
       return List.of();
     }
+    if (question.kind() != ScreenPart.Question.Kind.CHOICE) {
+      return grade(question.number().map(ExpectedNumber::plain).orElse(""), view);
+    }
     List<String> rightChoices = new ArrayList<>();
     for (Map.Entry<String, ConditionWatch> choice : right.entrySet()) {
       ConditionResult result = choice.getValue().evaluate(view, jobs);
@@ -106,10 +111,14 @@ final class QuestionWatch {
     if (rightChoices.size() != 1) {
       return List.of();
     }
-    graded = Optional.of(rightChoices.get(0));
+    return grade(rightChoices.get(0), view);
+  }
+
+  private List<CheckEvent> grade(String rightAnswer, ClusterView view) {
+    graded = Optional.of(rightAnswer);
     List<Event> deciding =
         Stream.concat(
-                Stream.ofNullable(right.get(rightChoices.get(0))),
+                Stream.ofNullable(right.get(rightAnswer)),
                 Stream.concat(when.stream(), right.values().stream()))
             .flatMap(watch ->
                 watch.matchedEvents().stream()
@@ -117,11 +126,7 @@ final class QuestionWatch {
             .toList();
     return List.of(
         new CheckEvent.Graded(
-            question,
-            answer,
-            rightChoices.get(0),
-            new PredictionEvidence(asked, view, deciding),
-            false));
+            question, answer, rightAnswer, new PredictionEvidence(asked, view, deciding), false));
   }
 
   private boolean canBeGraded(ClusterView view, JobStates jobs) {

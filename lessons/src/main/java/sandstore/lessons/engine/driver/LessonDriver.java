@@ -350,7 +350,8 @@ final class LessonDriver {
     return progress.predictions(lesson.id()).stream()
         .filter(prediction -> prediction.question().equals(question))
         .map(LearnerProgress.Prediction::said)
-        .findFirst();
+        .findFirst()
+        .or(() -> progress.sentence(lesson.id(), question));
   }
 
   /** Prints results of the checks as the reply to a command. */
@@ -401,10 +402,17 @@ final class LessonDriver {
   }
 
   private void record(QuestionVerdict verdict) {
-    verdict
-        .answer()
-        .filter(letter -> !verdict.offPlan())
-        .ifPresent(
-            said -> progress.predicted(lesson.id(), verdict.question(), said, verdict.right()));
+    if (verdict.answer().isEmpty() || verdict.offPlan()) {
+      return;
+    }
+    String said = verdict.answer().get();
+    ScreenPart.Question question = lesson.question(verdict.question()).orElseThrow();
+    if (question.kind() == ScreenPart.Question.Kind.SENTENCE) {
+      progress.wrote(lesson.id(), question.id(), said);
+    } else {
+      // Each number within the tolerance is a right answer.
+      String was = question.isRight(said).orElse(false) ? said : verdict.right();
+      progress.predicted(lesson.id(), question.id(), said, was);
+    }
   }
 }

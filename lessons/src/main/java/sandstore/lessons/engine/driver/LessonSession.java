@@ -281,7 +281,8 @@ public final class LessonSession implements CardSequence {
   /**
    * Answers the question. The answer cannot be changed.
    *
-   * @param typed a letter; in front of a class, letters and the number of votes for each
+   * @param typed a letter, a number or a sentence; in front of a class, letters and the number of
+   *     votes for each
    */
   @Override
   public synchronized void answer(CommandContext context, List<String> typed)
@@ -440,7 +441,7 @@ public final class LessonSession implements CardSequence {
 
   @Override
   public Optional<String> answerIn(String line) {
-    return openQuestion().flatMap(question -> TypedAnswer.wholeChoice(line, question.choices()));
+    return openQuestion().flatMap(question -> TypedAnswer.inFreeWords(line, question));
   }
 
   @Override

@@ -32,13 +32,28 @@ public final class Audience {
   }
 
   /**
-   * Reads the answer to a question: one letter, or the votes of the class. It closes the poll, and
-   * adds its votes.
+   * Reads the answer to a question: one letter, a number, a sentence, or the votes of the class. It
+   * closes the poll, and adds its votes.
    *
-   * @return the letter that got most votes
+   * @return the stored form of the answer that got most votes
    * @throws UsageException if the words are no answer to this question; nothing is changed then
    */
   public String readAnswer(ScreenPart.Question question, List<String> typed) {
+    return question.field().isPresent() ? readOpen(question, typed) : readChoice(question, typed);
+  }
+
+  private String readOpen(ScreenPart.Question question, List<String> typed) {
+    ClassPoll poll = poll(question);
+    if (typed.isEmpty() && poll.answers() > 0) {
+      return Collections.max(poll.close(Map.of()).entrySet(), Map.Entry.comparingByValue())
+          .getKey();
+    }
+    String answer = question.readAnswer(String.join(" ", typed));
+    var unused = poll.close(Map.of());
+    return answer;
+  }
+
+  private String readChoice(ScreenPart.Question question, List<String> typed) {
     List<String> words =
         TypedAnswer.letter(String.join(" ", typed), question.choices())
             .map(List::of)
@@ -86,17 +101,18 @@ public final class Audience {
                         || (old.question().equals(question.text())
                             && old.choices().equals(question.choices())))
                 ? old
-                : new ClassPoll(question.text(), question.choices()));
+                : new ClassPoll(question.text(), question.choices(), question::readAnswer));
   }
 
   /**
-   * The polls of a screen that a class can answer now, or has answered.
+   * The polls of a screen that a class can answer now, or has answered. A sentence has none,
+   * because the projector would show anonymous text.
    *
    * @param open the id of the open question
    */
   public List<ClassPoll> polls(Iterable<ScreenPart.Question> questions, Optional<String> open) {
     return Streams.stream(questions)
-        .filter(question -> present)
+        .filter(question -> present && question.kind() != ScreenPart.Question.Kind.SENTENCE)
         .flatMap(question ->
             open.equals(Optional.of(question.id()))
                 ? Stream.of(poll(question))

@@ -46,6 +46,9 @@ public interface CardSequence extends SessionExtension {
     next(context);
   }
 
-  /** Answers the open question with a letter, the words of a choice, or the votes of a class. */
+  /**
+   * Answers the open question with a letter, the words of a choice, a number, a sentence, or the
+   * votes of a class.
+   */
   void answer(CommandContext context, List<String> words) throws InterruptedException, IOException;
 }

@@ -5,18 +5,73 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.syntax.Word;
+import sandstore.lab.text.TypographicCharacters;
+import sandstore.lessons.script.ExpectedNumber;
 import sandstore.lessons.script.ScreenPart;
 
 /**
- * Recognizes an answer that was typed as a letter, or as the words of a choice. Case and
- * punctuation do not matter. Pure.
+ * Recognizes an answer that was typed as a letter, as the words of a choice, as a number or as a
+ * sentence. In a choice, case and punctuation do not matter. Pure.
  */
 public final class TypedAnswer {
   private static final int MAX_LENGTH = 500;
 
+  private static final Pattern ANSWER = Pattern.compile("(?is)\\h*answer:?\\h+(\\S.*)");
+
   private TypedAnswer() {}
+
+  /** The command for a line that is no command, if it answers this question. */
+  public static Optional<String> command(
+      String line, ScreenPart.Question question, boolean takesVotes) {
+    return switch (question.kind()) {
+      case CHOICE -> command(line, question.choices(), takesVotes);
+      case NUMBER ->
+          Optional.of(line.strip())
+              .filter(ExpectedNumber::beginsWithNumber)
+              .map(TypedAnswer::answerWith);
+      case SENTENCE -> Optional.empty(); // a mistyped command must not become the answer
+    };
+  }
+
+  /**
+   * The command for a line that the lab must not split into words and commands: the whole text of a
+   * choice, or {@code answer} and a sentence without quotes around it.
+   */
+  public static Optional<String> inFreeWords(String line, ScreenPart.Question question) {
+    if (question.kind() != ScreenPart.Question.Kind.SENTENCE) {
+      return wholeChoice(line, question.choices());
+    }
+    Matcher answer = ANSWER.matcher(line);
+    return answer.matches() && !needsNoQuotes(line)
+        ? Optional.of(answerWith(answer.group(1)))
+        : Optional.empty();
+  }
+
+  /** Whether the first command has its sentence in quotes, or only options such as --help. */
+  private static boolean needsNoQuotes(String line) {
+    try {
+      List<String> words =
+          CommandLineParser.parse(line).getFirst().arguments().stream()
+              .map(Word::typed)
+              .filter(word -> !word.matches("--|--json|--help|-h"))
+              .toList();
+      return words.isEmpty()
+          ? line.matches("[^#;&]*")
+          : words.size() == 1 && words.getFirst().matches("(?s)['\"].*['\"]");
+    } catch (UsageException openQuote) {
+      return false;
+    }
+  }
+
+  private static String answerWith(String text) {
+    return "answer -- " + TypographicCharacters.quoted(text);
+  }
 
   /**
    * The command for a line that is no command, if it is a letter, the votes of a class, or a part
@@ -95,7 +150,8 @@ public final class TypedAnswer {
     if (word.matches("[nh]") && open.isEmpty()) {
       return Optional.of(word.equals("n") ? "next" : "hint");
     }
-    return command(typed, open.map(ScreenPart.Question::choices).orElseGet(TreeMap::new), withVotes)
-        .filter(line -> open.isPresent() || line.matches("answer [a-d]( .*)?"));
+    return open.isPresent()
+        ? command(typed, open.get(), withVotes)
+        : command(typed, Map.of(), withVotes).filter(line -> line.matches("answer [a-d]( .*)?"));
   }
 }

@@ -9,7 +9,7 @@ public sealed interface Input {
    * A command of the learner.
    *
    * @param change what has happened to the cluster since the open task began
-   * @param letter the choice of an {@code ANSWER}; otherwise empty
+   * @param letter the stored form of an {@code ANSWER}; otherwise empty
    */
   record Command(Verb verb, Stride stride, Change change, String letter) implements Input {}
 

@@ -13,8 +13,8 @@ import sandstore.lessons.engine.machine.LessonStep.Kind;
  * @param unread whether that command has shown something, so that the next card must wait
  * @param offPlan whether the cluster is not as the lesson expects; only a new one repairs that
  * @param restore the restore that runs, or ran last
- * @param answers the learner's letters on this screen, by question
- * @param grades the right letters that this screen has announced, by question
+ * @param answers the learner's answers on this screen, by question
+ * @param grades the right answers that this screen has announced, by question
  * @param verdicts those whose card the learner has not seen, oldest first
  * @param summaryWaits whether a summary follows these verdicts
  */

@@ -9,7 +9,7 @@ import sandstore.lab.card.Card;
  *
  * @param screen from 0
  * @param question its id
- * @param answer the learner's letter; empty if the question was skipped
+ * @param answer the learner's answer, in its stored form; empty if the question was skipped
  * @param offPlan whether a slip may have changed the outcome; it then counts as no grade
  * @param checked the picture of the linearizability checker, in Markdown; mostly empty
  */

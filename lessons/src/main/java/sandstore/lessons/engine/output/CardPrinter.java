@@ -16,6 +16,9 @@ import sandstore.wire.text.English;
  * reader has a bar at its left.
  */
 public record CardPrinter(IntSupplier columns) {
+  private static final String BROWSERS =
+      "with serve web, type answer to count the answers from browsers";
+
   /** The whole card, but not what to type next. */
   public List<String> lines(Card card) {
     return switch (card.kind()) {
@@ -35,11 +38,15 @@ public record CardPrinter(IntSupplier columns) {
     List<String> lines = new ArrayList<>();
     if (card.onward().equals("next")) {
       lines.add("type next to go on");
+    } else if (card.field().isPresent()) {
+      if (card.presented()) {
+        lines.add(card.field().get().takesNumber() ? BROWSERS : "skip goes on without a sentence");
+      }
     } else if (card.kind() == Card.Kind.QUESTION) {
       String letters = English.or(card.choices().stream().map(Card.Option::letter).toList());
       lines.add((card.presented() ? "votes, as a 12 b 7, or " : "type ") + letters);
       if (card.presented()) {
-        lines.add("with serve web, type answer to count the answers from browsers");
+        lines.add(BROWSERS);
       }
     } else if (card.kind() == Card.Kind.TASK) {
       String last = actions.contains("skip") ? "skip ends the lesson" : "task shows goal and state";

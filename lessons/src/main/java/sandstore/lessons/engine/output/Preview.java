@@ -71,6 +71,7 @@ public final class Preview {
     }
     lines.addAll(texts.part(part, card -> card.toBuilder().checklist(List.of()).build(), true));
     if (part instanceof ScreenPart.Question question) {
+      question.number().ifPresent(number -> lines.addAll(texts.aside("answer", number.describe())));
       lines.addAll(texts.aside("afterwards", question.because()));
       lines.add("");
     } else if (part instanceof ScreenPart.Task task) {

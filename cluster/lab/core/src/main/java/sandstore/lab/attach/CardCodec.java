@@ -17,6 +17,8 @@ import sandstore.proto.SheetPiece;
  * own page draws. Pure.
  */
 final class CardCodec {
+  private static final String NUMBER = "NUMBER";
+
   private CardCodec() {}
 
   static SheetPicture of(Card card) {
@@ -51,6 +53,9 @@ final class CardCodec {
     card.choices().stream()
         .filter(Card.Option::chosen)
         .forEach(choice -> sent.setChosen(choice.letter()));
+    card.field()
+        .ifPresent(field ->
+            sent.setAnswerField(piece(field.takesNumber() ? NUMBER : "SENTENCE", field.unit())));
     card.checklist().forEach(tick -> sent.addChecklist(piece(tick.state().name(), tick.label())));
     card.verdict()
         .ifPresent(verdict ->
@@ -101,6 +106,11 @@ final class CardCodec {
             .onward(sent.getOnward())
             .actions(sent.getActionsList())
             .presented(sent.getPresented());
+    if (sent.hasAnswerField()) {
+      SheetPiece field = sent.getAnswerField();
+      card.field(
+          Optional.of(new Card.AnswerField(field.getKind().equals(NUMBER), field.getText())));
+    }
     if (sent.hasVerdict()) {
       card.verdict(
           new Card.Judgement(

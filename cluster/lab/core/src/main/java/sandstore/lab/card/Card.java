@@ -5,6 +5,7 @@ import com.google.auto.value.AutoBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 
@@ -17,6 +18,7 @@ import sandstore.lab.reply.ScreenResult;
  * @param number of this card, from 1; 0 if it has none
  * @param count the number of cards in the lesson
  * @param text Markdown
+ * @param field present if the question takes a number or a sentence in place of a choice
  * @param notice Markdown: what is in the way now, and the remedy; mostly empty. It may be drawn
  *     with the replies
  * @param suggestion a line that the user could type now, or empty
@@ -34,6 +36,7 @@ public record Card(
     int count,
     String text,
     List<Option> choices,
+    Optional<AnswerField> field,
     List<Tick> checklist,
     Optional<Judgement> verdict,
     String notice,
@@ -83,7 +86,7 @@ public record Card(
   public enum Kind {
     /** Reads it. If it has a checklist, the cluster meets those checks by itself. */
     TEXT,
-    /** Answers with {@code answer LETTER}. */
+    /** Answers with {@code answer}: a letter, a number or a sentence. */
     QUESTION,
     /** Acts until the checklist is complete. */
     TASK,
@@ -107,6 +110,20 @@ public record Card(
 
   /** A choice of a question. Its text is Markdown. */
   public record Option(String letter, String text, boolean chosen) {}
+
+  /**
+   * Where the reader writes a number or a sentence.
+   *
+   * @param unit of the number, as plain text; may be empty
+   */
+  public record AnswerField(boolean takesNumber, String unit) {
+    /** What to type at a command line, in Markdown. */
+    public String instruction() {
+      return takesNumber
+          ? "type a number" + (unit.isEmpty() ? "" : ", in " + Markup.markdown(unit))
+          : "type `answer`, and then your sentence";
+    }
+  }
 
   /** A line of a checklist. Its label is Markdown. */
   public record Tick(TickState state, String label) {}
@@ -144,11 +161,13 @@ public record Card(
    * What each answer would have got in this run.
    *
    * @param question its id in the lesson
-   * @param verdicts by letter; the empty letter is a skipped question
+   * @param verdicts by letter; the empty letter is a skipped question. A number has the keys {@code
+   *     right} and {@code wrong}, and a sentence has {@code noted}
+   * @param range the smallest and the largest right number; empty for other questions
    */
-  public record Answers(String question, Map<String, Judgement> verdicts) {}
+  public record Answers(String question, Map<String, Judgement> verdicts, List<String> range) {}
 
-  /** How many in a class took a choice. Its text is Markdown. */
+  /** How many in a class gave an answer. Its text is Markdown. A number has no letter. */
   public record Votes(String letter, String text, int count, boolean right) {}
 
   /** {@code UNGRADED}: the question was skipped, or the run did not test it. */
@@ -230,6 +249,8 @@ public record Card(
     Builder text(String value);
 
     Builder choices(List<Option> value);
+
+    Builder field(Optional<AnswerField> value);
 
     Builder checklist(List<Tick> value);
 

@@ -47,7 +47,10 @@ public record CardPiece(String kind, String text) {
       return "an earlier screen; `next` goes forward, `task` returns to your place";
     }
     if (card.asks()) {
-      return "type the letter of your answer, and press Enter";
+      return card.field()
+              .map(Card.AnswerField::instruction)
+              .orElse("type the letter of your answer")
+          + ", and press Enter";
     }
     if (card.onward().isEmpty()) {
       return card.kind() == Card.Kind.TASK ? "`hint` helps, step by step" : "";
