@@ -2,16 +2,27 @@ package sandstore.lessons.catalog;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Markup;
+import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.NamedCondition;
+import sandstore.lessons.script.Placeholders;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.script.TypedLine;
 
-/** Lessons on paper: their texts and questions, without answers, hints and solutions. Pure. */
+/**
+ * Lessons on paper: their texts and questions, without answers, hints, solutions and hidden
+ * preparations. The text that follows a verdict explains the answer, so it is left out, too. Pure.
+ */
 public final class Handout {
+  private static final String LEFT_OUT =
+      "*The lesson explains the result after you have answered.*";
+
   private Handout() {}
 
   /** Its lines, in Markdown. */
@@ -30,32 +41,108 @@ public final class Handout {
       page.append("`lesson start %s`, %s minutes".formatted(lesson.id(), lesson.minutes()));
       page.append(cluster).append(before.isEmpty() ? "" : ", after " + before).append("\n");
       for (Lesson.Screen screen : lesson.screens()) {
-        boolean asks = screen.parts(ScreenPart.Question.class).findAny().isPresent();
-        page.append("\n### ").append(screen.title()).append("\n");
-        screen.parts().forEach(part -> page.append("\n").append(text(part, asks)).append("\n"));
+        page.append("\n### ").append(Markup.markdown(screen.title())).append("\n");
+        texts(lesson, screen).forEach(text -> page.append("\n").append(text).append("\n"));
       }
       page.append("\n*Sources: ").append(String.join("; ", lesson.sources())).append("*\n");
     }
     return InterfaceText.forTerminal(page.toString()).lines().toList();
   }
 
+  private static List<String> texts(Lesson lesson, Lesson.Screen screen) {
+    boolean asks = screen.parts(ScreenPart.Question.class).findAny().isPresent();
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < screen.parts().size(); i++) {
+      ScreenPart part = screen.parts().get(i);
+      boolean isExhibit = lesson.exhibits().stream().anyMatch(file -> file.line() == part.line());
+      String text = !isExhibit && mayGiveAnswer(screen, i) ? LEFT_OUT : text(lesson, part, asks);
+      if (!text.isBlank() && !(text.equals(LEFT_OUT) && texts.contains(LEFT_OUT))) {
+        texts.add(text);
+      }
+    }
+    return texts;
+  }
+
+  /**
+   * After the experiment of a prediction, each text of the screen may describe its outcome. After
+   * another question, only the text that leads to a further question or task is safe, unless it is
+   * on the card that follows the verdict.
+   */
+  private static boolean mayGiveAnswer(Lesson.Screen screen, int index) {
+    List<ScreenPart> parts = screen.parts();
+    if (isInput(parts.get(index)) || parts.get(index) instanceof ScreenPart.Typing) {
+      return false;
+    }
+    CardSpan card = screen.cardOf(index);
+    for (int i = 0; i < index; i++) {
+      if (parts.get(i) instanceof ScreenPart.Question question) {
+        boolean leadsOn = isInput(parts.get(card.end() - 1));
+        boolean tested =
+            parts.subList(i + 1, index + 1).stream()
+                .anyMatch(
+                    part -> part instanceof ScreenPart.Task || part instanceof ScreenPart.Typing);
+        if (question.when().isPresent()
+            ? tested || !(leadsOn || parts.get(index) instanceof ScreenPart.Look)
+            : !leadsOn || card.first() == i + 1) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isInput(ScreenPart part) {
+    return part instanceof ScreenPart.Question
+        || (part instanceof ScreenPart.Task task && task.byLearner());
+  }
+
+  /** A command with a phrase in place of each value: {@code log <the leader>}. */
+  private static String command(Lesson lesson, TypedLine line) {
+    return lesson.format() < 5
+        ? line.text()
+        : Placeholders.fill(
+            line.text(),
+            brace ->
+                Optional.of(
+                    "<"
+                        + (brace.neutral().isEmpty() ? "a value of the run" : brace.neutral())
+                        + ">"));
+  }
+
+  private static String blanks(ScreenPart.Question question) {
+    return switch (question.kind()) {
+      case CHOICE ->
+          question.choices().entrySet().stream()
+              .map(choice -> "\n- [ ] " + choice.getKey() + ") " + choice.getValue())
+              .collect(joining());
+      case NUMBER ->
+          ("\nYour number: "
+                  + "\\_".repeat(12)
+                  + " "
+                  + Markup.markdown(question.number().orElseThrow().unit()))
+              .stripTrailing();
+      case SENTENCE -> "\nYour sentence:" + ("\n\n" + "\\_".repeat(60)).repeat(2);
+    };
+  }
+
   /**
    * @param asks the screen has a question. The names of checks would give its answer away.
    */
-  private static String text(ScreenPart part, boolean asks) {
+  private static String text(Lesson lesson, ScreenPart part, boolean asks) {
     if (part instanceof ScreenPart.Prose prose) {
-      return prose.markdown().strip();
+      return prose.markdown().stripTrailing();
     }
     if (part instanceof ScreenPart.Typing typing) {
-      return typing.lines().stream().map(l -> "    " + l.text()).collect(joining("\n"));
+      return typing.lines().stream()
+          .filter(TypedLine::isShown)
+          .map(line -> "    " + command(lesson, line))
+          .collect(joining("\n"));
     }
     if (part instanceof ScreenPart.Look look) {
       return "**Look** (`watch " + look.view() + "`): " + look.text().strip();
     }
     if (part instanceof ScreenPart.Question question) {
-      return question.choices().entrySet().stream()
-          .map(choice -> "\n- [ ] " + choice.getKey() + ") " + choice.getValue())
-          .collect(joining("", "**What do you think?** " + question.text().strip() + "\n", ""));
+      return "**What do you think?** " + question.text().strip() + "\n" + blanks(question);
     }
     ScreenPart.Task task = (ScreenPart.Task) part;
     String text = (task.byLearner() ? "**Your turn.** " : "") + task.text().strip();
