@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.syntax.SpellingSuggestion;
@@ -36,6 +38,7 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
 
   private static final int MAX_ITERATIONS = 1_000;
   private static final String STRUCT = "Event";
+  private static final Pattern UNDECLARED = Pattern.compile("undeclared reference to '(\\w+)'");
 
   /** Compiles the inner condition, which begins at position {@code at} of the whole condition. */
   static SeenExpression compile(String kindName, String condition, int at)
@@ -57,6 +60,19 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
     } catch (CelValidationException e) {
       ConditionErrorText.checkNesting(e.getErrors());
       String why = e.getErrors().get(0).getMessage().lines().findFirst().orElse("not a condition");
+      Matcher undeclared = UNDECLARED.matcher(why);
+      if (undeclared.lookingAt()
+          && Pattern.compile("\\b" + undeclared.group(1) + "\\b(?! *\\()")
+              .matcher(condition)
+              .find()) {
+        throw new ConditionException(
+            undeclared.group(1)
+                + " cannot be used inside seen(..) or last(..), which know only event",
+            at,
+            "test the cluster's state beside the call, with &&; "
+                + nearField(why, kind)
+                + fields(kind));
+      }
       throw new ConditionException(why, at, nearField(why, kind) + fields(kind));
     } catch (CelEvaluationException e) {
       throw new ConditionException("not a condition: " + e.getMessage(), at, fields(kind));
@@ -75,7 +91,8 @@ record SeenExpression(FieldDescriptor kind, CelRuntime.Program program) {
 
   private static String fields(FieldDescriptor kind) {
     var names = kind.getMessageType().getFields().stream().map(FieldDescriptor::getJsonName);
-    return "event has node, " + names.collect(Collectors.joining(", "));
+    return "event has "
+        + Stream.concat(Stream.of("node"), names).distinct().collect(Collectors.joining(", "));
   }
 
   private static Cel cel(Descriptor message) {
