@@ -57,7 +57,13 @@ const SMALLEST_PERCENT = 64;
 const CROWDED_PERCENT = 76;
 
 /** @type {(nodes: Prose) => Child[]} */
-const prose = nodes => nodes.map(node => !Array.isArray(node) ? node : h(node[0], {}, node[0] === 'code' ? codeWords(node.slice(1).join('')) : prose(node.slice(1))));
+const prose = nodes => nodes.map(node => Array.isArray(node) ? proseElement(node) : node);
+
+/** @param {Prose} element a tag, and its children */
+function proseElement([tag, ...children]) {
+  if (tag === 'code') return h(tag, {}, codeWords(children.join('')));
+  return typeof children[0] === 'number' ? h(tag, {start: children[0]}, prose(children.slice(1))) : h(tag, {}, prose(children));
+}
 
 /**
  * @param {Card} card

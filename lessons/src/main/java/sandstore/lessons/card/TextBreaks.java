@@ -21,10 +21,13 @@ final class TextBreaks {
           .map(Pattern::compile)
           .toList();
 
-  /** Code blocks, tables, the passages of one interface, code and emphasis stay whole. */
+  /**
+   * Code blocks, tables, the passages of one interface, code, images, formulas and emphasis stay
+   * whole.
+   */
   private static final Pattern WHOLE =
       Pattern.compile(
-          "(?sm)```.*?```|~~~.*?~~~|(?:^(?:\\|| {4})[^\\n]*\\n(?=\\|| {4}))*+^(?:\\|| {4})[^\\n]*|<in-(\\w+)>.*?</in-\\1>|`[^`]*`|\\*\\*.*?\\*\\*");
+          "(?sm)```.*?```|~~~.*?~~~|(?:^(?:\\|| {4})[^\\n]*\\n(?=\\|| {4}))*+^(?:\\|| {4})[^\\n]*|<in-(\\w+)>.*?</in-\\1>|`[^`]*`|!\\[[^]]*]\\([^)]*\\)|\\$[^$\\s][^$\\n]*(?<=\\S)\\$|\\*\\*.*?\\*\\*");
 
   private static final Pattern CODE_BLOCK = Pattern.compile("(?sm)^```[^`\\n]*\\n(.*?)^```$");
 

@@ -130,7 +130,9 @@ final class LessonFiles {
 
   private static boolean isLesson(String name, String text) {
     return isNumbered(name)
-        || text.lines().limit(FRONT_LINES).anyMatch(line -> line.startsWith("format:"));
+        || text.lines()
+            .limit(FRONT_LINES)
+            .anyMatch(line -> line.matches("(?i)\\h*format\\h*:\\h*\\W?[0-9].*|format:.*"));
   }
 
   private static void add(Map<String, String> files, String name, InputStream in)

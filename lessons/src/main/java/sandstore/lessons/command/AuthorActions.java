@@ -35,7 +35,6 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LintError;
 import sandstore.lessons.script.Linter;
-import sandstore.lessons.script.Misspellings;
 import sandstore.wire.text.English;
 
 /** The actions of {@code lesson} for authors. */
@@ -119,8 +118,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   /** A lesson of an older format plays in spite of its slips, as it always has. */
   private static List<LintError> warnings(Lesson lesson) {
     return Stream.concat(
-            Misspellings.of(lesson).stream().map(LintError::asWarning),
-            CardWarnings.of(lesson).stream())
+            lesson.slips().stream().map(LintError::asWarning), CardWarnings.of(lesson).stream())
         .toList();
   }
 

@@ -15,6 +15,7 @@ import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.HardLineBreak;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlInline;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -23,6 +24,7 @@ import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
+import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Style;
@@ -41,7 +43,7 @@ public final class MarkdownText {
   private static final WordWrap WRAP = new WordWrap(character -> 1);
 
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
-  static final Parser PARSER = Parser.builder().extensions(TABLES).build();
+  static final Parser PARSER = parser().build();
 
   private MarkdownText() {}
 
@@ -53,6 +55,32 @@ public final class MarkdownText {
   public static List<String> lines(String markdown, int columns) {
     int width = Math.max(NARROWEST, Math.min(WIDEST, columns - 1));
     return blocks(PARSER.parse(InterfaceText.forTerminal(markdown)), width);
+  }
+
+  /** The words of a paragraph or a heading, on one line and without styles. */
+  public static String words(Node block) {
+    return Style.strip(inline(block, false)).replace(NO_BREAK, ' ').strip();
+  }
+
+  /** Parses a text as it is shown, and keeps the position of each node. */
+  public static Node parseWithPositions(String markdown) {
+    return parser()
+        .includeSourceSpans(IncludeSourceSpans.BLOCKS_AND_INLINES)
+        .build()
+        .parse(markdown);
+  }
+
+  private static Parser.Builder parser() {
+    return Parser.builder().extensions(TABLES).customInlineContentParserFactory(new Formulas());
+  }
+
+  /** The address behind a link's words; empty if the words are the address. */
+  static String address(Link link) {
+    boolean repeats =
+        link.getFirstChild() instanceof Text text
+            && link.getDestination().endsWith(text.getLiteral())
+            && text.getLiteral().matches("\\w+://.*|\\S+@\\S+");
+    return repeats ? "" : " (" + link.getDestination() + ")";
   }
 
   private static List<String> blocks(Node parent, int width) {
@@ -81,7 +109,7 @@ public final class MarkdownText {
       return code(code.getLiteral());
     }
     if (node instanceof BulletList) {
-      return items(node, width, 0);
+      return items(node, width, -1);
     }
     if (node instanceof OrderedList list) {
       Integer first = list.getMarkerStartNumber();
@@ -101,13 +129,13 @@ public final class MarkdownText {
   }
 
   /**
-   * @param number of the first item; 0 for bullets
+   * @param number of the first item; -1 for bullets
    */
   private static List<String> items(Node list, int width, int number) {
     List<String> lines = new ArrayList<>();
     int n = number;
     for (Node item = list.getFirstChild(); item != null; item = item.getNext()) {
-      String mark = number == 0 ? "  - " : String.format(Locale.ROOT, "%3d. ", n++);
+      String mark = number < 0 ? "  - " : String.format(Locale.ROOT, "%3d. ", n++);
       String blank = " ".repeat(mark.length());
       for (String line : blocks(item, width - mark.length())) {
         lines.add(line.isEmpty() ? "" : mark + line);
@@ -140,11 +168,13 @@ public final class MarkdownText {
         line.append(Style.NODE.of(Style.sanitize(code.getLiteral()).replace(' ', NO_BREAK)));
       } else if (node instanceof SoftLineBreak || node instanceof HardLineBreak) {
         line.append(' ');
+      } else if (node instanceof HtmlInline html) {
+        line.append(prose(InlineHtml.text(html), strong));
       } else {
         line.append(
             inline(node, strong || node instanceof StrongEmphasis || node instanceof Emphasis));
         if (node instanceof Link link) {
-          line.append(prose(" (" + link.getDestination() + ")", strong));
+          line.append(prose(address(link), strong));
         }
       }
     }

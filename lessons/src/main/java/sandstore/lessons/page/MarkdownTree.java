@@ -4,14 +4,17 @@ package sandstore.lessons.page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TableRow;
+import org.commonmark.node.BlockQuote;
 import org.commonmark.node.BulletList;
 import org.commonmark.node.Code;
 import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlInline;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.ListItem;
@@ -25,31 +28,23 @@ import sandstore.lab.reply.Style;
 
 /**
  * Converts Markdown for the web page. A node is a string, or a list of a tag and its children. It
- * has no attribute, so a lesson can bring no link, image or script.
+ * has no attribute, so a lesson can bring no link or script. A list {@code ol} that does not begin
+ * with 1 has its first number before its items.
  */
 public final class MarkdownTree {
   private static final Map<Class<?>, String> TAGS =
-      Map.of(
-          Paragraph.class,
-          "p",
-          Heading.class,
-          "h3",
-          BulletList.class,
-          "ul",
-          OrderedList.class,
-          "ol",
-          ListItem.class,
-          "li",
-          StrongEmphasis.class,
-          "strong",
-          Emphasis.class,
-          "em",
-          TableBlock.class,
-          "table",
-          TableRow.class,
-          "tr",
-          TableCell.class,
-          "td");
+      Map.ofEntries(
+          Map.entry(Paragraph.class, "p"),
+          Map.entry(Heading.class, "h3"),
+          Map.entry(BlockQuote.class, "blockquote"),
+          Map.entry(BulletList.class, "ul"),
+          Map.entry(OrderedList.class, "ol"),
+          Map.entry(ListItem.class, "li"),
+          Map.entry(StrongEmphasis.class, "strong"),
+          Map.entry(Emphasis.class, "em"),
+          Map.entry(TableBlock.class, "table"),
+          Map.entry(TableRow.class, "tr"),
+          Map.entry(TableCell.class, "td"));
 
   private MarkdownTree() {}
 
@@ -65,10 +60,15 @@ public final class MarkdownTree {
       String tag = TAGS.get(node.getClass());
       if (tag != null) {
         List<Object> element = new ArrayList<>(List.of(tag));
+        if (node instanceof OrderedList list && !Objects.equals(list.getMarkerStartNumber(), 1)) {
+          element.add(Objects.requireNonNullElse(list.getMarkerStartNumber(), 1));
+        }
         addChildren(node, element);
         to.add(element);
       } else if (node instanceof Text text) {
         to.add(text.getLiteral());
+      } else if (node instanceof HtmlInline html) {
+        to.add(InlineHtml.text(html));
       } else if (node instanceof Code code) {
         to.add(List.of("code", code.getLiteral()));
       } else if (node instanceof FencedCodeBlock code) {
@@ -77,7 +77,7 @@ public final class MarkdownTree {
         to.add(List.of("pre", code.getLiteral()));
       } else {
         addChildren(node, to);
-        to.add(node instanceof Link link ? " (" + link.getDestination() + ")" : " ");
+        to.add(node instanceof Link link ? MarkdownText.address(link) : " ");
       }
     }
   }

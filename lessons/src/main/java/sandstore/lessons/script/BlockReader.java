@@ -56,10 +56,21 @@ final class BlockReader {
   private final int format;
   private final boolean isPuzzle;
   private final List<LintError> mistakes;
+  private final Slips slips;
+  private final ShownText shown;
   private final Set<String> ids = new HashSet<>();
   private List<String> evidence = List.of();
+  private int evidenceLine;
 
-  BlockReader(String file, int format, boolean isPuzzle, List<LintError> mistakes) {
+  BlockReader(
+      String file,
+      int format,
+      boolean isPuzzle,
+      List<LintError> mistakes,
+      Slips slips,
+      ShownText shown) {
+    this.slips = slips;
+    this.shown = shown;
     this.isPuzzle = isPuzzle;
     this.format = format;
     this.file = file;
@@ -74,7 +85,7 @@ final class BlockReader {
     return KINDS.containsKey(kind(fence.getInfo()));
   }
 
-  private static String kind(String info) {
+  static String kind(String info) {
     return info == null ? "" : info.strip().split("\\s+", 2)[0];
   }
 
@@ -88,13 +99,19 @@ final class BlockReader {
         return Optional.of(new ScreenPart.Typing(typed(lines, line), line));
       }
       case "observe" -> {
+        shown.check(lines, line + 1);
         return Optional.of(
             new ScreenPart.Look(keys.getOrDefault("view", ""), String.join("\n", lines), line));
       }
       case "exhibit" -> {
         return Optional.of(exhibit(keys.getOrDefault("file", ""), lines, line));
       }
-      case "hint" -> hints.add(new Lesson.Hints(keys.getOrDefault("for", ""), steps(lines), line));
+      case "hint" -> {
+        shown.check(lines.stream().map(String::strip).toList(), line + 1);
+        hints.add(
+            new Lesson.Hints(
+                keys.getOrDefault("for", ""), HintSteps.read(lines, line + 1, slips), line));
+      }
       case "solution", "wrong" -> {
         List<String> fails =
             kind.equals("solution")
@@ -106,9 +123,11 @@ final class BlockReader {
         if (!id.isEmpty() && !ids.add(id)) {
           wrong(line, "the id " + id + " is used twice");
         }
-        FenceBody body = FenceBody.read(lines, line + 1, format, this::wrong);
+        boolean isTask = kind.equals("try") || kind.equals("expect");
+        FenceBody body = new FenceBody(lines, !isTask, line + 1, format, this::wrong, slips);
+        shown.check(body.shown, line + 1);
         return Optional.of(
-            kind.equals("try") || kind.equals("expect")
+            isTask
                 ? task(kind, id, keys, body, line)
                 : question(kind, id, keys.getOrDefault("about", ""), body, line));
       }
@@ -131,8 +150,8 @@ final class BlockReader {
                 .map(right -> "; did you mean " + right + "?")
                 .orElse("");
         wrong(line, kind + " takes " + written(known) + ", not " + words[i] + near);
-      } else {
-        keys.put(key, words[i].substring(equals + 1));
+      } else if (keys.put(key, words[i].substring(equals + 1)) != null) {
+        slips.add(line, key + " is there twice");
       }
     }
     for (String key : known) {
@@ -162,15 +181,18 @@ final class BlockReader {
     }
     String text = String.join("\n", lines) + "\n";
     exhibits.add(new Lesson.Exhibit(name, text, line));
-    return new ScreenPart.Prose("```\n" + text + "```", line);
+    return new ScreenPart.Prose(LearnersText.fenced("", text), line);
   }
 
-  private static List<TypedLine> typed(List<String> lines, int line) {
+  private List<TypedLine> typed(List<String> lines, int line) {
     List<TypedLine> typed = new ArrayList<>();
     boolean quiet = false;
     for (int i = 0; i < lines.size(); i++) {
       String text = lines.get(i).strip();
       quiet = text.matches("(?i)# *quiet") || (quiet && !text.matches("(?i)# *show"));
+      if (text.matches("(?i)# *(quiet\\W.*|quite|quietly|hide|hidden)")) {
+        slips.add(line + 1 + i, "this comment hides nothing; did you mean # quiet?");
+      }
       if (!text.isEmpty() && !text.startsWith("#")) {
         boolean fails = text.startsWith("!");
         typed.add(
@@ -178,18 +200,6 @@ final class BlockReader {
       }
     }
     return List.copyOf(typed);
-  }
-
-  private static List<String> steps(List<String> lines) {
-    List<String> steps = new ArrayList<>();
-    for (String line : lines) {
-      if (line.matches("[0-9]+\\. .*")) {
-        steps.add(line.replaceFirst("^[0-9]+\\. +", ""));
-      } else if (!line.isBlank() && !steps.isEmpty()) {
-        steps.set(steps.size() - 1, steps.get(steps.size() - 1) + " " + line.strip());
-      }
-    }
-    return List.copyOf(steps);
   }
 
   private ScreenPart task(
@@ -285,6 +295,9 @@ final class BlockReader {
               : "ask is graded at once, so it takes no `when:`");
     }
     if (body.isOpen) {
+      if (body.text().isEmpty()) {
+        wrong(line, kind + " needs the text of its question");
+      }
       if (kind.equals("predict") || !right.isEmpty()) {
         wrong(line, "a number or a sentence is the answer of an ask, which has no `right` lines");
       }
@@ -317,6 +330,7 @@ final class BlockReader {
 
   /** Reports hints and solutions that name a task or a check that does not exist. */
   void checkReferences(List<Lesson.Screen> screens) {
+    requireEvidenceUsed();
     Map<String, ScreenPart.Task> tasks =
         screens.stream()
             .flatMap(screen -> screen.parts(ScreenPart.Task.class))
@@ -358,6 +372,8 @@ final class BlockReader {
 
   /** Sets the evidence of the next question. */
   void evidence(String kinds, int line) {
+    requireEvidenceUsed();
+    evidenceLine = line;
     if (ScreenPart.Question.namesEvents(kinds.strip())) {
       evidence = List.of(kinds.strip());
       return;
@@ -372,6 +388,12 @@ final class BlockReader {
       wrong(
           line,
           "evidence takes votes, reasons, logs, nodes and check, with commas between them, or seen(..)");
+    }
+  }
+
+  private void requireEvidenceUsed() {
+    if (!evidence.isEmpty()) {
+      slips.add(evidenceLine, "this evidence belongs to no question; write one such line above it");
     }
   }
 

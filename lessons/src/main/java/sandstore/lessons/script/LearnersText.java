@@ -48,11 +48,22 @@ public final class LearnersText {
     StringBuilder hidden = new StringBuilder();
     for (Lesson.Exhibit exhibit : lesson.exhibits()) {
       if (!text.contains("file=" + exhibit.name())) {
-        hidden.append("\n```exhibit file=%s\n%s```\n".formatted(exhibit.name(), exhibit.text()));
+        hidden.append("\n" + fenced("exhibit file=" + exhibit.name(), exhibit.text()) + "\n");
       }
     }
     hidden.append(lesson.format() < 5 ? "" : PACKED + "\n");
     return hidden.isEmpty() ? text : text + "\n" + BEGIN + ">\n" + hidden + END + "\n";
+  }
+
+  /**
+   * A code block whose fence is longer than each one in its text. The text ends with a line end.
+   */
+  static String fenced(String info, String text) {
+    String fence = "```";
+    while (text.contains(fence)) {
+      fence += "`";
+    }
+    return fence + info + "\n" + text + fence;
   }
 
   /** SHA-256 of the learners' text, in hexadecimal. */

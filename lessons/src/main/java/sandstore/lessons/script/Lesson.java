@@ -17,8 +17,8 @@ import sandstore.lab.syntax.UsageException;
  *
  * @param file where it was read from, for messages
  * @param format 1; 2, in which braces in the prose hold values of the run; 3, with {@link
- *     Guidance}; 4, in which the author sets each {@link CardSpan}; or 5, in which commands take
- *     values, and steps stand for hints and solutions
+ *     Guidance}; 4, in which the author sets each {@link CardSpan}; 5, in which commands take
+ *     values, and steps stand for hints and solutions; or 6, with images, numbers and sentences
  * @param id never changes; progress is saved under it
  * @param minutes for a newcomer
  * @param prerequisites ids of lessons that come first
@@ -32,6 +32,7 @@ import sandstore.lab.syntax.UsageException;
  * @param replaces earlier editions with the same screens, tasks and answers
  * @param source the text of the file
  * @param puzzle present if it is a puzzle
+ * @param slips places where the file may not mean what the lab reads; its format allows them
  */
 public record Lesson(
     String file,
@@ -50,7 +51,8 @@ public record Lesson(
     String edition,
     List<String> replaces,
     String source,
-    Optional<Puzzle> puzzle) {
+    Optional<Puzzle> puzzle,
+    List<LintError> slips) {
   /**
    * One idea, on one screen.
    *
@@ -188,7 +190,8 @@ public record Lesson(
         edition,
         replaces,
         source,
-        puzzle);
+        puzzle,
+        slips);
   }
 
   /** The name of a concept in code blocks: {@code split-vote}. */

@@ -10,10 +10,11 @@ import sandstore.lab.text.TypographicCharacters;
 
 /**
  * Repairs the markup that an editor has changed: blanks at the end of a line, long dashes, no-break
- * spaces. The text of commands and exhibits is not changed. Pure.
+ * spaces, tabs. The text of commands and exhibits is not changed. Pure.
  */
 final class LessonMarkup {
   private static final String RULE = "---";
+  private static final int TAB = 4;
 
   /** Some editors replace {@code ---} by a long dash. */
   private static final Pattern COPIED_RULE =
@@ -36,11 +37,13 @@ final class LessonMarkup {
       boolean fence = line.stripLeading().startsWith("```");
       if (lines.isEmpty() || inFront) {
         line = withUsualBlanks(line).stripTrailing();
-        boolean rule = line.equals(RULE) || COPIED_RULE.matcher(line).matches();
+        boolean rule = isRule(line);
         line = rule ? RULE : line;
         inFront = rule == lines.isEmpty();
       } else if (fence || !verbatim) {
         line = withUsualBlanks(line);
+      } else {
+        line = line.replaceAll("(?<!\\t)\\t++$", "");
       }
       if (fence) {
         inFence = !inFence;
@@ -51,9 +54,21 @@ final class LessonMarkup {
     return List.copyOf(lines);
   }
 
+  /** Whether the line begins or ends the front matter. */
+  static boolean isRule(String line) {
+    return line.equals(RULE) || COPIED_RULE.matcher(line).matches();
+  }
+
   private static String withUsualBlanks(String line) {
-    return CharMatcher.forPredicate(c -> TypographicCharacters.isUnusualBlank(c))
-        .replaceFrom(line, ' ');
+    StringBuilder usual = new StringBuilder();
+    for (char c : line.toCharArray()) {
+      if (c == '\t') {
+        usual.repeat(' ', TAB - usual.length() % TAB);
+      } else {
+        usual.append(TypographicCharacters.isUnusualBlank(c) ? ' ' : c);
+      }
+    }
+    return usual.toString();
   }
 
   /** Removes invisible characters that web pages and editors insert. */

@@ -3,6 +3,7 @@ package sandstore.lessons.script;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +19,11 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
+import org.commonmark.node.ThematicBreak;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import sandstore.lab.card.CardPicture;
+import sandstore.lessons.page.MarkdownText;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.TopologyKind;
 
@@ -47,8 +50,14 @@ public final class LessonReader {
   private final CardReader cards;
   private List<ScreenPart> parts = new ArrayList<>();
   private final List<String> prose = new ArrayList<>();
+
+  /** The same text with an empty line for each other line of the file. */
+  private final List<String> proseInPlace = new ArrayList<>();
+
   private int proseLine;
   private boolean forAuthors;
+  private Slips slips;
+  private ShownText shown;
 
   private final int seed;
   private boolean isPuzzle;
@@ -58,6 +67,8 @@ public final class LessonReader {
     this.seed = seed;
     this.file = file;
     this.cards = new CardReader(file, mistakes);
+    this.slips = new Slips(file, 0);
+    this.shown = new ShownText(slips);
     this.text = text;
     this.unshuffled = LessonMarkup.lines(text);
     this.lines = new ArrayList<>(unshuffled);
@@ -86,9 +97,8 @@ public final class LessonReader {
     LessonException.requireNone(reader.mistakes);
     Lesson lesson = reader.read();
     reader.mistakes.addAll(QuorumFeatures.mistakes(lesson));
-    if (lesson.format() <= FrontMatter.FORMAT
-        && (lesson.format() >= 5 || !reader.mistakes.isEmpty())) {
-      reader.mistakes.addAll(Misspellings.in(file, lesson.format(), reader.lines));
+    if (reader.slips.hasError() || !reader.mistakes.isEmpty()) {
+      reader.mistakes.addAll(lesson.slips());
     }
     reader.mistakes.sort(Comparator.comparingInt(LintError::line));
     LessonException.requireNone(reader.mistakes);
@@ -114,6 +124,8 @@ public final class LessonReader {
   private Lesson read() {
     FrontMatter matter = new FrontMatter(file, lines, mistakes);
     format = matter.number("format", 0, 0, 999_999);
+    slips = new Slips(file, format);
+    shown = new ShownText(slips);
     if (format > FrontMatter.FORMAT) {
       mistakes.clear();
       matter.wrong(
@@ -121,15 +133,18 @@ public final class LessonReader {
           "this lesson has a newer format than this lab, which knows 1 to "
               + FrontMatter.FORMAT
               + "; use a newer lab");
-      return head(matter, new BlockReader(file, format, false, mistakes));
+      return head(matter, new BlockReader(file, format, false, mistakes, slips, shown));
     }
     if (!matter.has("format")) {
       matter.wrong("format", "format is missing; write format: " + FrontMatter.FORMAT);
     }
+    matter.unclearComments.forEach(line ->
+        slips.add(line, "this # is read as text; put the value in quotes, with or without it"));
+    title = headingText(List.of(matter.heading));
     offset = matter.length;
     isPuzzle = matter.word("kind", "lesson", "lesson", "puzzle").equals("puzzle");
     shuffle(matter);
-    BlockReader blocks = new BlockReader(file, format, isPuzzle, mistakes);
+    BlockReader blocks = new BlockReader(file, format, isPuzzle, mistakes, slips, shown);
     if (matter.length > 0) {
       body(blocks);
     }
@@ -238,7 +253,8 @@ public final class LessonReader {
         LearnersText.edition(String.join("\n", unshuffled)),
         matter.list("replaces"),
         text,
-        isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty());
+        isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty(),
+        slips.all());
   }
 
   private Lesson.Screen withValues(Lesson.Screen screen, BlockReader blocks) {
@@ -284,7 +300,10 @@ public final class LessonReader {
     String text = String.join("\n", lines.subList(offset, lines.size()));
     Node document =
         Parser.builder().includeSourceSpans(IncludeSourceSpans.BLOCKS).build().parse(text);
+    BodySlips structure = new BodySlips(slips, format, isPuzzle);
+    document.accept(new Spelling());
     for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
+      structure.check(node, source(node), firstLine(node), forAuthors);
       block(node, blocks);
     }
     endScreen();
@@ -302,7 +321,7 @@ public final class LessonReader {
   private void block(Node node, BlockReader blocks) {
     int line = firstLine(node);
     if (node instanceof Heading heading && heading.getLevel() <= 2) {
-      String words = lines.get(line - 1).replaceFirst("^ *#+ *", "").replaceFirst(" *#* *$", "");
+      String words = headingText(source(node));
       if (heading.getLevel() == 1) {
         title = title.isEmpty() ? words : title;
       } else {
@@ -314,6 +333,7 @@ public final class LessonReader {
       }
     } else if (node instanceof HtmlBlock html) {
       forAuthors |= html.getLiteral().contains("<details");
+      forAuthors &= format < Slips.STRICT || !html.getLiteral().contains("</details>");
       readFocus(html.getLiteral(), line);
       if (format >= 4 && !forAuthors && cards.read(html.getLiteral(), line)) {
         endProse();
@@ -330,13 +350,31 @@ public final class LessonReader {
         part.ifPresent(parts::add);
       }
     } else if (!forAuthors) {
-      if (format >= 4 && node instanceof Heading) {
+      boolean isRule = format >= Slips.STRICT && node instanceof ThematicBreak;
+      if (isRule || (format >= 4 && node instanceof Heading)) {
         endProse();
         cards.breakAt(line);
       }
       node.accept(new NestedFences());
-      addProse(node, line);
+      if (!isRule) {
+        addProse(node, line);
+      }
     }
+  }
+
+  /** A title is plain text. */
+  private static String headingText(List<String> source) {
+    Node heading = MarkdownText.parseWithPositions(String.join("\n", source)).getFirstChild();
+    return heading == null ? "" : MarkdownText.words(heading);
+  }
+
+  private List<String> source(Node node) {
+    int first = firstLine(node);
+    int last =
+        node.getSourceSpans().isEmpty()
+            ? first
+            : node.getSourceSpans().getLast().getLineIndex() + offset + 1;
+    return lines.subList(first - 1, last);
   }
 
   private void readFocus(String html, int line) {
@@ -358,14 +396,18 @@ public final class LessonReader {
     } else {
       prose.add("");
     }
-    int last = node.getSourceSpans().get(node.getSourceSpans().size() - 1).getLineIndex() + offset;
-    prose.addAll(lines.subList(line - 1, last + 1));
+    prose.addAll(source(node));
+    proseInPlace.addAll(
+        Collections.nCopies(Math.max(0, line - proseLine - proseInPlace.size()), ""));
+    proseInPlace.addAll(source(node));
   }
 
   private void endProse() {
     if (!prose.isEmpty()) {
       parts.add(new ScreenPart.Prose(String.join("\n", prose), proseLine));
+      shown.check(proseInPlace, proseLine);
       prose.clear();
+      proseInPlace.clear();
     }
   }
 
@@ -399,6 +441,21 @@ public final class LessonReader {
 
   private void wrong(int line, int column, String message) {
     mistakes.add(new LintError(file, line, column, message));
+  }
+
+  /** Passes each code block and each comment to {@link Misspellings}. */
+  private final class Spelling extends AbstractVisitor {
+    private final Misspellings misspellings = new Misspellings(slips, format);
+
+    @Override
+    public void visit(FencedCodeBlock fence) {
+      misspellings.check(fence, firstLine(fence));
+    }
+
+    @Override
+    public void visit(HtmlBlock html) {
+      misspellings.check(html, firstLine(html));
+    }
   }
 
   /** Reports blocks in a list or a quotation, because the lab does not play them. */

@@ -2,24 +2,25 @@
 package sandstore.lessons.script;
 
 import com.google.common.collect.Sets;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.commonmark.node.Document;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.HtmlBlock;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.wire.rpc.RpcKinds;
 
 /**
  * Finds the slips that change a lesson without an error: a fence, a comment or a keyword that the
- * lab takes for text, and a name that no event has. Pure.
+ * lab takes for text, and a name that no event has.
  */
-public final class Misspellings {
-  private static final Pattern FENCE = Pattern.compile(" {0,3}``` *([^`\\s]*)(.*)");
+final class Misspellings {
   private static final Pattern KEYS = Pattern.compile(".*\\b(id|for|view)=.*");
   private static final Pattern COMMENT = Pattern.compile(" *<!-- *([A-Za-z]+) *(.*?)-->.*");
   private static final Pattern CLAUSE = Pattern.compile("([a-z]+)( [a-z0-9-]+)?: .*");
@@ -54,48 +55,61 @@ public final class Misspellings {
           "settle",
           "setPolicy");
 
-  private final String file;
-  private final int format;
-  private final List<LintError> found = new ArrayList<>();
-  private int number;
+  /** From this format on, a misspelling is an error. */
+  private static final int FORMAT = 5;
 
-  private Misspellings(String file, int format) {
-    this.file = file;
+  private final Slips slips;
+  private final int format;
+  private int number;
+  private int errorFrom;
+
+  Misspellings(Slips slips, int format) {
+    this.slips = slips;
     this.format = format;
   }
 
-  /**
-   * The slips of a lesson, in order. From format 5 on, they are errors, and the reader has refused
-   * them.
-   */
-  public static List<LintError> of(Lesson lesson) {
-    return in(lesson.file(), lesson.format(), LessonMarkup.lines(lesson.source()));
+  /** Whether a comment is one of those that the lab reads. */
+  static boolean isDirective(String comment) {
+    Matcher found = COMMENT.matcher(comment);
+    return found.matches()
+        && COMMENTS.contains(found.group(1).toLowerCase(Locale.ROOT))
+        && (found.group(2).isBlank() || found.group(2).startsWith(":"));
   }
 
-  static List<LintError> in(String file, int format, List<String> lines) {
-    Misspellings slips = new Misspellings(file, format);
-    Optional<String> block = Optional.empty();
-    for (String line : lines) {
-      slips.number++;
-      Matcher fence = FENCE.matcher(line);
-      if (fence.matches()) {
-        block = block.isPresent() ? Optional.empty() : Optional.of(fence.group(1));
-        block.ifPresent(kind -> slips.fence(kind, fence.group(2)));
-      } else if (block.isEmpty()) {
-        slips.comment(line);
-      } else if (WITH_CLAUSES.contains(block.get())) {
-        slips.clause(line);
-      } else if (WITH_COMMANDS.contains(block.get())) {
-        slips.command(line);
+  /** Checks the comments of a block of HTML. */
+  void check(HtmlBlock html, int line) {
+    number = line;
+    errorFrom = FORMAT;
+    for (String text : html.getLiteral().lines().toList()) {
+      comment(text);
+      number++;
+    }
+  }
+
+  void check(FencedCodeBlock fence, int line) {
+    number = line;
+    // Format 5 has accepted the misspellings behind all other fences.
+    boolean usual =
+        "`".equals(fence.getFenceCharacter())
+            && Objects.equals(fence.getOpeningFenceLength(), 3)
+            && fence.getParent() instanceof Document;
+    errorFrom = usual ? FORMAT : Slips.STRICT;
+    String kind = BlockReader.kind(fence.getInfo());
+    fence(kind, Objects.requireNonNullElse(fence.getInfo(), ""));
+    for (String text : fence.getLiteral().lines().toList()) {
+      number++;
+      if (WITH_CLAUSES.contains(kind)) {
+        clause(text);
+      } else if (WITH_COMMANDS.contains(kind)) {
+        command(text);
       }
     }
-    return List.copyOf(slips.found);
   }
 
   /** The name of a language can be two edits from that of a block: {@code bash} and {@code ask}. */
-  private void fence(String kind, String keys) {
+  private void fence(String kind, String info) {
     if (!BlockReader.kinds().contains(kind)) {
-      boolean hasKeys = KEYS.matcher(kind + keys).matches();
+      boolean hasKeys = KEYS.matcher(info).matches();
       Optional<String> near = nearest(kind, BlockReader.kinds(), hasKeys ? 2 : 1);
       if (near.isPresent() || hasKeys) {
         report("there is no block " + kind + ", so learners read it as text", near);
@@ -161,11 +175,7 @@ public final class Misspellings {
   }
 
   private void report(String message, Optional<String> near) {
-    found.add(
-        new LintError(
-            file,
-            number,
-            1,
-            message + near.map(right -> "; did you mean " + right + "?").orElse("")));
+    slips.add(
+        number, message + near.map(right -> "; did you mean " + right + "?").orElse(""), errorFrom);
   }
 }

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.lessons.page.Formulas;
 
 /**
  * Finds and fills braces in the prose of a lesson of format 2. Braces in other code blocks are plain
- * text, and so is {@code \{}. Pure.
+ * text, and so are those of a formula, and {@code \{}. Pure.
  */
 public final class Placeholders {
-  private static final String FENCE = "```";
+  private static final Pattern FENCE = Pattern.compile("[ >]*+(`{3,}+(?![^\\n]*`)|~{3,}+)");
   private static final Pattern SENTENCE_BEGINS =
       Pattern.compile("(?:^|[.!?]\\s+|(?:^|\\n)[A-Z]\\w*:\\s+|\\n\\s*\\n\\s*)[*_]*$");
 
@@ -39,18 +40,17 @@ public final class Placeholders {
    */
   public static String fill(String text, Function<Placeholder, Optional<String>> value) {
     StringBuilder out = new StringBuilder();
-    boolean verbatim = false;
     int at = 0;
     while (at < text.length()) {
       char c = text.charAt(at);
-      boolean lineBegins = at == 0 || text.charAt(at - 1) == '\n';
-      if (lineBegins && text.startsWith(FENCE, at)) {
-        verbatim = !verbatim;
-      }
-      if (!verbatim && c == '\\' && text.startsWith("{", at + 1)) {
+      int verbatim = Math.max(codeBlockLength(text, at), Formulas.lengthAt(text, at));
+      if (verbatim > 0) {
+        out.append(text, at, at + verbatim);
+        at += verbatim;
+      } else if (c == '\\' && text.startsWith("{", at + 1)) {
         out.append('{');
         at += 2;
-      } else if (!verbatim && c == '{') {
+      } else if (c == '{') {
         int end = end(text, at);
         Placeholder brace = brace(text, at, end);
         Optional<String> known = value.apply(brace);
@@ -68,6 +68,19 @@ public final class Placeholders {
       }
     }
     return out.toString();
+  }
+
+  /** The length of the fenced block that begins at this position; 0 if none does. */
+  private static int codeBlockLength(String text, int at) {
+    if (at > 0 && text.charAt(at - 1) != '\n') {
+      return 0;
+    }
+    Matcher opening = FENCE.matcher(text).region(at, text.length());
+    if (!opening.lookingAt()) {
+      return 0;
+    }
+    Matcher closing = Pattern.compile("(?m)\\n[ >]*+" + opening.group(1) + "+ *$").matcher(text);
+    return (closing.find(opening.end()) ? closing.end() : text.length()) - at;
   }
 
   /** The position of the closing brace; -1 if there is none. Braces in quotes do not count. */

@@ -7,6 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ValueExpression;
@@ -113,7 +114,10 @@ final class RunNames {
             "add a phrase for when there is no cluster: {" + brace.expression() + "; the leader}");
       }
     } catch (ConditionException e) {
-      wrong(passage, brace.position(), e.getMessage() + "; " + e.hint());
+      wrong(
+          passage,
+          brace.position(),
+          e.getMessage() + "; " + e.hint() + "; for a literal brace, write \\{");
     }
   }
 
@@ -136,6 +140,20 @@ final class RunNames {
   }
 
   private void wrong(Passage passage, int position, String message) {
-    mistakes.add(LintError.in(passage.text(), position, lesson.file(), passage.line(), 1, message));
+    LintError near =
+        LintError.in(passage.text(), position, lesson.file(), passage.line(), 1, message);
+    // A passage lacks the lines of comments and keywords, so its words may stand further down.
+    String words = passage.text().substring(position).split("\\s", 2)[0];
+    List<String> lines = lesson.source().lines().toList();
+    mistakes.add(
+        IntStream.rangeClosed(near.line(), lines.size())
+            .filter(line -> lines.get(line - 1).contains(words))
+            .mapToObj(line ->
+                line == near.line()
+                    ? near
+                    : new LintError(
+                        lesson.file(), line, lines.get(line - 1).indexOf(words) + 1, message))
+            .findFirst()
+            .orElse(near));
   }
 }

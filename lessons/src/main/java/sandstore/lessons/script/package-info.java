@@ -8,10 +8,10 @@
  * and a column.
  *
  * <p>Files are untrusted. Their length, width, and number of screens and blocks are limited.
- * Control characters are refused. The front matter is not YAML, because YAML allows small files
- * that expand to huge data. Reading runs nothing. {@link sandstore.lessons.script.Linter} checks
- * the lesson as a whole: whether its commands exist, and whether each task has a hint and a
- * solution.
+ * Control characters are refused. The front matter is only a part of YAML, because YAML allows
+ * small files that expand to huge data. Reading runs nothing. {@link
+ * sandstore.lessons.script.Linter} checks the lesson as a whole: whether its commands exist, and
+ * whether each task has a hint and a solution.
  */
 @NullMarked
 package sandstore.lessons.script;

@@ -79,13 +79,13 @@ final class LessonMarkupTest {
 
   @Test
   void whatATerminalWouldObeyIsNamed() {
-    String text = LESSON.replace("Say", "\tSay").replace("Do", "\u202eDo");
+    String text = LESSON.replace("put --text 'a", "\tput --text 'a").replace("Do", "\u202eDo");
     LessonException bad = catchThrowableOfType(LessonException.class, () -> read(text));
     assertThat(bad.mistakes())
         .extracting(LintError::toString)
         .isEqualTo(
             List.of(
-                "blanks.md:11:1: a tab; type blanks",
+                "blanks.md:14:1: a tab; type blanks",
                 "blanks.md:18:1: a control character (U+202E) that a terminal would execute;"
                     + " delete it"));
   }

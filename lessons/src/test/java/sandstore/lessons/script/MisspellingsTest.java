@@ -44,7 +44,7 @@ final class MisspellingsTest {
 
   @Test
   void ordinaryCommentsAndCodeAreNoSlips() throws LessonException {
-    assertThat(Misspellings.of(LessonReader.read("a.md", LESSON))).isEmpty();
+    assertThat(LessonReader.read("a.md", LESSON).slips()).isEmpty();
   }
 
   @ParameterizedTest
@@ -62,7 +62,7 @@ final class MisspellingsTest {
   void eachSlipIsNamedWithTheNearestWord(String right, String wrong, String message)
       throws LessonException {
     String text = LESSON.replace(right, wrong);
-    assertThat(Misspellings.of(LessonReader.read("a.md", text)))
+    assertThat(LessonReader.read("a.md", text).slips())
         .map(LintError::toString)
         .containsExactly(message);
 
@@ -76,10 +76,9 @@ final class MisspellingsTest {
   @Test
   void aValueInACommandNeedsFormat5() throws LessonException {
     String text = LESSON.replace("kill leader", "kill {leader}");
-    assertThat(Misspellings.of(LessonReader.read("a.md", text)))
+    assertThat(LessonReader.read("a.md", text).slips())
         .map(LintError::message)
         .containsExactly("a value in a command needs format: 5");
-    assertThat(Misspellings.of(LessonReader.read("a.md", text.replace("format: 4", "format: 5"))))
-        .isEmpty();
+    assertThat(LessonReader.read("a.md", text.replace("format: 4", "format: 5")).slips()).isEmpty();
   }
 }
