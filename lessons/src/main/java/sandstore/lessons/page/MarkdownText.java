@@ -57,6 +57,11 @@ public final class MarkdownText {
     return blocks(PARSER.parse(InterfaceText.forTerminal(markdown)), width);
   }
 
+  /** The words of one paragraph, on one line and without styles. */
+  public static String plain(String markdown) {
+    return words(PARSER.parse(markdown));
+  }
+
   /** The words of a paragraph or a heading, on one line and without styles. */
   public static String words(Node block) {
     return Style.strip(inline(block, false)).replace(NO_BREAK, ' ').strip();

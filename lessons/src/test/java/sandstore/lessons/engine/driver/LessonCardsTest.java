@@ -212,10 +212,67 @@ final class LessonCardsTest {
   }
 
   @Test
+  void aNotedAnswerShowsNoMarkdown() throws IOException {
+    start(
+        4,
+        "basic",
+        """
+        ## One
+        ```predict id=first
+        Which command stores a file?
+        a) `put a`, **at once**
+        b) `get`
+        when: files > 0
+        right a: true
+        right b: false
+        because: So it is.
+        ```
+        Last.
+        """);
+    assertThat(learner.types("a")).contains("noted: a) put a, at once");
+  }
+
+  @Test
   void lessonTestReportsAMomentThatNeverComes() throws IOException {
     start(4, "none", "## One\n<!-- moment: files > 0 -->\nHere it was stored.\n");
     assertThat(learner.types("lesson quit; lesson test a.md"))
         .contains("a.md:10: the condition of this moment never became true");
+  }
+
+  @Test
+  void lessonTestReportsAPredictionThatTheSolutionLeavesUngraded() throws IOException {
+    start(
+        4,
+        "basic",
+        """
+        ## One
+        ```try id=made
+        Make /a.
+        check made: seen('OperationOk', event.path == '/a')
+        step made: mkdir /a
+        ```
+        ```hint for=made
+        1. Use `mkdir`.
+        ```
+        ```solution for=made
+        mkdir /a
+        ```
+        ```predict id=outcome
+        The lesson kills the node, which the task has not planned. Is it dead then?
+        a) Yes
+        b) No
+        when: seen('NodeExited', true)
+        right a: !node('node1').alive
+        right b: node('node1').alive
+        because: So it is.
+        ```
+        ```lab
+        kill node1
+        ```
+        Last.
+        """);
+    assertThat(learner.types("lesson quit; lesson test a.md"))
+        .contains("a.md:21: the prediction outcome on \"One\" was not graded");
   }
 
   @Test
