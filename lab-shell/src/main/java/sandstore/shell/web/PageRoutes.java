@@ -99,6 +99,11 @@ public final class PageRoutes implements WebPage {
                   ChunkSection.page(
                       ChunkRows.at(Moment.live(lab)),
                       Integer.parseInt(query.getOrDefault("from", "0")))));
+      case "GET /web/image" -> {
+        String name = query.getOrDefault("name", "");
+        String address = lab.extension().front().flatMap(cards -> cards.image(name)).orElse("");
+        exchange.send(200, JSON, PageJson.line(address));
+      }
       case "POST /web/answer" -> answer(exchange, query);
       case "POST /web/run", "GET /web/complete", "GET /web/actions", "GET /web/jobs" -> {
         if (!act) {

@@ -16,10 +16,11 @@ import sandstore.lab.card.CardPicture;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 
 /**
- * The data of one lesson of the site: its {@code cards}, and the {@code runs} of frames that they
- * show. Each of the cards has these fields:
+ * The data of one lesson of the site: its {@code images} by name, its {@code cards}, and the {@code
+ * runs} of frames that they show. Each of the cards has these fields:
  *
  * <ul>
  *   <li>{@code card}: see {@link CardFields}
@@ -58,6 +59,9 @@ final class SiteLesson {
             lesson.title(),
             "edition",
             lesson.edition(),
+            "images",
+            lesson.images().stream()
+                .collect(Collectors.toMap(LessonImage::name, LessonImage::dataUri)),
             "cards",
             site.cards(recording));
     return Stream.concat(Stream.of(PageJson.packed(index, paths)), site.runs.stream())

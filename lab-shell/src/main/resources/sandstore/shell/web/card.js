@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws a card of a lesson, a puzzle or a quiz, with its buttons.
-/* global SIGNS, h, capital, count, codeWords, drawAnswerField */
+/* global SIGNS, h, capital, count, codeWords, drawAnswerField, cardImages */
 /* exported drawCard, drawCardButtons, fitCard */
 
 /** @typedef {any[]} Prose the tree that MarkdownTree.java makes */
@@ -61,6 +61,7 @@ const prose = nodes => nodes.map(node => Array.isArray(node) ? proseElement(node
 
 /** @param {Prose} element a tag, and its children */
 function proseElement([tag, ...children]) {
+  if (tag === 'img') return cardImages.draw(children[0], children[1]);
   if (tag === 'code') return h(tag, {}, codeWords(children.join('')));
   return typeof children[0] === 'number' ? h(tag, {start: children[0]}, prose(children.slice(1))) : h(tag, {}, prose(children));
 }

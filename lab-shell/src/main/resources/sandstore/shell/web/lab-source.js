@@ -46,6 +46,11 @@ class LabSource {
     return parseLines(await (await this.fetch('run', {method: 'POST', body: JSON.stringify({line})})).text());
   }
 
+  /** @param {string} name of an image of the lesson */
+  async image(name) {
+    return (await this.call('image', {name})).json();
+  }
+
   async open() {
     this.mayAct = (await (await this.call('access', {})).json()).act;
     const receive = message => this.#receive(message);

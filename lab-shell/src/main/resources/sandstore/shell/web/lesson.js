@@ -33,6 +33,7 @@ class LessonPage {
     this.#player = player;
     this.#runner = runner;
     this.#ballot = new Ballot(source);
+    cardImages.load = name => source.image(name);
     new ResizeObserver(() => $('card-body') && fitCard($('card-body'))).observe($('card'));
     addEventListener('keydown', event => this.#press(event), {capture: true});
     menu.addEventListener('close', () => this.focusCard());
@@ -82,12 +83,13 @@ class LessonPage {
     // A card can arrive before the frame of its moment.
     const moment = card?.picture.moment?.e <= this.#source.newest.e ? card.picture.moment : undefined;
     if (changed('moment', card?.number, moment?.e, this.#source.run)) this.#showMoment(moment);
-    if (changed('card', this.#source.newest.view.lesson, this.#ballot.version, this.#hasSelected)) this.#drawCard(card);
+    if (changed('card', this.#source.newest.view.lesson, this.#ballot.version, cardImages.version, this.#hasSelected)) this.#drawCard(card);
   }
 
   /** @param {Card | undefined} card */
   #turn(card) {
     this.#hasSelected = false;
+    cardImages.forget();
     select(undefined);
     [this.#since, this.#leftAt] = [Math.min(this.#leftAt, this.#source.end), this.#source.end];
     // Or Enter would press the last card's button again.

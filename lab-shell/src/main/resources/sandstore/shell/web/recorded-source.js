@@ -20,8 +20,8 @@
 
 /** To the player, it is a replay that ends at the present card. So the picture never shows what comes later. */
 class RecordedSource {
-  /** @type {{id: string, title: string, edition: string, cards: RecordedCard[]}} */
-  lesson = {id: '', title: '', edition: '', cards: []};
+  /** @type {{id: string, title: string, edition: string, images: Record<string, string>, cards: RecordedCard[]}} */
+  lesson = {id: '', title: '', edition: '', images: {}, cards: []};
   begin = 0;
   problem = '';
   end = 0;
@@ -49,6 +49,11 @@ class RecordedSource {
     [this.lesson] = await unpack(this.#parts[0].trim()).catch(() => {
       throw new Error('This lesson is damaged, or this browser is older than 2023.');
     });
+  }
+
+  /** @param {string} name of an image of the lesson */
+  async image(name) {
+    return Object.hasOwn(this.lesson.images, name) ? this.lesson.images[name] : '';
   }
 
   /** @param {number} run the number of a recorded cluster */

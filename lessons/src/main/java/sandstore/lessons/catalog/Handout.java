@@ -2,13 +2,20 @@ package sandstore.lessons.catalog;
 
 import static java.util.stream.Collectors.joining;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Markup;
+import sandstore.lessons.page.MarkdownImages;
 import sandstore.lessons.script.CardSpan;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.Placeholders;
@@ -25,8 +32,19 @@ public final class Handout {
 
   private Handout() {}
 
-  /** Its lines, in Markdown. */
-  public static List<String> lines(List<Lesson> lessons) {
+  /**
+   * A handout.
+   *
+   * @param lines in Markdown
+   * @param images those that it shows, by the names of their files
+   */
+  public record Paper(List<String> lines, Map<String, LessonImage> images) {}
+
+  /**
+   * @param folder the name of the folder beside the handout that gets the images
+   */
+  public static Paper of(List<Lesson> lessons, String folder) {
+    Map<String, LessonImage> images = new LinkedHashMap<>();
     StringBuilder page =
         new StringBuilder(
             """
@@ -42,11 +60,38 @@ public final class Handout {
       page.append(cluster).append(before.isEmpty() ? "" : ", after " + before).append("\n");
       for (Lesson.Screen screen : lesson.screens()) {
         page.append("\n### ").append(Markup.markdown(screen.title())).append("\n");
-        texts(lesson, screen).forEach(text -> page.append("\n").append(text).append("\n"));
+        for (String text : texts(lesson, screen)) {
+          page.append("\n")
+              .append(withImages(InterfaceText.forTerminal(text), lesson, folder, images))
+              .append("\n");
+        }
       }
       page.append("\n*Sources: ").append(String.join("; ", lesson.sources())).append("*\n");
     }
-    return InterfaceText.forTerminal(page.toString()).lines().toList();
+    return new Paper(page.toString().lines().toList(), images);
+  }
+
+  /** Gives each image of the text a file in the folder, and adds it to those that are shown. */
+  private static String withImages(
+      String text, Lesson lesson, String folder, Map<String, LessonImage> shown) {
+    UnaryOperator<String> address =
+        name ->
+            lesson
+                .image(name)
+                .map(image -> {
+                  String file =
+                      "%s-%s.%s"
+                          .formatted(
+                              lesson.id(),
+                              lesson.images().indexOf(image) + 1,
+                              image.type().replaceAll("image/|\\+xml", ""));
+                  shown.put(file, image);
+                  return URLEncoder.encode(folder, StandardCharsets.UTF_8).replace("+", "%20")
+                      + "/"
+                      + file;
+                })
+                .orElse("");
+    return lesson.images().isEmpty() ? text : MarkdownImages.withAddresses(text, address);
   }
 
   private static List<String> texts(Lesson lesson, Lesson.Screen screen) {

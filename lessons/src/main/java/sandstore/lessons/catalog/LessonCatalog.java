@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.script.ImageFolder;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LessonReader;
@@ -32,6 +34,7 @@ import sandstore.lessons.script.LessonReader;
  */
 public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
   private static final int MOST_BYTES = 1 << 20;
+  private static final int MOST_IMAGE_BYTES = 64 << 20;
 
   /** Read once: the prompt asks for the next lesson at each key. */
   private static final Supplier<LessonCatalog> OWN = Suppliers.memoize(() -> readOwn("."));
@@ -83,14 +86,16 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
   }
 
   /** A file without a number in its name may be a draft, so its errors do not stop the others. */
-  private static LessonCatalog of(Map<String, String> files) throws LessonException {
+  private static LessonCatalog of(Map<String, LessonFiles.Source> files) throws LessonException {
     Map<String, Lesson> byId = new HashMap<>();
     List<String> leftOut = new ArrayList<>();
     for (boolean numbered : List.of(true, false)) {
       for (var file :
           Maps.filterKeys(files, name -> LessonFiles.isNumbered(name) == numbered).entrySet()) {
         try {
-          Lesson lesson = LessonReader.read(file.getKey(), file.getValue());
+          Lesson lesson =
+              LessonReader.read(file.getKey(), file.getValue().text(), file.getValue().images());
+          requireRoomForImages(byId.values(), lesson);
           if (byId.putIfAbsent(lesson.id(), lesson) != null) {
             throw new UsageException(
                 file.getKey() + ": another lesson here has the id " + lesson.id(),
@@ -112,6 +117,22 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
     return new LessonCatalog(
         byId.values().stream().sorted(Comparator.comparing(Lesson::file)).toList(),
         List.copyOf(leftOut));
+  }
+
+  private static void requireRoomForImages(Collection<Lesson> earlier, Lesson lesson) {
+    long bytes =
+        Stream.concat(earlier.stream(), Stream.of(lesson))
+            .flatMap(one -> one.images().stream())
+            .mapToLong(image -> image.bytes().size())
+            .sum();
+    if (bytes > MOST_IMAGE_BYTES) {
+      throw new UsageException(
+          lesson.file()
+              + ": the images of all lessons have at most "
+              + (MOST_IMAGE_BYTES >> 20)
+              + " MiB",
+          "scale them down, or divide the course");
+    }
   }
 
   /** The lessons of the lab. */
@@ -160,6 +181,9 @@ public record LessonCatalog(List<Lesson> all, List<String> leftOut) {
       throw new UsageException(
           Style.sanitize(word) + " is a folder", "name a lesson's file: NN-name.md");
     }
-    return LessonReader.read(Style.sanitize(word), TextFile.read(file, MOST_BYTES).text());
+    return LessonReader.read(
+        Style.sanitize(word),
+        TextFile.read(file, MOST_BYTES).text(),
+        ImageFolder.at(file.toAbsolutePath().resolveSibling(".")));
   }
 }

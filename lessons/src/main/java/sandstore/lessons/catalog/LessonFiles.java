@@ -12,6 +12,7 @@ import java.net.URL;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
@@ -23,6 +24,8 @@ import java.util.zip.ZipFile;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.script.ImageFolder;
+import sandstore.lessons.script.LessonImage;
 
 /**
  * Reads lesson files, in the order of their names. There is no list: a file is a lesson if it has a
@@ -41,22 +44,25 @@ final class LessonFiles {
   /** A zip file with more entries is refused. */
   private static final int MOST_ENTRIES = 10_000;
 
+  /** The text of a lesson, and the place of its images. */
+  record Source(String text, ImageFolder images) {}
+
   private LessonFiles() {}
 
   /** The lessons that come with the lab, in a folder such as {@code .} or {@code puzzles}. */
-  static Map<String, String> own(String folder) throws IOException {
+  static Map<String, Source> own(String folder) throws IOException {
     return beside(Resources.getResource(LessonFiles.class, MARK), folder);
   }
 
-  /** The lessons in a folder beside this file, which may be in a jar. */
-  static Map<String, String> beside(URL mark, String folder) throws IOException {
+  /** The lessons in a folder beside this file, which may be in a jar. They have no images. */
+  static Map<String, Source> beside(URL mark, String folder) throws IOException {
     try {
       if (!(mark.openConnection() instanceof JarURLConnection inJar)) {
-        return folder(Path.of(mark.toURI()).resolveSibling(folder));
+        return folder(Path.of(mark.toURI()).resolveSibling(folder), ImageFolder.NONE);
       }
       // Opened by its path, a jar can be read by several threads at once. By its URI it cannot.
       try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
-        return folder(jar.getPath(MARK).resolveSibling(folder).normalize());
+        return folder(jar.getPath(MARK).resolveSibling(folder).normalize(), ImageFolder.NONE);
       }
     } catch (URISyntaxException e) {
       throw new IOException(e);
@@ -69,13 +75,14 @@ final class LessonFiles {
    * @param named as the user typed it, for messages
    * @throws UsageException if there are none, or the file is no zip file
    */
-  static Map<String, String> at(Path source, String named) throws IOException {
+  static Map<String, Source> at(Path source, String named) throws IOException {
     String shown = Style.sanitize(named);
     if (!Files.exists(source)) {
       throw new UsageException(
           "there is no " + shown, "--lessons takes a folder or a zip of lessons");
     }
-    Map<String, String> files = Files.isDirectory(source) ? folder(source) : zip(source, shown);
+    Map<String, Source> files =
+        Files.isDirectory(source) ? folder(source, ImageFolder.at(source)) : zip(source, shown);
     if (files.isEmpty()) {
       throw new UsageException(
           "there are no lessons in " + shown,
@@ -84,14 +91,14 @@ final class LessonFiles {
     return files;
   }
 
-  private static Map<String, String> folder(Path folder) throws IOException {
-    Map<String, String> files = new TreeMap<>();
+  private static Map<String, Source> folder(Path folder, ImageFolder images) throws IOException {
+    Map<String, Source> files = new TreeMap<>();
     try (Stream<Path> list = Files.list(folder)) {
       for (Path path : list.sorted().toList()) {
         String name = String.valueOf(path.getFileName());
         if (isMarkdown(name) && Files.isRegularFile(path)) {
           try (InputStream in = Files.newInputStream(path)) {
-            add(files, name, in);
+            add(files, name, in, images);
           }
         }
       }
@@ -99,8 +106,8 @@ final class LessonFiles {
     return files;
   }
 
-  private static Map<String, String> zip(Path file, String shown) throws IOException {
-    Map<String, String> files = new TreeMap<>();
+  private static Map<String, Source> zip(Path file, String shown) throws IOException {
+    Map<String, Source> files = new TreeMap<>();
     try (ZipFile zip = new ZipFile(file.toFile())) {
       if (zip.size() > MOST_ENTRIES) {
         throw new UsageException(shown + " has " + zip.size() + " files: too many for lessons", "");
@@ -109,7 +116,7 @@ final class LessonFiles {
         String name = entry.getName().replaceFirst("^.*/", "");
         if (!entry.isDirectory() && isMarkdown(name)) {
           try (InputStream in = zip.getInputStream(entry)) {
-            add(files, name, in);
+            add(files, name, in, inZip(file, entry.getName().replaceFirst("[^/]*$", "")));
           }
         }
       }
@@ -117,6 +124,18 @@ final class LessonFiles {
       throw new UsageException(shown + " is neither a folder nor a zip file", "");
     }
     return files;
+  }
+
+  private static ImageFolder inZip(Path file, String folder) {
+    return name -> {
+      try (ZipFile zip = new ZipFile(file.toFile())) {
+        ZipEntry entry = zip.getEntry(folder + name);
+        if (entry == null) {
+          throw new NoSuchFileException(name);
+        }
+        return zip.getInputStream(entry).readNBytes(LessonImage.MOST_BYTES + 1);
+      }
+    };
   }
 
   private static boolean isMarkdown(String name) {
@@ -135,7 +154,8 @@ final class LessonFiles {
             .anyMatch(line -> line.matches("(?i)\\h*format\\h*:\\h*\\W?[0-9].*|format:.*"));
   }
 
-  private static void add(Map<String, String> files, String name, InputStream in)
+  private static void add(
+      Map<String, Source> files, String name, InputStream in, ImageFolder images)
       throws IOException {
     byte[] bytes = in.readNBytes(MOST_BYTES + 1); // whatever size the archive claims
     String text;
@@ -157,7 +177,7 @@ final class LessonFiles {
     for (int n = 2; files.containsKey(free); n++) {
       free = name.replaceFirst("(?=\\.[^.]*$)", " (" + n + ")");
     }
-    files.put(free, text);
+    files.put(free, new Source(text, images));
     if (files.size() > MOST_FILES) {
       throw new UsageException("there can be at most " + MOST_FILES + " lessons", "");
     }

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lessons.catalog.ClassPack;
 import sandstore.lessons.catalog.Handout;
@@ -24,13 +26,27 @@ final class TeacherActions {
   /** Writes all lessons without answers, for printing. */
   static void handout(LessonOutput output, LessonCatalog catalog, String named) throws IOException {
     OutputFile handout = output.newFile(named, ".md", "lesson handout class.md");
-    handout.write(Handout.lines(catalog.all()));
+    String beside = named.replaceFirst("\\.md$", "-images");
+    Handout.Paper paper = Handout.of(catalog.all(), beside.replaceFirst("^.*/", ""));
+    OutputFolder images = output.folder(beside);
+    for (String name : paper.images().keySet()) {
+      images.check(name, OutputKind.NONE);
+    }
+    for (var image : paper.images().entrySet()) {
+      images.file(image.getKey(), OutputKind.NONE).write(image.getValue().bytes()::writeTo);
+    }
+    handout.write(paper.lines());
     Path file = handout.path();
     output
         .context()
         .result(
             new Written(file, catalog.all().size()),
-            "wrote " + file + ": " + count(catalog) + ", without answers");
+            "wrote "
+                + file
+                + ": "
+                + count(catalog)
+                + ", without answers"
+                + (paper.images().isEmpty() ? "" : "; its images are in " + images.path()));
   }
 
   /** Writes all lessons without solutions, for a class. */

@@ -16,6 +16,7 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.HardLineBreak;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -173,6 +174,8 @@ public final class MarkdownText {
         line.append(Style.NODE.of(Style.sanitize(code.getLiteral()).replace(' ', NO_BREAK)));
       } else if (node instanceof SoftLineBreak || node instanceof HardLineBreak) {
         line.append(' ');
+      } else if (node instanceof Image image) {
+        line.append(prose(MarkdownImages.inWords(image), strong));
       } else if (node instanceof HtmlInline html) {
         line.append(prose(InlineHtml.text(html), strong));
       } else {

@@ -15,6 +15,7 @@ import org.commonmark.node.Emphasis;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.ListItem;
@@ -29,7 +30,8 @@ import sandstore.lab.reply.Style;
 /**
  * Converts Markdown for the web page. A node is a string, or a list of a tag and its children. It
  * has no attribute, so a lesson can bring no link or script. A list {@code ol} that does not begin
- * with 1 has its first number before its items.
+ * with 1 has its first number before its items. An {@code img} has the name of one of the lesson's
+ * images, and its caption.
  */
 public final class MarkdownTree {
   private static final Map<Class<?>, String> TAGS =
@@ -67,6 +69,8 @@ public final class MarkdownTree {
         to.add(element);
       } else if (node instanceof Text text) {
         to.add(text.getLiteral());
+      } else if (node instanceof Image image) {
+        to.add(List.of("img", MarkdownImages.name(image), MarkdownText.words(image)));
       } else if (node instanceof HtmlInline html) {
         to.add(InlineHtml.text(html));
       } else if (node instanceof Code code) {

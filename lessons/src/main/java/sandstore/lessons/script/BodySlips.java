@@ -67,6 +67,9 @@ final class BodySlips {
   }
 
   private void heading(Heading heading, List<String> source, int line) {
+    if (source.getFirst().contains("![")) {
+      slips.add(line, "a heading shows no image; put it below the heading");
+    }
     if (heading.getLevel() == 1) {
       if (details == 0 && (hasTitle || inScreen)) {
         slips.add(

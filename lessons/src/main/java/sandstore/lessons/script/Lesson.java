@@ -1,6 +1,7 @@
 package sandstore.lessons.script;
 
 import com.google.common.collect.Streams;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import sandstore.lab.syntax.UsageException;
  * @param hints for each task
  * @param ways solutions and wrong paths, for authors and tests
  * @param exhibits files that commands can read
+ * @param images those that its texts show; the edition does not depend on their bytes
  * @param edition SHA-256, in hexadecimal, of the learners' text. Lessons with the same questions
  *     have the same edition, with or without solutions.
  * @param replaces earlier editions with the same screens, tasks and answers
@@ -48,6 +50,7 @@ public record Lesson(
     List<Hints> hints,
     List<Way> ways,
     List<Exhibit> exhibits,
+    List<LessonImage> images,
     String edition,
     List<String> replaces,
     String source,
@@ -145,12 +148,20 @@ public record Lesson(
    */
   public Lesson withSeed(int seed) {
     try {
-      return isPuzzle() ? LessonReader.read(file, source, seed) : this;
+      return isPuzzle() ? LessonReader.read(file, source, this::imageBytes, seed) : this;
     } catch (LessonException e) {
       throw new UsageException(
           "with seed " + seed + ": " + e.mistakes().get(0),
           "shuffle only words that can stand for each other");
     }
+  }
+
+  public Optional<LessonImage> image(String name) {
+    return images.stream().filter(image -> image.name().equals(name)).findFirst();
+  }
+
+  private byte[] imageBytes(String name) throws NoSuchFileException {
+    return image(name).orElseThrow(() -> new NoSuchFileException(name)).bytes().toByteArray();
   }
 
   /** The number of screens before that of the unaided task. */
@@ -187,6 +198,7 @@ public record Lesson(
         otherHints,
         ways,
         exhibits,
+        images,
         edition,
         replaces,
         source,

@@ -59,11 +59,13 @@ public final class LessonReader {
   private Slips slips;
   private ShownText shown;
 
+  private final ImageFolder folder;
   private final int seed;
   private boolean isPuzzle;
   private final List<TypedLine> puzzleSetup = new ArrayList<>();
 
-  private LessonReader(String file, String text, int seed) {
+  private LessonReader(String file, String text, ImageFolder folder, int seed) {
+    this.folder = folder;
     this.seed = seed;
     this.file = file;
     this.cards = new CardReader(file, mistakes);
@@ -75,16 +77,22 @@ public final class LessonReader {
   }
 
   /**
-   * Reads a lesson.
+   * Reads a lesson that has no images.
    *
    * @param file its name, for messages
    * @throws LessonException with all errors
    */
   public static Lesson read(String file, String text) throws LessonException {
-    return read(file, text, 0);
+    return read(file, text, ImageFolder.NONE);
   }
 
-  static Lesson read(String file, String text, int seed) throws LessonException {
+  /** Reads a lesson and its images. */
+  public static Lesson read(String file, String text, ImageFolder folder) throws LessonException {
+    return read(file, text, folder, 0);
+  }
+
+  static Lesson read(String file, String text, ImageFolder folder, int seed)
+      throws LessonException {
     if (text.length() > MOST_CHARACTERS) {
       String message = "a lesson has at most " + MOST_CHARACTERS + " characters";
       throw new LessonException(List.of(new LintError(file, 1, 1, message)));
@@ -92,7 +100,7 @@ public final class LessonReader {
     if (text.isBlank()) {
       throw new LessonException(List.of(new LintError(file, 1, 1, "the file is empty")));
     }
-    LessonReader reader = new LessonReader(file, text, seed);
+    LessonReader reader = new LessonReader(file, text, folder, seed);
     reader.checkCharacters();
     LessonException.requireNone(reader.mistakes);
     Lesson lesson = reader.read();
@@ -250,11 +258,20 @@ public final class LessonReader {
         List.copyOf(blocks.hints),
         List.copyOf(blocks.ways),
         List.copyOf(blocks.exhibits),
+        images(),
         LearnersText.edition(String.join("\n", unshuffled)),
         matter.list("replaces"),
         text,
         isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty(),
         slips.all());
+  }
+
+  private List<LessonImage> images() {
+    if (format >= 6) {
+      return ImageReader.read(shown.images, folder, (line, message) -> wrong(line, 1, message));
+    }
+    shown.images.values().forEach(line -> slips.add(line, "an image needs format: 6"));
+    return List.of();
   }
 
   private Lesson.Screen withValues(Lesson.Screen screen, BlockReader blocks) {

@@ -2,19 +2,22 @@
 package sandstore.lessons.script;
 
 import com.google.common.base.CharMatcher;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Image;
 import org.commonmark.node.LinkReferenceDefinition;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import sandstore.lessons.page.InlineHtml;
+import sandstore.lessons.page.MarkdownImages;
 import sandstore.lessons.page.MarkdownText;
 
-/** Finds the Markdown in a text for learners that no card can show. */
+/** Finds the Markdown in a text for learners that no card can show, and the images. */
 final class ShownText {
   static final String NO_HTML =
       "the lab shows no HTML; write this in Markdown, or put it in `backticks`";
@@ -28,6 +31,9 @@ final class ShownText {
           Pattern.compile("~~"), "the lab strikes nothing through; say it in words",
           Pattern.compile("!\\[[^]]*]"),
               "this is no image; write ![caption](file.png), with %20 for a blank in the name");
+
+  /** The first line that names each image. */
+  final Map<String, Integer> images = new LinkedHashMap<>();
 
   private final Slips slips;
 
@@ -81,6 +87,7 @@ final class ShownText {
               slips.add(line, message);
             }
           });
+      case Image image -> images.putIfAbsent(MarkdownImages.name(image), line);
       case HtmlInline html when InlineHtml.isElement(html) -> slips.add(line, NO_HTML);
       case HtmlInline html -> comment(html.getLiteral(), line);
       case HtmlBlock html when BodySlips.isComment(html.getLiteral()) ->

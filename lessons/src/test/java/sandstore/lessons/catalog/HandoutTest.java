@@ -57,7 +57,8 @@ final class HandoutTest {
 
   @Test
   void itHasTheQuestionsButNothingThatAnswersThem() throws LessonException {
-    assertThat(String.join("\n", Handout.lines(List.of(LessonReader.read("a.md", LESSON)))))
+    assertThat(
+            String.join("\n", Handout.of(List.of(LessonReader.read("a.md", LESSON)), "").lines()))
         .containsSubsequence(
             "Before.",
             "    log <the leader>",

@@ -13,6 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.lessons.script.ImageFolder;
 
 final class LessonFilesTest {
   @TempDir private Path folder;
@@ -32,7 +33,8 @@ final class LessonFilesTest {
     try (FileSystem open = FileSystems.newFileSystem(mark, Map.of())) {
       assertThat(open.isOpen()).isTrue();
       assertThat(LessonFiles.beside(mark.toURL(), "."))
-          .containsExactly(Map.entry("10-first.md", "# First\n"));
+          .containsExactly(
+              Map.entry("10-first.md", new LessonFiles.Source("# First\n", ImageFolder.NONE)));
     }
   }
 }

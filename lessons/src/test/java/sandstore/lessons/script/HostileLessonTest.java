@@ -55,7 +55,7 @@ class HostileLessonTest {
         trick("a lesson that plays itself", "kill all", "lesson reset", 55),
         trick("a file somewhere else", "```hint", "```exhibit file=/etc/x.md\n```\n```hint", 44),
         trick("patience without end", "within=10s", "within=99999m", 37),
-        trick("a later format", "format: 5", "format: 7", 2));
+        trick("a later format", "format: 6", "format: 7", 2));
   }
 
   private static Arguments trick(String name, String from, String to, int line) {

@@ -25,6 +25,11 @@ public interface SessionExtension extends AutoCloseable {
     return Card.NONE;
   }
 
+  /** An image that its cards name, as a {@code data:} address. Any thread may call it. */
+  default Optional<String> image(String name) {
+    return Optional.empty();
+  }
+
   /** The questions that a class can answer now, or has just answered; oldest first. */
   default List<ClassPoll> polls() {
     return List.of();

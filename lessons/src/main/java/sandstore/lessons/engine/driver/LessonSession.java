@@ -48,6 +48,7 @@ import sandstore.lessons.engine.output.CardControls;
 import sandstore.lessons.engine.output.LessonRecap;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
@@ -182,6 +183,12 @@ public final class LessonSession implements CardSequence {
     lab.extension().install(this);
     try {
       driver.run(context, command(context, Verb.START, ""));
+    } catch (UsageException e) {
+      // The session ends, so next and retry cannot help.
+      throw surprise()
+          .map(line ->
+              new UsageException(line, "the " + lesson.kind() + " has not begun; start it again"))
+          .orElse(e);
     } finally {
       moves.incrementAndGet();
     }
@@ -410,6 +417,11 @@ public final class LessonSession implements CardSequence {
         return card;
       } // otherwise a command has changed the card meanwhile
     }
+  }
+
+  @Override
+  public Optional<String> image(String name) {
+    return lesson.image(name).map(LessonImage::dataUri);
   }
 
   @Override

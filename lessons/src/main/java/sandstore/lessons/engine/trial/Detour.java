@@ -107,9 +107,10 @@ final class Detour implements LearnerScreen {
       retry();
       return;
     }
-    CommandResult result = type(lab.card().asks() ? "answer a" : "next");
+    CommandResult result = type(lab.card().asks() ? learner.answer() : "next");
     if (result.status() != 0) {
       if (!afterMistake || !result.hint().contains(Obstacle.RETRY)) {
+        learner.requireNoSurprise();
         throw new OffScriptException(result.message());
       }
       retry();

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.trial;
 
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import sandstore.lab.Lab;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.CommandResult;
@@ -20,9 +23,12 @@ import sandstore.lessons.engine.input.OffScriptException;
 import sandstore.lessons.engine.input.TaskSolver;
 import sandstore.lessons.engine.machine.LessonState;
 import sandstore.lessons.engine.machine.LessonStep;
+import sandstore.lessons.engine.machine.LessonSteps;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.CardSpan;
+import sandstore.lessons.script.FrontMatter;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 import sandstore.lessons.script.LessonSetup;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
@@ -73,8 +79,13 @@ final class SimulatedLearner {
     if (LessonCatalog.graded().stream().noneMatch(own -> own.source().equals(lesson.source()))) {
       name += ".md";
       // The lessons that come before this one are not needed, and may be missing.
-      String text = lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", "prerequisites: []\n");
-      Files.writeString(lab.settings().workingFolder().resolve(name), text);
+      Path folder = lab.settings().workingFolder();
+      Files.writeString(
+          folder.resolve(name), FrontMatter.without("prerequisites", lesson.source()));
+      for (LessonImage image : lesson.images()) {
+        MoreFiles.createParentDirectories(folder.resolve(image.name()));
+        Files.write(folder.resolve(image.name()), image.bytes().toByteArray());
+      }
     }
     String seed = lesson.isPuzzle() ? " --seed " + lesson.seed() : "";
     String leader =
@@ -85,7 +96,8 @@ final class SimulatedLearner {
             .orElse("");
     CommandResult result = screen.type(lesson.kind() + " start " + name + seed + leader);
     if (result.status() != 0) {
-      throw new OffScriptException("it did not start: " + Style.strip(result.message()));
+      throw new OffScriptException(
+          "it did not start: " + inOriginal(Style.strip(result.message())));
     }
     requireNoSurprise();
   }
@@ -127,7 +139,7 @@ final class SimulatedLearner {
     screen.read(lab.card());
     if (lab.card().asks()) {
       TimeUnit.MILLISECONDS.sleep(thinking.toMillis());
-      command("answer " + screen.choose(lab.card().choices()));
+      command(answer());
       return;
     }
     if (state.phase() == Phase.NOT_YET || openTask().isPresent()) {
@@ -172,10 +184,29 @@ final class SimulatedLearner {
     }
   }
 
-  private void requireNoSurprise() throws OffScriptException {
+  /** The command that answers the open question. */
+  String answer() {
+    LessonSteps steps = session().steps();
+    ScreenPart.Question question = steps.question(steps.get(session().state().place()));
+    return "answer "
+        + switch (question.kind()) {
+          case CHOICE -> screen.choose(lab.card().choices());
+          case NUMBER -> question.number().orElseThrow().plain();
+          case SENTENCE -> "A sentence of the learner.";
+        };
+  }
+
+  /** A line of the lesson that has failed says more than the command that it has stopped. */
+  void requireNoSurprise() throws OffScriptException {
     if (session().surprise().isPresent()) {
-      throw new OffScriptException(session().surprise().get());
+      throw new OffScriptException(inOriginal(session().surprise().get()));
     }
+  }
+
+  /** The session has read a copy of the author's file, with the same lines. */
+  private String inOriginal(String message) {
+    return message.replaceFirst(
+        "^" + lesson.id() + "\\.md(?=:)", Matcher.quoteReplacement(lesson.file()));
   }
 
   /**

@@ -65,7 +65,7 @@ final class Transcript implements LearnerScreen {
 
   @Override
   public CommandResult type(String line) {
-    prompt(line.replaceFirst("^answer ", ""));
+    prompt(line.replaceFirst("^answer (?=\\S+$)", ""));
     return ended(lab.run(line, this::show));
   }
 

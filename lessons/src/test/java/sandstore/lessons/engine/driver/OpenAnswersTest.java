@@ -82,6 +82,21 @@ final class OpenAnswersTest {
   }
 
   @Test
+  void aTestAnswersEachKindAndNamesALineThatFails() throws IOException {
+    Files.writeString(home.resolve("dot.svg"), "<svg xmlns='http://www.w3.org/2000/svg'/>");
+    String text =
+        LESSON
+            .replace("Why?", "Why? ![A dot](dot.svg)")
+            .replace("id: open", "id: open\nPrerequisites:\n  - first-hour");
+    Files.writeString(home.resolve("open.md"), text);
+    assertThat(learner.types("lesson test open.md")).contains("1 of 1 path");
+
+    Files.writeString(
+        home.resolve("slip.md"), LESSON.replace("## One", "## One\n```lab\ncat /a\n```"));
+    assertThat(learner.types("lesson test slip.md")).contains("slip.md:11: `cat /a`");
+  }
+
+  @Test
   void aClassSendsNumbersButNoSentences() {
     learner.types("lesson start open.md --present");
     ClassPoll poll = LessonSession.in(lab).polls().getFirst();
