@@ -96,11 +96,16 @@ public final class Handout {
 
   private static List<String> texts(Lesson lesson, Lesson.Screen screen) {
     boolean asks = screen.parts(ScreenPart.Question.class).findAny().isPresent();
+    boolean followsPrediction =
+        lesson
+            .questions()
+            .anyMatch(asked -> asked.when().isPresent() && asked.line() < screen.line());
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < screen.parts().size(); i++) {
       ScreenPart part = screen.parts().get(i);
       boolean isExhibit = lesson.exhibits().stream().anyMatch(file -> file.line() == part.line());
-      String text = !isExhibit && mayGiveAnswer(screen, i) ? LEFT_OUT : text(lesson, part, asks);
+      boolean explains = mayGiveAnswer(screen, i) || (followsPrediction && isConclusion(screen, i));
+      String text = !isExhibit && explains ? LEFT_OUT : text(lesson, part, asks);
       if (!text.isBlank() && !(text.equals(LEFT_OUT) && texts.contains(LEFT_OUT))) {
         texts.add(text);
       }
@@ -136,6 +141,12 @@ public final class Handout {
     return false;
   }
 
+  /** A text that leads to no question or task of its screen draws conclusions, as a recap does. */
+  private static boolean isConclusion(Lesson.Screen screen, int index) {
+    return !(screen.parts().get(index) instanceof ScreenPart.Typing)
+        && screen.parts().stream().skip(index).noneMatch(Handout::isInput);
+  }
+
   private static boolean isInput(ScreenPart part) {
     return part instanceof ScreenPart.Question
         || (part instanceof ScreenPart.Task task && task.byLearner());
@@ -162,11 +173,11 @@ public final class Handout {
               .collect(joining());
       case NUMBER ->
           ("\nYour number: "
-                  + "\\_".repeat(12)
+                  + "_".repeat(12)
                   + " "
                   + Markup.markdown(question.number().orElseThrow().unit()))
               .stripTrailing();
-      case SENTENCE -> "\nYour sentence:" + ("\n\n" + "\\_".repeat(60)).repeat(2);
+      case SENTENCE -> "\nYour sentence:" + ("\n\n" + "_".repeat(60)).repeat(2);
     };
   }
 

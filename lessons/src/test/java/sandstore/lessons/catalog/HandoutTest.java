@@ -53,6 +53,8 @@ final class HandoutTest {
       answer: sentence
       ```
       A secret sentence.
+      ## Three
+      A secret recap.
       """;
 
   @Test
@@ -66,7 +68,7 @@ final class HandoutTest {
             "The task tests it.",
             "Kill the leader.",
             "explains the result",
-            "Your number: \\_",
+            "Your number: __",
             " ms",
             "Now a story.",
             "Your sentence:")
