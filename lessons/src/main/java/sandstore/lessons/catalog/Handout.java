@@ -41,6 +41,8 @@ public final class Handout {
   public record Paper(List<String> lines, Map<String, LessonImage> images) {}
 
   /**
+   * Lays out the lessons.
+   *
    * @param folder the name of the folder beside the handout that gets the images
    */
   public static Paper of(List<Lesson> lessons, String folder) {

@@ -53,7 +53,7 @@ public final class Formulas implements InlineContentParserFactory {
     }
     scanner.setPosition(start);
     String formula = ahead.substring(0, lengthAt(ahead, 0));
-    formula.chars().forEach(unused -> scanner.next());
+    formula.chars().forEach(_ -> scanner.next());
     return formula.isEmpty()
         ? ParsedInline.none()
         : ParsedInline.of(new Code(formula.replace('\n', ' ')), scanner.position());

@@ -35,8 +35,9 @@ final class LessonImagesTest {
   }
 
   private Lesson lesson(String id, String text) throws IOException, LessonException {
-    String head = "---\nformat: 6\nid: %s\ntitle: A\ntopology: none\n---\n## A\n%s\n";
-    Path file = Files.writeString(folder.resolve(id + ".md"), head.formatted(id, text));
+    String whole =
+        "---\nformat: 6\nid: %s\ntitle: A\ntopology: none\n---\n## A\n%s\n".formatted(id, text);
+    Path file = Files.writeString(folder.resolve(id + ".md"), whole);
     return new LessonCatalog(List.of(), List.of()).find(id + ".md", file);
   }
 

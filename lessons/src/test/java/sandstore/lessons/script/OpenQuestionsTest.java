@@ -14,8 +14,9 @@ import sandstore.lessons.script.ScreenPart.Question;
 final class OpenQuestionsTest {
   private static Question ask(int format, String lines) throws LessonException {
     String text =
-        "---\nformat: %s\nid: a\ntitle: A\ntopology: none\n---\n## A\n```ask id=q\nWhat?\n%s\n```\n";
-    return LessonReader.read("a.md", text.formatted(format, lines)).question("q").orElseThrow();
+        "---\nformat: %s\nid: a\ntitle: A\ntopology: none\n---\n## A\n```ask id=q\nWhat?\n%s\n```\n"
+            .formatted(format, lines);
+    return LessonReader.read("a.md", text).question("q").orElseThrow();
   }
 
   @ParameterizedTest

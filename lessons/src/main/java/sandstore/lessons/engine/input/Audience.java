@@ -49,7 +49,7 @@ public final class Audience {
           .getKey();
     }
     String answer = question.readAnswer(String.join(" ", typed));
-    var unused = poll.close(Map.of());
+    var _ = poll.close(Map.of());
     return answer;
   }
 
