@@ -16,10 +16,11 @@ import sandstore.lab.card.CardPicture;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 
 /**
- * The data of one lesson of the site: its {@code cards}, and the {@code runs} of frames that they
- * show. Each of the cards has these fields:
+ * The data of one lesson of the site: its {@code images} by name, its {@code cards}, and the {@code
+ * runs} of frames that they show. Each of the cards has these fields:
  *
  * <ul>
  *   <li>{@code card}: see {@link CardFields}
@@ -27,6 +28,7 @@ import sandstore.lessons.script.Lesson;
  *   <li>{@code output}: the lines and replies that led to it, each with its time
  *   <li>{@code question}: the id of the question that it asks or grades
  *   <li>{@code verdicts}: the verdict for each answer
+ *   <li>{@code range}: the smallest and the largest right number
  *   <li>{@code words}: see {@link ClusterWords}
  *   <li>{@code looks}: the replies of the commands that the card names, and that only observe
  *   <li>{@code moves}: what the reader can do. Each is {@code right} or not, plays {@code from} a
@@ -57,6 +59,9 @@ final class SiteLesson {
             lesson.title(),
             "edition",
             lesson.edition(),
+            "images",
+            lesson.images().stream()
+                .collect(Collectors.toMap(LessonImage::name, LessonImage::dataUri)),
             "cards",
             site.cards(recording));
     return Stream.concat(Stream.of(PageJson.packed(index, paths)), site.runs.stream())
@@ -137,6 +142,9 @@ final class SiteLesson {
         .ifPresent(answers -> {
           fields.put("question", answers.question());
           fields.put("verdicts", Maps.transformValues(answers.verdicts(), CardFields::verdict));
+          if (!answers.range().isEmpty()) {
+            fields.put("range", answers.range());
+          }
         });
     return fields;
   }

@@ -1,6 +1,7 @@
 package sandstore.lessons.script;
 
 import com.google.common.collect.Streams;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,8 +18,8 @@ import sandstore.lab.syntax.UsageException;
  *
  * @param file where it was read from, for messages
  * @param format 1; 2, in which braces in the prose hold values of the run; 3, with {@link
- *     Guidance}; 4, in which the author sets each {@link CardSpan}; or 5, in which commands take
- *     values, and steps stand for hints and solutions
+ *     Guidance}; 4, in which the author sets each {@link CardSpan}; 5, in which commands take
+ *     values, and steps stand for hints and solutions; or 6, with images, numbers and sentences
  * @param id never changes; progress is saved under it
  * @param minutes for a newcomer
  * @param prerequisites ids of lessons that come first
@@ -27,11 +28,13 @@ import sandstore.lab.syntax.UsageException;
  * @param hints for each task
  * @param ways solutions and wrong paths, for authors and tests
  * @param exhibits files that commands can read
+ * @param images those that its texts show; the edition does not depend on their bytes
  * @param edition SHA-256, in hexadecimal, of the learners' text. Lessons with the same questions
  *     have the same edition, with or without solutions.
  * @param replaces earlier editions with the same screens, tasks and answers
  * @param source the text of the file
  * @param puzzle present if it is a puzzle
+ * @param slips places where the file may not mean what the lab reads; its format allows them
  */
 public record Lesson(
     String file,
@@ -47,10 +50,12 @@ public record Lesson(
     List<Hints> hints,
     List<Way> ways,
     List<Exhibit> exhibits,
+    List<LessonImage> images,
     String edition,
     List<String> replaces,
     String source,
-    Optional<Puzzle> puzzle) {
+    Optional<Puzzle> puzzle,
+    List<LintError> slips) {
   /**
    * One idea, on one screen.
    *
@@ -143,12 +148,20 @@ public record Lesson(
    */
   public Lesson withSeed(int seed) {
     try {
-      return isPuzzle() ? LessonReader.read(file, source, seed) : this;
+      return isPuzzle() ? LessonReader.read(file, source, this::imageBytes, seed) : this;
     } catch (LessonException e) {
       throw new UsageException(
           "with seed " + seed + ": " + e.mistakes().get(0),
           "shuffle only words that can stand for each other");
     }
+  }
+
+  public Optional<LessonImage> image(String name) {
+    return images.stream().filter(image -> image.name().equals(name)).findFirst();
+  }
+
+  private byte[] imageBytes(String name) throws NoSuchFileException {
+    return image(name).orElseThrow(() -> new NoSuchFileException(name)).bytes().toByteArray();
   }
 
   /** The number of screens before that of the unaided task. */
@@ -185,10 +198,12 @@ public record Lesson(
         otherHints,
         ways,
         exhibits,
+        images,
         edition,
         replaces,
         source,
-        puzzle);
+        puzzle,
+        slips);
   }
 
   /** The name of a concept in code blocks: {@code split-vote}. */

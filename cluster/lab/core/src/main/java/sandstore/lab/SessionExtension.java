@@ -25,6 +25,11 @@ public interface SessionExtension extends AutoCloseable {
     return Card.NONE;
   }
 
+  /** An image that its cards name, as a {@code data:} address. Any thread may call it. */
+  default Optional<String> image(String name) {
+    return Optional.empty();
+  }
+
   /** The questions that a class can answer now, or has just answered; oldest first. */
   default List<ClassPoll> polls() {
     return List.of();
@@ -64,8 +69,8 @@ public interface SessionExtension extends AutoCloseable {
   }
 
   /**
-   * If the line is the whole text of a choice of an open question, returns the command that gives
-   * this answer.
+   * If the line answers an open question in free words, such as the whole text of a choice, returns
+   * the command that gives this answer.
    */
   default Optional<String> answerIn(String line) {
     return Optional.empty();

@@ -48,6 +48,7 @@ import sandstore.lessons.engine.output.CardControls;
 import sandstore.lessons.engine.output.LessonRecap;
 import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonImage;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
@@ -182,6 +183,12 @@ public final class LessonSession implements CardSequence {
     lab.extension().install(this);
     try {
       driver.run(context, command(context, Verb.START, ""));
+    } catch (UsageException e) {
+      // The session ends, so next and retry cannot help.
+      throw surprise()
+          .map(line ->
+              new UsageException(line, "the " + lesson.kind() + " has not begun; start it again"))
+          .orElse(e);
     } finally {
       moves.incrementAndGet();
     }
@@ -281,7 +288,8 @@ public final class LessonSession implements CardSequence {
   /**
    * Answers the question. The answer cannot be changed.
    *
-   * @param typed a letter; in front of a class, letters and the number of votes for each
+   * @param typed a letter, a number or a sentence; in front of a class, letters and the number of
+   *     votes for each
    */
   @Override
   public synchronized void answer(CommandContext context, List<String> typed)
@@ -412,6 +420,11 @@ public final class LessonSession implements CardSequence {
   }
 
   @Override
+  public Optional<String> image(String name) {
+    return lesson.image(name).map(LessonImage::dataUri);
+  }
+
+  @Override
   public List<ClassPoll> polls() {
     return audience.polls(
         Iterables.filter(driver.values.shown(step().screen()), ScreenPart.Question.class),
@@ -440,7 +453,7 @@ public final class LessonSession implements CardSequence {
 
   @Override
   public Optional<String> answerIn(String line) {
-    return openQuestion().flatMap(question -> TypedAnswer.wholeChoice(line, question.choices()));
+    return openQuestion().flatMap(question -> TypedAnswer.inFreeWords(line, question));
   }
 
   @Override
