@@ -6,20 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import sandstore.wire.ProcessTree;
-import sandstore.wire.transport.DaemonThreads;
 
 /**
  * A learner's program as a child process that answers each line with one line, with limits on its
@@ -32,16 +24,12 @@ public final class LineProgram implements AutoCloseable {
 
   private static final int MAX_LINE_BYTES = 4 << 20;
 
-  private final Process process;
+  private final ProgramPipes pipes;
+  private final ExchangeTimer timer;
   private final Duration timeout;
   private final Duration startTimeout;
   private final StandardErrorBuffer errors;
   private final byte[] buffer = new byte[64 << 10];
-
-  /** A pipe has no timeout and ignores interrupts, so another thread uses it. */
-  private final ExecutorService pipe =
-      Executors.newSingleThreadExecutor(new DaemonThreads("program"));
-
   private boolean hasAnswered;
 
   /**
@@ -57,12 +45,21 @@ public final class LineProgram implements AutoCloseable {
         .put("PYTHONHASHSEED", "0"); // the order of a set is then equal in all processes
     this.timeout = timeout;
     this.startTimeout = startTimeout;
-    process = builder.start();
-    errors = new StandardErrorBuffer(process.getErrorStream());
+    pipes = ProgramPipes.start(builder);
+    errors = new StandardErrorBuffer(pipes.process().getErrorStream());
+    timer = new ExchangeTimer(this::attend, pipes::close);
+  }
+
+  /** The program must neither block on its standard error nor outlast an interrupt. */
+  private void attend() {
+    errors.poll();
+    if (!pipes.isOpen()) {
+      pipes.close();
+    }
   }
 
   /**
-   * Sends a line, and reads the answer.
+   * Sends a line, and reads the answer. An interrupt ends the program.
    *
    * @param reader throws {@link ProgramException} if the answer is invalid
    * @throws ProgramException with the input, the output and the standard error; the program is then
@@ -74,7 +71,7 @@ public final class LineProgram implements AutoCloseable {
       errors.clear();
     }
     try {
-      output = await(pipe.submit(() -> writeAndRead(input)));
+      output = answerInTime(input);
       hasAnswered = true;
       if (output.indexOf('\n') >= 0) {
         throw moreThanOneLine();
@@ -98,15 +95,15 @@ public final class LineProgram implements AutoCloseable {
 
   /** Returns the output up to a line end. */
   private String writeAndRead(String input) throws IOException {
-    InputStream answers = process.getInputStream();
-    if (hasAnswered && !new String(answers.readNBytes(answers.available()), UTF_8).isBlank()) {
+    if (hasAnswered
+        && pipes.available() > 0
+        && !new String(buffer, 0, pipes.read(buffer), UTF_8).isBlank()) {
       throw moreThanOneLine(); // it would be taken for the next answer
     }
-    process.getOutputStream().write((input + "\n").getBytes(UTF_8));
-    process.getOutputStream().flush();
+    pipes.write((input + "\n").getBytes(UTF_8));
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     while (output.size() <= MAX_LINE_BYTES) {
-      int count = answers.read(buffer);
+      int count = pipes.read(buffer);
       if (count < 0) {
         throw new EOFException();
       }
@@ -122,26 +119,37 @@ public final class LineProgram implements AutoCloseable {
         "the program wrote more than " + (MAX_LINE_BYTES >> 20) + " MiB for one input", List.of());
   }
 
-  private String await(Future<String> output) throws InterruptedException {
+  private String answerInTime(String input) throws InterruptedException {
     Duration limit = hasAnswered ? timeout : startTimeout;
+    String output = null;
+    boolean inTime;
+    timer.begin(limit);
     try {
-      return SlicedWait.get(output, limit, errors::poll);
-    } catch (TimeoutException e) {
+      output = writeAndRead(input);
+    } catch (IOException e) {
+      if (Thread.interrupted()) {
+        close();
+        throw new InterruptedException();
+      }
+    } finally {
+      inTime = timer.end();
+    }
+    if (!inTime) {
       throw new ProgramException(
           "the program did not answer within "
               + limit.toSeconds()
               + " s; look for an endless loop, and flush standard output after each line",
           List.of());
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof ProgramException problem) {
-        throw problem;
-      }
+    }
+    if (output == null) {
+      Process process = pipes.process();
       String end =
           process.waitFor(2, TimeUnit.SECONDS)
               ? "ended with exit status " + process.exitValue()
               : "closed its standard input or output";
       throw new ProgramException("the program " + end + " before it answered", List.of());
     }
+    return output;
   }
 
   /** The first and last lines that the program wrote to its standard error in the last exchange. */
@@ -151,15 +159,13 @@ public final class LineProgram implements AutoCloseable {
 
   /** The id of its process. */
   public long pid() {
-    return process.pid();
+    return pipes.process().pid();
   }
 
   /** Kills the program and its children. */
   @Override
   public void close() {
-    List<ProcessHandle> children = ProcessTree.descendants(process);
-    process.toHandle().destroyForcibly();
-    children.forEach(ProcessHandle::destroyForcibly);
-    pipe.shutdownNow();
+    timer.close();
+    pipes.close();
   }
 }

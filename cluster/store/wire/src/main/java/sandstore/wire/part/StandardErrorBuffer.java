@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * What a program has written to its standard error during one step. Of a long text, it stores only
- * the beginning and the end. Not thread-safe.
+ * the beginning and the end.
  */
 final class StandardErrorBuffer {
   private static final int MAX_CHARACTERS = 16 << 10;
@@ -25,9 +25,12 @@ final class StandardErrorBuffer {
   }
 
   /** Reads what has arrived, without waiting. A full pipe would block the program. */
-  void poll() {
+  synchronized void poll() {
     try {
-      text.append(new String(errors.readNBytes(errors.available()), UTF_8));
+      int count = errors.available();
+      if (count > 0) {
+        text.append(new String(errors.readNBytes(count), UTF_8));
+      }
     } catch (IOException e) {
       text.append("\n(the rest could not be read)");
     }
@@ -37,13 +40,13 @@ final class StandardErrorBuffer {
   }
 
   /** Discards what has arrived. */
-  void clear() {
+  synchronized void clear() {
     poll();
     text.setLength(0);
   }
 
   /** A compiler's main error comes first, and a crash comes last. */
-  List<String> lines() {
+  synchronized List<String> lines() {
     poll();
     List<String> lines =
         new ArrayList<>(text.toString().lines().filter(line -> !line.isBlank()).toList());

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,21 @@ public record ContractReader(String node, List<String> nodes) {
     return answer(parse(line));
   }
 
+  /**
+   * Reads the program's line for a request. The answer shares its unchanged entries with the
+   * request, because a search stores and compares the logs of all steps.
+   */
+  static RaftProgram.Answer answerTo(RaftProgram.Request request, String line) {
+    return new ContractReader(request.node(), request.nodes())
+        .answer(parse(line), request.state().log());
+  }
+
   /** Reads an answer that is already parsed. */
   public RaftProgram.Answer answer(JsonNode answer) {
+    return answer(answer, List.of());
+  }
+
+  private RaftProgram.Answer answer(JsonNode answer, List<ProgramEntry> oldLog) {
     JsonNode saved = answer.path("saved");
     require(saved.isObject(), "saved", saved, "an object");
     long term = number(saved, "saved", "term");
@@ -50,7 +64,7 @@ public record ContractReader(String node, List<String> nodes) {
         new ProgramState(
             term,
             vote.isNull() ? "" : vote.asText(),
-            entries(saved.path("log"), "saved.log"),
+            entries(saved.path("log"), "saved.log", oldLog, 0),
             memory(answer.path("memory")));
     require(
         saved.size() == 3,
@@ -64,7 +78,7 @@ public record ContractReader(String node, List<String> nodes) {
         messages,
         "a list of at most " + MAX_MESSAGES + " messages");
     List<ProgramMessage> sent = new ArrayList<>();
-    messages.forEach(message -> sent.add(message(message, node)));
+    messages.forEach(message -> sent.add(message(message, node, state.log())));
     return new RaftProgram.Answer(state, List.copyOf(sent));
   }
 
@@ -75,7 +89,7 @@ public record ContractReader(String node, List<String> nodes) {
       case "timeout" -> ProgramInput.TIMEOUT;
       case "heartbeat" -> ProgramInput.HEARTBEAT;
       case "proposal" -> ProgramInput.proposal(number(input, "input", "id"));
-      default -> ProgramInput.of(message(input, input.path("from").asText()));
+      default -> ProgramInput.of(message(input, input.path("from").asText(), List.of()));
     };
   }
 
@@ -113,7 +127,7 @@ public record ContractReader(String node, List<String> nodes) {
         byFollower(memory.path("nextIndex")),
         byFollower(memory.path("matchIndex")),
         voters(memory.path("votes")),
-        memory.toString());
+        CompactJson.of(memory));
   }
 
   private List<String> voters(JsonNode votes) {
@@ -123,20 +137,23 @@ public record ContractReader(String node, List<String> nodes) {
         found.add(vote.asText());
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private Map<String, Long> byFollower(JsonNode indexes) {
+    if (indexes.isEmpty()) {
+      return Map.of();
+    }
     Map<String, Long> found = new TreeMap<>();
     for (String peer : nodes) {
       if (!peer.equals(node) && isNumber(indexes.path(peer))) {
         found.put(peer, indexes.path(peer).asLong());
       }
     }
-    return found;
+    return ImmutableMap.copyOf(found);
   }
 
-  private ProgramMessage message(JsonNode message, String from) {
+  private ProgramMessage message(JsonNode message, String from, List<ProgramEntry> log) {
     require(message.isObject(), "a message", message, "an object");
     ProgramMessage.Type type =
         ProgramMessage.Type.named(message.path("type").asText())
@@ -147,48 +164,56 @@ public record ContractReader(String node, List<String> nodes) {
                     "one of " + List.of(ProgramMessage.Type.values())));
     String name = type.toString();
     String to = message.path("to").asText();
-    require(
-        nodes.contains(to) && !to.equals(from),
-        name + ".to",
-        message.path("to"),
-        "the name of another node");
+    if (!nodes.contains(to) || to.equals(from)) {
+      throw wrong(name + ".to", message.path("to"), "the name of another node");
+    }
     boolean append = type == ProgramMessage.Type.APPEND;
-    String prefix = append ? "prevLog" : "lastLog";
     String flag = type == ProgramMessage.Type.VOTE_REPLY ? "voteGranted" : "success";
-    require(
-        !type.isReply() || message.path(flag).isBoolean(),
-        name + "." + flag,
-        message.path(flag),
-        "true or false");
-    return new ProgramMessage(
-        type,
-        from,
-        to,
-        number(message, name, "term"),
+    if (type.isReply() && !message.path(flag).isBoolean()) {
+      throw wrong(name + "." + flag, message.path(flag), "true or false");
+    }
+    long term = number(message, name, "term");
+    LogPosition position =
         type.isReply()
             ? LogPosition.START
             : new LogPosition(
-                number(message, name, prefix + "Index"), number(message, name, prefix + "Term")),
-        append ? entries(message.path("entries"), name + ".entries") : List.of(),
+                number(message, name, append ? "prevLogIndex" : "lastLogIndex"),
+                number(message, name, append ? "prevLogTerm" : "lastLogTerm"));
+    return new ProgramMessage(
+        type,
+        from,
+        nodes.get(nodes.indexOf(to)),
+        term,
+        position,
+        append
+            ? entries(message.path("entries"), "AppendEntries.entries", log, position.index())
+            : List.of(),
         append ? number(message, name, "leaderCommit") : 0,
         type.isReply() && message.path(flag).asBoolean(),
         isNumber(message.path("matchIndex")) ? message.path("matchIndex").asLong() : -1,
-        ((ObjectNode) message).put("from", from).toString());
+        CompactJson.of(((ObjectNode) message).put("from", from)));
   }
 
-  private static List<ProgramEntry> entries(JsonNode list, String name) {
+  /** Reuses the entries of a known log, in which the list may begin after so many entries. */
+  private static List<ProgramEntry> entries(
+      JsonNode list, String name, List<ProgramEntry> known, long offset) {
     require(list.isArray(), name, list, "a list of entries");
-    List<ProgramEntry> entries = new ArrayList<>();
-    for (JsonNode entry : list) {
-      if (entry.size() != 2
-          || !isNumber(entry.path("term"))
-          || !isNumber(entry.path("id"))
-          || entry.path("term").asLong() == 0) {
+    ProgramEntry[] entries = new ProgramEntry[list.size()];
+    int reused = 0;
+    for (int i = 0; i < entries.length; i++) {
+      JsonNode entry = list.get(i);
+      JsonNode term = entry.path("term");
+      JsonNode id = entry.path("id");
+      if (entry.size() != 2 || !isNumber(term) || !isNumber(id) || term.asLong() == 0) {
         throw wrong("an entry of " + name, entry, "like {\"term\":1,\"id\":7}, with a term from 1");
       }
-      entries.add(new ProgramEntry(entry.path("term").asLong(), entry.path("id").asLong()));
+      entries[i] = new ProgramEntry(term.asLong(), id.asLong());
+      if (offset + i < known.size() && known.get((int) offset + i).equals(entries[i])) {
+        entries[i] = known.get((int) offset + i);
+        reused++;
+      }
     }
-    return List.copyOf(entries);
+    return reused == entries.length && reused == known.size() ? known : List.of(entries);
   }
 
   private static long number(JsonNode object, String name, String field) {

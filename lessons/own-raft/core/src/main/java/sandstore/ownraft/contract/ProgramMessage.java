@@ -3,7 +3,6 @@ package sandstore.ownraft.contract;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sandstore.rules.LogPosition;
 
 /**
@@ -40,7 +39,12 @@ public record ProgramMessage(
 
     /** Finds a type by its name in JSON. */
     public static Optional<Type> named(String word) {
-      return Stream.of(values()).filter(type -> type.word.equals(word)).findFirst();
+      for (Type type : values()) {
+        if (type.word.equals(word)) {
+          return Optional.of(type);
+        }
+      }
+      return Optional.empty();
     }
 
     /** The type of the request; for a request, that is its own type. */

@@ -38,8 +38,7 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
   @Override
   public Answer step(Request request) throws InterruptedException {
     return program.exchange(
-        ContractWriter.request(request),
-        new ContractReader(request.node(), request.nodes())::answer);
+        ContractWriter.request(request), line -> ContractReader.answerTo(request, line));
   }
 
   @Override

@@ -3,11 +3,15 @@ package sandstore.ownraft.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +74,36 @@ seq 300000 >&2 | ended with exit status 0
           .hasMessageContaining("did not answer")
           .hasMessageContaining("flush");
     }
+  }
+
+  /** The orphan has the program's output open, and ends when its input is closed. */
+  @Test
+  @EnabledIf("sandstore.wire.ProcFiles#available")
+  void anOrphanCannotBlockTheCaller() throws Exception {
+    String script = "exec 3<&0; (cat <&3 4>&1 >/dev/null &); exit 0";
+    try (ProgramProcess program = new ProgramProcess(script, folder, Duration.ofMillis(20))) {
+      assertThatThrownBy(() -> program.step(REQUEST)).hasMessageContaining("did not answer");
+    }
+  }
+
+  @Test
+  void anInterruptEndsTheWaitForAnAnswer() throws Exception {
+    try (ProgramProcess program =
+        new ProgramProcess("read -r line; touch asked; sleep 600", folder, Duration.ofHours(1))) {
+      FutureTask<RaftProgram.Answer> step = new FutureTask<>(() -> program.step(REQUEST));
+      Thread caller = Thread.ofPlatform().start(step);
+      await().until(() -> Files.exists(folder.resolve("asked")));
+      caller.interrupt();
+      assertThatThrownBy(step::get).hasCauseInstanceOf(InterruptedException.class);
+    }
+  }
+
+  @Test
+  void ownFieldsOfEachKindArriveUnchanged() {
+    String own = "[-1,1.5,1.0E30,123456789012345678901,null,true,{},[],{\"a\\\"\":\"\\n\\\\é\"}]";
+    String line = ANSWER.replace("[1]", own);
+    assertThat(ContractWriter.answer(new ContractReader("node1", REQUEST.nodes()).answer(line)))
+        .isEqualTo(line);
   }
 
   @ParameterizedTest
