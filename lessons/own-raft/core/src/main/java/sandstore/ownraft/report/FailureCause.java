@@ -7,6 +7,8 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import sandstore.ownraft.contract.ProgramMessage;
+import sandstore.ownraft.contract.Transition;
 import sandstore.ownraft.paper.PaperComparison;
 import sandstore.ownraft.paper.PaperDifference;
 import sandstore.ownraft.paper.PaperRule;
@@ -46,9 +48,37 @@ public record FailureCause(int step, PaperDifference difference) {
         failure.stage() == RaftStage.ELECTION && cause.difference.rule() == PaperRule.NO_REPLY);
     Set<PaperRule> rules = EnumSet.noneOf(PaperRule.class);
     return all.stream()
+        .sorted(Comparator.comparing(cause -> cause.isUnlikely(failure, unsafe)))
         .filter(cause -> rules.add(cause.difference.rule()))
         .limit(MAX_CAUSES)
         .toList();
+  }
+
+  /** Whether the step is also part of a correct design, or cannot cause this kind of failure. */
+  private boolean isUnlikely(FailedRun failure, boolean unsafe) {
+    Transition transition = failure.steps().get(step - 1).transition();
+    return switch (difference.rule()) {
+      // A leader may step down if it has heard no majority (thesis 6.2).
+      case STEPPED_DOWN -> transition.input().message() == null;
+      // A node may ignore candidates while it has a leader (thesis 4.2.3).
+      case IGNORED_TERM ->
+          transition.received(ProgramMessage.Type.VOTE).isPresent()
+              && transition.vote().isEmpty()
+              && !transition.before().leader().isEmpty()
+              && transition.after().equals(transition.before());
+      // These only refuse or delay work, which loses no data.
+      case KEPT_VOTE,
+          UNGRANTED_VOTE,
+          MISSED_WIN,
+          REFUSED_VOTE,
+          SKIPPED_PEER,
+          REFUSED_MATCH,
+          LOWERED_MATCH,
+          LATE_FOLLOWER_COMMIT,
+          LOWERED_COMMIT ->
+          unsafe;
+      default -> false;
+    };
   }
 
   /** The omissions after the end of the faults that the last heartbeat interval still has. */

@@ -34,6 +34,11 @@ record DirectedScenario(RaftStage stage, int nodes, String tactics) {
               "timeout 1, timeout 4, timeout 5, vote 1 2 3, heartbeat 1 4 2, vote 5 4 2"),
           // A majority is enough for an election.
           new DirectedScenario(RaftStage.ELECTION, 3, "elect 1 2, kill 1"),
+          // Of the two survivors, one has the higher term and the other has the newer log.
+          new DirectedScenario(
+              RaftStage.REPLICATION,
+              3,
+              "timeout 1, vote 1 2 3, timeout 3, propose 1, copy 1 2, kill 1"),
           // A follower misses entries.
           new DirectedScenario(
               RaftStage.REPLICATION,

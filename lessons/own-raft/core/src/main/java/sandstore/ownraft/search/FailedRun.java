@@ -18,9 +18,15 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
    * recovers.
    */
   static Optional<FailedRun> of(RaftStage stage, Simulation run) throws InterruptedException {
+    return of(stage, run, Long.MAX_VALUE);
+  }
+
+  /** The same, but it also returns empty if the recovery needs more than so much work. */
+  static Optional<FailedRun> of(RaftStage stage, Simulation run, long maxWork)
+      throws InterruptedException {
     int chosen = run.steps().size();
     if (run.violation().isEmpty()) {
-      new ProgressCheck(run, stage).play();
+      new ProgressCheck(run, stage, maxWork).play();
     }
     return run.violation()
         .map(violation ->

@@ -26,6 +26,20 @@ final class HardStarts {
   private static final int TWO_DIGITS = 10;
 
   /**
+   * The terms of some starts cross one of these numbers. There a number gets another digit, or
+   * leaves a small type or the cache of boxed numbers in Java or Python.
+   */
+  private static final List<Integer> TERM_THRESHOLDS =
+      List.of(TWO_DIGITS, TWO_DIGITS, 100, 128, 257, 1_000, 1 << 15, 1 << 16, Past.HIGHEST_TERM);
+
+  /** The same for ids, up to the 53 bits of the contract. */
+  private static final List<Long> ID_THRESHOLDS =
+      List.of(257L, 1L << 31, 1L << 32, Past.HIGHEST_ID);
+
+  /** The same for the entries that all logs have in common. Long logs are slow. */
+  private static final List<Integer> INDEX_THRESHOLDS = List.of(100, 128, 257);
+
+  /**
    * A start, and a node that can win the next election.
    *
    * @param voters just enough for a majority
@@ -36,7 +50,14 @@ final class HardStarts {
       RunStart start,
       HostedNode leader,
       List<HostedNode> voters,
-      List<HostedNode> others) {}
+      List<HostedNode> others) {
+    /** Of the remaining nodes, the one that can get the most votes. */
+    HostedNode rival() {
+      return others.stream()
+          .reduce((one, other) -> one.state().end().isOlderThan(other.state().end()) ? other : one)
+          .orElseThrow();
+    }
+  }
 
   private final ProgramTraits traits;
   private final RaftStage stage;
@@ -68,7 +89,9 @@ final class HardStarts {
             .orElseThrow()
             .getKey();
     tried.addAll(kindsOf(rarest));
-    return rarest;
+    return !varies && nodes == 3 && stage.includes(RaftStage.REPLICATION) && random.nextInt(16) == 0
+        ? opening(afterCommonEntries(rarest.past()))
+        : rarest;
   }
 
   private int timesTried(Opening opening) {
@@ -86,12 +109,24 @@ final class HardStarts {
         count = (traits.batch() == 0 ? TWO_DIGITS : traits.batch()) - 1 + random.nextInt(6);
       }
       int newTerms =
-          elections.isEmpty() && random.nextInt(8) == 0
-              ? TWO_DIGITS - 2
+          elections.isEmpty() && random.nextInt(3) == 0
+              ? pick(TERM_THRESHOLDS) - random.nextInt(3)
               : Math.min(1, random.nextInt(8));
       elections.add(election(nodes, newTerms, random.nextInt(nodes), count));
     }
-    return new Past(nodes, traits.emptyEntry(), stage.includes(RaftStage.COMMIT), elections);
+    long lastId = random.nextInt(4) == 0 ? pick(ID_THRESHOLDS) - 2 : 0;
+    return new Past(
+        nodes, traits.emptyEntry(), stage.includes(RaftStage.COMMIT), lastId, elections);
+  }
+
+  /** The same past, after a first leader has copied many entries to all nodes. */
+  private Past afterCommonEntries(Past past) {
+    List<Integer> peers = IntStream.range(1, past.nodes()).boxed().toList();
+    Map<Integer, Integer> missing = new TreeMap<>();
+    peers.forEach(peer -> missing.put(peer, 0));
+    int writes = pick(INDEX_THRESHOLDS) - 1 - random.nextInt(3);
+    return past.replacing(
+        0, List.of(new Past.Election(1, 0, peers, writes, missing), past.elections().getFirst()));
   }
 
   private Past.Election election(int nodes, int newTerms, int candidate, int writes) {
@@ -173,6 +208,10 @@ final class HardStarts {
   /** No entry, some entries, or enough to fill a request. */
   private int scale(int entries) {
     return entries == 0 ? 0 : entries < Math.max(2, traits.batch()) ? 1 : 2;
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private <T> List<T> shuffled(List<T> items) {

@@ -85,19 +85,20 @@ final class HarmSearch {
     }
   }
 
-  /** A vote must last for its term. The voters hear the winner and time out, and a rival asks. */
+  /** A vote must last for its term, whatever happens to the voter, so a rival asks again. */
   private void temptVoters(HostedNode winner) throws InterruptedException {
-    for (HostedNode rival : run.nodes()) {
-      if (isCandidate(rival, winner.term())) {
-        List<String> voters = others(winner.name(), rival.name());
-        attempt(branch -> {
-          for (String voter : voters) {
-            branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
-            branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
-          }
-          branch.apply(Tactic.VOTE, rival.name(), voters);
-        });
-        return;
+    Optional<HostedNode> rival =
+        run.nodes().stream().filter(node -> isCandidate(node, winner.term())).findFirst();
+    if (rival.isEmpty()) {
+      return;
+    }
+    var search = new SecondVoteSearch(guide, winner, rival.get().name());
+    for (HostedNode voter : run.nodes()) {
+      if (failed == null
+          && run.lastStep().observed().replies().votes().contains(voter.name())
+          && !rival.get().state().end().isOlderThan(voter.state().end())
+          && guide.tempts(winner, voter)) {
+        failed = search.tempt(run, voter.name()).orElse(null);
       }
     }
   }

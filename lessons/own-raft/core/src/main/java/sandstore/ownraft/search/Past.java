@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,8 +22,15 @@ import sandstore.ownraft.contract.ProgramState;
  *
  * @param emptyEntry whether each leader begins with an empty entry
  * @param commits whether a leader commits what it has copied to a majority
+ * @param lastId the id before that of the first write
  */
-record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elections) {
+record Past(int nodes, boolean emptyEntry, boolean commits, long lastId, List<Election> elections) {
+  /** Where the terms of a past begin at most. They fit the 32 bits of the skeletons. */
+  static final int HIGHEST_TERM = 1_000_000;
+
+  /** Where its ids begin at most. That leaves room for its writes. */
+  static final long HIGHEST_ID = RunStart.MAX_ID - 10_000;
+
   /** A node that is further behind has timed out meanwhile. That keeps elections short. */
   private static final int MAX_TERM_GAP = 2;
 
@@ -58,7 +66,7 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
   RunStart start() {
     List<ProgramState> states = new ArrayList<>(Collections.nCopies(nodes, ProgramState.INITIAL));
     long term = 0;
-    long writes = 0;
+    long writes = lastId;
     Optional<RunStart.PastCommit> commit = Optional.empty();
     for (Election election : elections) {
       term = Math.max(term + election.newTerms(), states.get(election.candidate()).term() + 1);
@@ -75,7 +83,7 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
         states.set(node, state(term - MAX_TERM_GAP, RunStart.name(node), states.get(node).log()));
       }
     }
-    return new RunStart(states, commit, () -> simpler().stream().map(Past::start).toList());
+    return new RunStart(states, commit, () -> Lists.transform(simpler(), Past::start));
   }
 
   private boolean isWon(Election election, long term, List<ProgramState> states) {
@@ -137,10 +145,13 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
   private List<Past> simpler() {
     List<Past> all = new ArrayList<>();
     if (elections.size() > 1) {
-      all.add(new Past(nodes, emptyEntry, false, List.of()));
+      all.add(new Past(nodes, emptyEntry, false, lastId, List.of()));
     }
     if (commits) {
-      all.add(new Past(nodes, emptyEntry, false, elections));
+      all.add(new Past(nodes, emptyEntry, false, lastId, elections));
+    }
+    if (lastId > 0) {
+      all.add(new Past(nodes, emptyEntry, commits, 0, elections));
     }
     IntStream.range(0, elections.size()).forEach(i -> all.add(replacing(i, List.of())));
     IntStream.range(0, elections.size())
@@ -154,6 +165,6 @@ record Past(int nodes, boolean emptyEntry, boolean commits, List<Election> elect
     List<Election> changed = new ArrayList<>(elections);
     changed.remove(place);
     changed.addAll(place, others);
-    return new Past(nodes, emptyEntry, commits, changed);
+    return new Past(nodes, emptyEntry, commits, lastId, changed);
   }
 }

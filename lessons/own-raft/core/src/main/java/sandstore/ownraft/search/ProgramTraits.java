@@ -2,7 +2,6 @@
 package sandstore.ownraft.search;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import sandstore.ownraft.contract.RaftProgram;
 import sandstore.ownraft.search.RunDirector.Tactic;
@@ -16,9 +15,6 @@ import sandstore.ownraft.search.RunDirector.Tactic;
  * @param batch the most entries that one request carries; 0 if no limit was found
  */
 record ProgramTraits(boolean restarts, boolean emptyEntry, int batch) {
-  /** Limits up to 256 entries are found. */
-  private static final int LONG_LOG = 260;
-
   /** Plays an election and a restart. */
   static ProgramTraits of(RaftProgram program, RaftStage stage) throws InterruptedException {
     Simulation run = new Simulation(program, RunStart.empty(3), RaftProperty.of(stage));
@@ -41,17 +37,16 @@ record ProgramTraits(boolean restarts, boolean emptyEntry, int batch) {
         0);
   }
 
-  /** A run in which a leader begins to copy a long log to a new node. */
+  /** A run in which a leader begins to copy a long log to a new node. It shows limits up to 256. */
   Simulation copyLongLog(RaftProgram program, RaftStage stage) throws InterruptedException {
-    var past =
-        new Past(
-            3, emptyEntry, false, List.of(new Past.Election(1, 0, List.of(1), LONG_LOG, Map.of())));
-    Simulation run = new Simulation(program, past.start(), RaftProperty.of(stage));
+    Simulation run =
+        new Simulation(program, LargeRun.LAGGING_FOLLOWER.start(this), RaftProperty.of(stage));
     RunDirector director = RunDirector.withoutBranches(run, new SearchGuide(stage));
     director.apply(Tactic.ELECT, "node1", List.of("node2"));
     // The first request that is accepted may be a short one, which only looks for the place.
-    director.copyLog("node1", "node2", 1);
-    director.copyLog("node1", "node2", Math.min(LONG_LOG, run.node("node2").log().size() + 1));
+    director.copyLog("node1", "node3", 1);
+    director.copyLog(
+        "node1", "node3", Math.min(run.longestLog(), run.node("node3").log().size() + 1));
     return run;
   }
 
@@ -59,6 +54,6 @@ record ProgramTraits(boolean restarts, boolean emptyEntry, int batch) {
   ProgramTraits withBatchOf(Simulation run) {
     int most =
         run.network().stream().mapToInt(sent -> sent.message().entries().size()).max().orElse(0);
-    return new ProgramTraits(restarts, emptyEntry, most < LONG_LOG ? most : 0);
+    return new ProgramTraits(restarts, emptyEntry, most < LargeRun.MANY ? most : 0);
   }
 }

@@ -1,64 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.search;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
+import sandstore.ownraft.contract.Transition;
 import sandstore.rules.LogPosition;
 import sandstore.rules.PeerRole;
 
 /**
- * Ends the faults of a run, and checks that the cluster recovers. Messages that are still waiting
- * are lost, and every later message arrives in order, except a copy of one that is still on its
- * way. Killed nodes remain down.
+ * Ends the faults of a run, and checks that the cluster recovers on a {@link ReliableNetwork}.
+ * Heartbeats alone must bring the followers up to date, because a new write would hide a stall.
+ * Then a new write must reach them, too.
  *
- * <p>The limits allow the slowest correct Raft, which goes back or forward by one entry in each
- * heartbeat interval.
+ * <p>The check allows what a correct Raft may do:
+ *
+ * <ul>
+ *   <li>A leader goes back or forward by only one entry in each heartbeat interval.
+ *   <li>A leader that has lived through the faults steps down because of them (thesis 6.2).
+ *   <li>A follower ignores candidates until its own timer has expired (thesis 4.2.3).
+ *   <li>Entries of earlier terms remain uncommitted until the leader has one of its own.
+ * </ul>
  */
 final class ProgressCheck {
-  private static final int MAX_MESSAGES = 3_000;
-  private static final int MESSAGES_PER_ENTRY = 20;
+  /** One ends the node's trust in a leader, one learns the newest term, and one wins. */
+  private static final int TIMEOUTS_PER_NODE = 3;
+
   private static final int SPARE_HEARTBEATS = 10;
 
   private final Simulation run;
   private final RaftStage stage;
+  private final ReliableNetwork network;
 
-  /** The nodes that have heard the leader since its last heartbeat. */
-  private final Set<String> reached = new HashSet<>();
-
-  ProgressCheck(Simulation run, RaftStage stage) {
+  /** A check that needs more than so much work ends without a verdict. */
+  ProgressCheck(Simulation run, RaftStage stage, long maxWork) {
     this.run = run;
     this.stage = stage;
+    network = new ReliableNetwork(run, stage, maxWork);
   }
 
   /** Continues the run until it has recovered or failed. */
   void play() throws InterruptedException {
-    int timeouts = 2 * run.names().size();
-    for (int i = 0; i < timeouts && leader().isEmpty(); i++) {
+    Optional<String> survivor = leader();
+    if (survivor.isPresent() && leadsToTheEnd(survivor.get(), 0)) {
+      return;
+    }
+    Optional<String> elected = elect();
+    if (elected.isPresent()
+        && !leadsToTheEnd(elected.get(), longestLease())
+        && !network.withheldReply()) {
+      network.fail(elected.get() + " stopped leading");
+    }
+  }
+
+  /** Returns the leader of the newest term. If none is elected, the run fails. */
+  Optional<String> elect() throws InterruptedException {
+    int timeouts = TIMEOUTS_PER_NODE * run.names().size();
+    for (int i = 0; i < timeouts && leader().isEmpty() && network.isRunning(); i++) {
       // A deposed leader has no election timer. It must learn the term from a message.
       for (String node : run.names()) {
-        playAndDeliver(RaftMove.Kind.HEARTBEAT, node);
+        network.play(RaftMove.Kind.HEARTBEAT, node);
       }
-      playAndDeliver(RaftMove.Kind.TIMEOUT, candidate(i));
+      network.play(RaftMove.Kind.TIMEOUT, candidate(i));
     }
-    Optional<String> leader = leader();
-    if (leader.isEmpty()) {
-      fail("no node became leader of the newest term, after " + timeouts + " election timeouts");
-    } else if (replicate(leader.get(), 0) && stage.includes(RaftStage.REPLICATION)) {
-      var unused =
-          replicate(
-              leader.get(),
-              playAndDeliver(RaftMove.Kind.PROPOSE, leader.get())
-                  .map(step -> step.transition().input().id())
-                  .orElse(0L));
+    if (leader().isEmpty()) {
+      network.fail(
+          "no node became leader of the newest term, after " + timeouts + " election timeouts");
     }
+    return leader();
   }
 
   /** The nodes take turns, those with newer logs first. */
@@ -80,113 +94,113 @@ final class ProgressCheck {
         .findFirst();
   }
 
-  /** Sends heartbeats until all nodes follow the leader and have this write; 0 is no write. */
-  private boolean replicate(String leader, long write) throws InterruptedException {
-    int heartbeats = SPARE_HEARTBEATS + 3 * run.node(leader).log().size();
-    for (int i = 0; run.violation().isEmpty(); i++) {
-      List<HostedNode> before = run.running();
-      reached.clear();
-      playAndDeliver(RaftMove.Kind.HEARTBEAT, leader);
-      Optional<String> problem = problem(run.node(leader), write);
-      if (problem.isEmpty()) {
-        return true;
-      }
-      if (i == heartbeats || before.equals(run.running())) {
-        fail(problem.get());
+  /**
+   * The most heartbeats after which a leader of this run has stepped down by itself. Without
+   * faults, a leader must last for as many.
+   */
+  private int longestLease() {
+    Multiset<Long> heartbeats = HashMultiset.create();
+    int longest = 0;
+    for (Simulation.Played step : run.steps()) {
+      Transition transition = step.transition();
+      if (step.move().kind() == RaftMove.Kind.HEARTBEAT) {
+        int count = 1 + heartbeats.add(transition.before().term(), 1);
+        longest = transition.after().leads() ? longest : Math.max(longest, count);
       }
     }
-    return false;
+    return longest;
   }
 
-  private Optional<String> problem(HostedNode leader, long write) {
-    if (!leader.leads()) {
-      return Optional.of(leader.name() + " stopped leading");
+  /**
+   * Checks the replication without and with a new write, with so many heartbeats in between. False
+   * if the leader steps down.
+   */
+  private boolean leadsToTheEnd(String leader, int heartbeats) throws InterruptedException {
+    replicate(leader, 0);
+    for (int i = 0; i < heartbeats && isLeading(leader); i++) {
+      network.play(RaftMove.Kind.HEARTBEAT, leader);
     }
-    List<HostedNode> followers =
-        run.running().stream().filter(node -> !node.name().equals(leader.name())).toList();
-    for (HostedNode node : followers) {
-      if (!reached.contains(node.name())) {
+    if (stage.includes(RaftStage.REPLICATION) && isLeading(leader)) {
+      replicate(leader, propose(leader));
+    }
+    return run.node(leader).leads();
+  }
+
+  private boolean isLeading(String leader) {
+    return network.isRunning() && run.node(leader).leads();
+  }
+
+  /** Returns the id of the write. */
+  private long propose(String leader) throws InterruptedException {
+    return network.play(RaftMove.Kind.PROPOSE, leader).getFirst().transition().input().id();
+  }
+
+  /** Sends heartbeats until all nodes are up to date, and have this write; 0 is no write. */
+  private void replicate(String leader, long write) throws InterruptedException {
+    int heartbeats = SPARE_HEARTBEATS + 3 * run.node(leader).log().size();
+    for (int i = 0; isLeading(leader); i++) {
+      List<HostedNode> before = run.running();
+      List<Simulation.Played> round = network.play(RaftMove.Kind.HEARTBEAT, leader);
+      HostedNode node = run.node(leader);
+      Optional<String> problem = problemOfRoles(node, round).or(() -> problemOfLogs(node, write));
+      if (problem.isEmpty() || !node.leads()) {
+        return;
+      }
+      if (i == heartbeats || before.equals(run.running())) {
+        network.fail(problem.get());
+      }
+    }
+  }
+
+  private Optional<String> problemOfRoles(HostedNode leader, List<Simulation.Played> round) {
+    for (HostedNode node : followersOf(leader)) {
+      if (round.stream()
+          .map(Simulation.Played::transition)
+          .noneMatch(step -> step.node().equals(node.name()) && step.heardLeader())) {
         return Optional.of(
-            "a heartbeat of the leader "
-                + leader.name()
-                + " brings "
-                + node.name()
-                + " no AppendEntries of its term, so "
-                + node.name()
-                + " would time out");
+            "a heartbeat of the leader %1$s brings %2$s no AppendEntries of its term, so %2$s would time out"
+                .formatted(leader.name(), node.name()));
       }
       if (node.role() != PeerRole.FOLLOWER) {
         return Optional.of(
             node.name() + " does not become a follower of the leader " + leader.name());
       }
     }
-    return write == 0 ? Optional.empty() : problemOfWrite(leader, followers, write);
+    return Optional.empty();
   }
 
-  private Optional<String> problemOfWrite(
-      HostedNode leader, List<HostedNode> followers, long write) {
-    int index = 1 + leader.log().indexOf(new ProgramEntry(leader.term(), write));
-    if (index == 0) {
-      return Optional.of(
-          "the leader "
-              + leader.name()
-              + " does not append write "
-              + write
-              + " with its term "
-              + leader.term());
+  private Optional<String> problemOfLogs(HostedNode leader, long write) {
+    if (!stage.includes(RaftStage.REPLICATION)) {
+      return Optional.empty();
     }
-    for (HostedNode node : followers) {
+    int index =
+        write == 0
+            ? leader.log().size()
+            : 1 + leader.log().indexOf(new ProgramEntry(leader.term(), write));
+    if (write != 0 && index == 0) {
+      return Optional.of(
+          "the leader %s does not append write %s with its term %s"
+              .formatted(leader.name(), write, leader.term()));
+    }
+    for (HostedNode node : followersOf(leader)) {
       int common = ProgramEntry.commonPrefix(node.log(), leader.log());
       if (common < index) {
         return Optional.of(
-            node.name()
-                + " never stores entry "
-                + (common + 1)
-                + " of the leader "
-                + leader.name());
+            "%s never stores entry %s of the leader %s"
+                .formatted(node.name(), common + 1, leader.name()));
       }
     }
-    return Stream.concat(Stream.of(leader), followers.stream())
-        .filter(node -> stage.includes(RaftStage.COMMIT) && node.committed() < index)
+    if (!stage.includes(RaftStage.COMMIT) || leader.state().termAt(index) != leader.term()) {
+      return Optional.empty();
+    }
+    return Stream.concat(Stream.of(leader), followersOf(leader).stream())
+        .filter(node -> node.committed() < index)
         .findFirst()
         .map(node ->
             node.name() + " never commits entry " + index + ", which all running nodes have");
   }
 
-  private Optional<Simulation.Played> playAndDeliver(RaftMove.Kind kind, String node)
-      throws InterruptedException {
-    int limit = MAX_MESSAGES + MESSAGES_PER_ENTRY * run.longestLog();
-    Map<String, Simulation.Sent> onTheirWay = new LinkedHashMap<>();
-    Optional<Simulation.Played> first = run.play(RaftMove.on(kind, node));
-    first.ifPresent(step -> send(step, onTheirWay));
-    for (int delivered = 0; !onTheirWay.isEmpty() && run.violation().isEmpty(); delivered++) {
-      Simulation.Sent next = onTheirWay.values().iterator().next();
-      onTheirWay.remove(next.message().json());
-      if (delivered == limit) {
-        fail(
-            "the nodes answer each other without end: one input caused more than "
-                + MAX_MESSAGES
-                + " messages");
-      } else if (stage.tests(run, next)) {
-        run.play(RaftMove.deliver(next.name())).ifPresent(step -> send(step, onTheirWay));
-      }
-    }
-    return first;
-  }
-
-  private void send(Simulation.Played step, Map<String, Simulation.Sent> onTheirWay) {
-    if (step.transition().heardLeader()) {
-      reached.add(step.move().node());
-    }
-    step.sent().forEach(sent -> onTheirWay.putIfAbsent(sent.message().json(), sent));
-  }
-
-  private void fail(String facts) {
-    run.fail(
-        RaftProperty.PROGRESS,
-        (run.running().size() < run.names().size()
-                ? "a majority runs and gets all new messages, but "
-                : "all new messages arrive, but ")
-            + facts);
+  private List<HostedNode> followersOf(HostedNode leader) {
+    return run.running().stream().filter(node -> !node.name().equals(leader.name())).toList();
   }
 }

@@ -21,6 +21,9 @@ public final class RaftSearch implements AutoCloseable {
 
   private static final int MAX_FAILURES = 6;
 
+  /** A shorter search leaves out each {@link LargeRun}, which alone would exceed its budget. */
+  private static final int BUDGET_FOR_LARGE_RUNS = 1_000;
+
   private final ProgramLauncher launcher;
   private final CachedProgram program;
 
@@ -73,16 +76,23 @@ public final class RaftSearch implements AutoCloseable {
     if (isEnough(failures)) {
       return new Outcome(runs, 0, confirmShortest(failures), List.of());
     }
-    List<FailedRun> withLongLog = new ArrayList<>();
-    StageSearch search = new StageSearch(program, stage, traits(stage, budget, withLongLog), seed);
+    StageSearch search = new StageSearch(program, stage, traits(stage, budget), seed);
     long steps = 0;
-    for (long work = 0; search.continuesAfter(work, budget) && !isEnough(failures); runs++) {
+    for (long work = 0; !isEnough(failures); runs++) {
+      boolean seeded = search.continuesAfter(work, budget);
+      // A large run is hard to read, so it comes last.
+      if (!seeded
+          && (!failures.isEmpty() || budget < BUDGET_FOR_LARGE_RUNS || !search.hasLargeRun())) {
+        break;
+      }
       long stepsBefore = program.steps();
       long workBefore = program.work();
-      Optional<FailedRun> failure = search.playRun();
+      Optional<FailedRun> failure = seeded ? search.playRun() : search.playLargeRun();
       steps += program.steps() - stepsBefore;
-      work += program.work() - workBefore;
-      progress.accept(work > budget ? work - budget : work);
+      if (seeded) {
+        work += program.work() - workBefore;
+        progress.accept(work > budget ? work - budget : work);
+      }
       if (failure.filter(FailedRun::belongsToReplication).isEmpty()) {
         shrink(failure).ifPresent(failures::add);
       } else {
@@ -92,15 +102,19 @@ public final class RaftSearch implements AutoCloseable {
         }
       }
     }
-    if (failures.isEmpty()) {
-      shrink(withLongLog.stream().findFirst()).ifPresent(failures::add);
-    }
     return new Outcome(runs, steps, confirmShortest(failures), search.warnings());
   }
 
-  /** Adds the run with a long log to the failures, if it fails. */
-  private ProgramTraits traits(RaftStage stage, long budget, List<FailedRun> failures)
-      throws InterruptedException {
+  /**
+   * Measures the messages and bytes for each write. Empty if the program does not commit writes.
+   *
+   * @throws ProgramException as {@link #search} does
+   */
+  public Optional<WriteTraffic> traffic() throws InterruptedException {
+    return WriteTraffic.of(program);
+  }
+
+  private ProgramTraits traits(RaftStage stage, long budget) throws InterruptedException {
     if (traitsWithBatch != null) {
       return traitsWithBatch;
     }
@@ -108,11 +122,7 @@ public final class RaftSearch implements AutoCloseable {
     if (budget == 0 || !traits.restarts() || !stage.includes(RaftStage.REPLICATION)) {
       return traits;
     }
-    Simulation run = traits.copyLongLog(program, stage);
-    if (run.violation().isPresent()) {
-      FailedRun.of(stage, run).ifPresent(failures::add);
-    }
-    traitsWithBatch = traits.withBatchOf(run);
+    traitsWithBatch = traits.withBatchOf(traits.copyLongLog(program, stage));
     return traitsWithBatch;
   }
 

@@ -141,6 +141,14 @@ final class RunDirector {
     raiseTerm(node, Math.max(highest, run.node(node).term()) + 1);
   }
 
+  /** Both nodes become candidates of one new term, and the first one gets the votes. */
+  void contest(String node, String rival, List<String> voters) throws InterruptedException {
+    long term = run.nodes().stream().mapToLong(HostedNode::term).max().orElseThrow() + 1;
+    raiseTerm(rival, term);
+    raiseTerm(node, term);
+    apply(Tactic.VOTE, node, voters);
+  }
+
   /** The node times out until it is in this term. */
   void raiseTerm(String node, long term) throws InterruptedException {
     for (int i = 0; i < MAX_TIMEOUTS && run.node(node).term() < term; i++) {

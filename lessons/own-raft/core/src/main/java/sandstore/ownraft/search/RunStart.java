@@ -23,12 +23,16 @@ import sandstore.ownraft.contract.ProgramState;
  */
 public final class RunStart {
   private static final int MAX_ENTRIES = 5_000;
+
+  /** An id has at most 53 bits, also after the proposals of a run. */
+  static final long MAX_ID = (1L << 53) - 10_000;
+
   private static final Pattern LINE =
       Pattern.compile("start node([1-5]) term ([0-9]{1,9}) vote (none|node[1-5]) log(.*)");
   private static final Pattern COMMIT =
       Pattern.compile("start (node[1-5]) committed ([1-9][0-9]{0,5}) in term ([0-9]{1,9})");
   private static final Pattern ENTRIES =
-      Pattern.compile("([1-9][0-9]{0,8}):([0-9]{1,9})(?:-([0-9]{1,9}))?");
+      Pattern.compile("([1-9][0-9]{0,8}):([0-9]{1,16})(?:-([0-9]{1,16}))?");
 
   /** The last commit before the run. The nodes have forgotten it, but must not lose its entries. */
   public record PastCommit(int index, String leader, long term) {}
@@ -170,7 +174,7 @@ public final class RunStart {
       }
       long first = Long.parseLong(part.group(2));
       long last = part.group(3) == null ? first : Long.parseLong(part.group(3));
-      if (last < first || log.size() + last - first >= MAX_ENTRIES) {
+      if (last < first || last > MAX_ID || log.size() + last - first >= MAX_ENTRIES) {
         return Optional.empty();
       }
       LongStream.rangeClosed(first, last)

@@ -197,8 +197,8 @@ record SafetyJudge(
   /** A deposed leader may lack what a later term has committed. */
   private Optional<String> incompleteLeader(Collection<HostedNode> nodes) {
     for (HostedNode node : nodes) {
-      for (Commit commit : committed) {
-        if (node.leads() && node.term() > commit.term() && !commit.isIn(node)) {
+      for (Commit commit : node.leads() ? committed : List.<Commit>of()) {
+        if (node.term() > commit.term() && !commit.isIn(node)) {
           return Optional.of(node.name() + " leads term " + node.term() + " without " + commit);
         }
       }

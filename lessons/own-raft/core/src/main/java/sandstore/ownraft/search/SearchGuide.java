@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.paper.PaperComparison;
 import sandstore.ownraft.paper.PaperDifference;
@@ -28,6 +29,7 @@ final class SearchGuide {
   private final RaftStage stage;
   private long doubts;
   private final Multiset<Long> deliveries = HashMultiset.create();
+  private final Multiset<Long> tempted = HashMultiset.create();
   private final Set<Long> doubted = new HashSet<>();
   private final Map<Integer, RunArchive> bySize = new HashMap<>();
   private final Map<PaperRule, RunArchive> byRule = new EnumMap<>(PaperRule.class);
@@ -50,6 +52,24 @@ final class SearchGuide {
   /** How many steps have raised a doubt so far. */
   long doubts() {
     return doubts;
+  }
+
+  /** Whether a step has broken a rule on which the proof of Raft rests. */
+  boolean hasUnsafeStep() {
+    return warnings.keySet().stream()
+        .anyMatch(rule -> rule.severity() == PaperRule.Severity.UNSAFE);
+  }
+
+  /** Whether a step has broken such a rule for terms and votes. */
+  boolean doubtsVotes() {
+    return warnings.keySet().stream()
+        .anyMatch(rule ->
+            rule.severity() == PaperRule.Severity.UNSAFE && rule.topic() == PaperRule.Topic.TERMS);
+  }
+
+  /** Counts a {@link SecondVoteSearch}, and returns whether it is due for this kind of voter. */
+  boolean tempts(HostedNode winner, HostedNode voter) {
+    return tempted.add(Situation.ofVoter(winner, voter), 1) < (doubtsVotes() ? 4 : 1);
   }
 
   RaftStage stage() {
@@ -145,6 +165,7 @@ final class SearchGuide {
   void forget() {
     deliveries.clear();
     doubted.clear();
+    tempted.clear();
     bySize.clear();
     byRule.clear();
     byOmission.clear();

@@ -51,6 +51,16 @@ final class Situation {
         .hash;
   }
 
+  /** A node that has voted for the winner of an election, or the winner itself. */
+  static long ofVoter(HostedNode winner, HostedNode voter) {
+    int common = ProgramEntry.commonPrefix(voter.log(), winner.log());
+    return new Situation()
+        .with(rank(voter))
+        .order(common, voter.log().size())
+        .distance(winner.log().size(), common)
+        .hash;
+  }
+
   /** What the receiver would have to decide if the message arrived now. */
   static long ofDelivery(Simulation run, Simulation.Sent sent) {
     ProgramMessage message = sent.message();

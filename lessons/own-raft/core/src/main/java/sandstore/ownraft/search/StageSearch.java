@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
-import sandstore.ownraft.paper.PaperRule;
 import sandstore.ownraft.search.RunDirector.Tactic;
 
 /**
@@ -29,13 +29,14 @@ final class StageSearch {
   private final SearchGuide guide;
   private final Queue<DirectedScenario> scenarios = new ArrayDeque<>();
   private final Optional<HardStarts> starts;
-  private final int batch;
+  private final Queue<LargeRun> largeRuns = new ArrayDeque<>();
+  private final ProgramTraits traits;
   private long startedAt;
 
   StageSearch(CachedProgram program, RaftStage stage, ProgramTraits traits, long seed) {
     this.program = program;
     this.stage = stage;
-    batch = traits.batch();
+    this.traits = traits;
     random = new Random(seed * RaftStage.values().length + stage.number());
     guide = new SearchGuide(stage);
     starts = Optional.of(new HardStarts(traits, stage, random)).filter(unused -> traits.restarts());
@@ -43,21 +44,30 @@ final class StageSearch {
     DirectedScenario.ALL.stream()
         .filter(scenario -> scenario.stage() == stage)
         .forEach(scenarios::add);
+    Stream.of(LargeRun.values())
+        .filter(run -> run.stage() == stage && (traits.restarts() || run.start(traits).isEmpty()))
+        .forEach(largeRuns::add);
   }
 
   /** After an unsafe step, the search for its harm gets the budget a second time. */
   boolean continuesAfter(long work, long budget) {
-
-    return !scenarios.isEmpty() || work < (hasUnsafeStep() ? 2 : 1) * budget;
-  }
-
-  private boolean hasUnsafeStep() {
-    return warnings().stream()
-        .anyMatch(warning -> warning.difference().rule().severity() == PaperRule.Severity.UNSAFE);
+    return !scenarios.isEmpty() || work < (guide.hasUnsafeStep() ? 2 : 1) * budget;
   }
 
   List<RaftSearch.Warning> warnings() {
     return guide.warnings();
+  }
+
+  boolean hasLargeRun() {
+    return !largeRuns.isEmpty();
+  }
+
+  /** Plays the next {@link LargeRun}, and returns it if it fails. */
+  Optional<FailedRun> playLargeRun() throws InterruptedException {
+    LargeRun large = largeRuns.remove();
+    Simulation run = newRun(large.start(traits));
+    large.play(RunDirector.withoutBranches(run, guide));
+    return finish(run, large.maxWork());
   }
 
   /** Plays the next run, and returns it if it fails. */
@@ -73,7 +83,7 @@ final class StageSearch {
       guide.forget();
     }
     int nodes = SIZES.get(random.nextInt(SIZES.size()));
-    if (starts.isPresent() && random.nextInt(hasUnsafeStep() ? 2 : 4) == 0) {
+    if (starts.isPresent() && random.nextInt(guide.hasUnsafeStep() ? 2 : 4) == 0) {
       HardStarts.Opening opening = starts.get().next(nodes);
       long doubts = guide.doubts();
       Optional<FailedRun> failure = playOpening(opening);
@@ -115,9 +125,16 @@ final class StageSearch {
     }
     String leader = opening.leader().name();
     List<String> voters = Lists.transform(opening.voters(), HostedNode::name);
-    director.apply(Tactic.ELECT, leader, voters);
+    if (random.nextInt(guide.doubtsVotes() ? 2 : 6) == 0) {
+      director.contest(leader, opening.rival().name(), voters);
+    } else {
+      director.apply(Tactic.ELECT, leader, voters);
+    }
     // Sometimes the leader's own entries fill more than one request.
-    int writes = random.nextInt(12) == 0 ? batch + 2 : random.nextInt(2);
+    int writes =
+        random.nextInt(guide.hasUnsafeStep() ? 3 : 12) == 0
+            ? traits.batch() + 2
+            : random.nextInt(2);
     for (int i = 0; i < writes && stage.includes(RaftStage.REPLICATION); i++) {
       director.apply(Tactic.PROPOSE, leader, List.of());
     }
@@ -154,8 +171,12 @@ final class StageSearch {
   }
 
   private Optional<FailedRun> finish(Simulation run) throws InterruptedException {
+    return finish(run, Long.MAX_VALUE);
+  }
+
+  private Optional<FailedRun> finish(Simulation run, long maxWork) throws InterruptedException {
     int chosen = run.steps().size();
-    Optional<FailedRun> failure = FailedRun.of(stage, run);
+    Optional<FailedRun> failure = FailedRun.of(stage, run, maxWork);
     run.steps().subList(chosen, run.steps().size()).forEach(guide::compare);
     return failure;
   }

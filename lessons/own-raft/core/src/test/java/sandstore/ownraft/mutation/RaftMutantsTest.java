@@ -27,6 +27,7 @@ import sandstore.ownraft.search.FailedRun;
 @Tag("prove")
 class RaftMutantsTest {
   private static final int LONG_SEARCH = 20;
+  private static final int SEEDS = 10;
 
   private enum Result {
     EXPLAINED,
@@ -98,7 +99,9 @@ class RaftMutantsTest {
         PipelinedRaft.class,
         BatchedRaft.class,
         OneEntryRaft.class,
-        PreVoteRaft.class);
+        PreVoteRaft.class,
+        LeaseRaft.class,
+        StickyRaft.class);
   }
 
   @ParameterizedTest
@@ -113,9 +116,21 @@ class RaftMutantsTest {
   void theDefaultSearchFindsKnownKindsOfMistake(Class<?> type, @TempDir Path folder)
       throws Exception {
     for (RaftMutant mutant : RaftMutant.listed(type, folder)) {
-      assertThat(judge(mutant, SearchVerdict.of(mutant.program(), 1, 1)))
-          .as(mutant.description())
-          .isEqualTo(Result.EXPLAINED);
+      for (int seed = 1; seed <= SEEDS; seed++) {
+        assertThat(judge(mutant, SearchVerdict.of(mutant.program(), 1, seed)))
+            .as("%s, with the seed %s", mutant.description(), seed)
+            .isEqualTo(Result.EXPLAINED);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("correctPrograms")
+  void aCorrectProgramPassesWithEachSeed(Class<?> type) throws Exception {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      assertThat(SearchVerdict.of(RaftMutant.programOf(type), 1, seed).failure())
+          .as("the seed %s", seed)
+          .isEmpty();
     }
   }
 }

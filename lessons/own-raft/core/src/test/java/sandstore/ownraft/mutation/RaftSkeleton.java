@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.mutation;
 
+import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import sandstore.ownraft.contract.ProgramEntry;
@@ -24,6 +26,7 @@ import sandstore.wire.part.ProgramException;
  */
 abstract class RaftSkeleton {
   private static final int MAX_ITERATIONS = 10_000;
+  private static final String COUNTERS = " {";
 
   /** A message that has arrived. Index and logTerm are the position in a request. */
   record Received(
@@ -56,6 +59,10 @@ abstract class RaftSkeleton {
   final Set<String> votes = new TreeSet<>();
   final Map<String, Integer> nextIndex = new HashMap<>(8);
   final Map<String, Integer> matchIndex = new HashMap<>(8);
+
+  /** Further variables of a program. They are part of its memory. */
+  final Map<String, Integer> counters = new TreeMap<>();
+
   private final List<ProgramMessage> messages = new ArrayList<>();
   private int iterations;
 
@@ -99,6 +106,14 @@ abstract class RaftSkeleton {
     role = state.memory().role();
     commitIndex = (int) state.memory().commitIndex();
     preVoting = state.memory().json().startsWith("{\"preVoting\":true");
+    String json = state.memory().json();
+    if (json.contains(COUNTERS)) {
+      String text = json.substring(json.indexOf(COUNTERS) + COUNTERS.length(), json.length() - 3);
+      Splitter.on(", ")
+          .withKeyValueSeparator('=')
+          .split(text)
+          .forEach((key, value) -> counters.put(key, Integer.valueOf(value)));
+    }
     votes.addAll(state.memory().votes());
     state.memory().nextIndex().forEach((peer, index) -> nextIndex.put(peer, index.intValue()));
     state.memory().matchIndex().forEach((peer, index) -> matchIndex.put(peer, index.intValue()));
@@ -146,6 +161,9 @@ abstract class RaftSkeleton {
     for (String peer : peers) {
       json.append(' ').append(nextIndex.get(peer)).append('/').append(matchIndex.get(peer));
     }
+    if (!counters.isEmpty()) {
+      json.append(' ').append(counters);
+    }
     json.append("\"}");
     var memory =
         new ProgramState.Memory(
@@ -162,6 +180,11 @@ abstract class RaftSkeleton {
     Map<String, Long> longs = new HashMap<>(8);
     indexes.forEach((peer, index) -> longs.put(peer, index.longValue()));
     return longs;
+  }
+
+  /** Adds one to a counter, and returns it. */
+  int count(String counter) {
+    return counters.merge(counter, 1, Integer::sum);
   }
 
   /** Ends the endless loop of a mutant. */
