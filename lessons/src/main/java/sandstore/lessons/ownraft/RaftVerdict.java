@@ -30,6 +30,7 @@ import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
 import sandstore.ownraft.search.RunStart;
 import sandstore.ownraft.search.Simulation;
+import sandstore.ownraft.search.WriteTraffic;
 import sandstore.wire.part.ProgramException;
 
 /**
@@ -60,6 +61,9 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         failure = outcome.failure();
       }
       if (failure.isEmpty()) {
+        if (stages.getLast().includes(RaftStage.COMMIT)) {
+          search.traffic().ifPresent(this::showTraffic);
+        }
         warn(warnings.values());
         return Optional.empty();
       }
@@ -88,6 +92,21 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
   /** The search found no failure in a stage of a learner's Raft. */
   @ResultKind("raft-stage")
   record Passed(long runs, String stage, long steps) {}
+
+  /**
+   * What a program that has passed sends for each write, on three nodes without faults.
+   *
+   * @param bytesPerWrite of the messages as JSON
+   * @param messagesPerWrite requests and replies
+   * @param referenceBytesPerWrite of the lab's own program
+   * @param referenceMessagesPerWrite of the lab's own program
+   */
+  @ResultKind("raft-traffic")
+  record Traffic(
+      long bytesPerWrite,
+      double messagesPerWrite,
+      long referenceBytesPerWrite,
+      double referenceMessagesPerWrite) {}
 
   /**
    * The search found a failure.
@@ -174,6 +193,14 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
                   outcome.steps()));
     }
     return outcome;
+  }
+
+  private void showTraffic(WriteTraffic traffic) {
+    WriteTraffic reference = WriteTraffic.REFERENCE;
+    context.result(
+        new Traffic(traffic.bytes(), traffic.messages(), reference.bytes(), reference.messages()),
+        "a write on 3 nodes without faults takes " + traffic,
+        Style.DIM.of("     the lab's own program takes " + reference));
   }
 
   private void warn(Collection<RaftSearch.Warning> warnings) {

@@ -95,6 +95,13 @@ class RaftExerciseTest {
   }
 
   @Test
+  void aPassReportsTheTrafficOfAWrite() {
+    assertThat(
+            lab.run(0, "exercise run raft --stage commit --steps 1 --rules 'python3 mistakes.py'"))
+        .contains("without faults takes 4.0 messages and", "own program takes 4.0 messages and");
+  }
+
+  @Test
   void watchRunsAgainAfterASave() throws Exception {
     lab.run(0, "exercise start raft");
     var result =

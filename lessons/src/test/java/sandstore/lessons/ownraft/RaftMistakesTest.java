@@ -20,6 +20,7 @@ import sandstore.ownraft.search.FailedRun;
 import sandstore.ownraft.search.RaftMove;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
+import sandstore.ownraft.search.WriteTraffic;
 
 /** The search finds each known mistake in a short run, and raises no alarm for correct programs. */
 @Tag("slow")
@@ -92,6 +93,14 @@ accepts-old-reply | counted a reply of term 1
       FailedRun failure =
           search.search(RaftStage.COMMIT, 2_000, 1, steps -> {}).failure().orElseThrow();
       assertThat(new FailureText(failure).leads().get(0)).contains("became leader with acked.node");
+    }
+  }
+
+  @Test
+  void theReferenceForTrafficIsThatOfTheLabsOwnProgram() throws Exception {
+    ExerciseLab.copyProgram("raft.py", folder);
+    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess("python3 raft.py", folder))) {
+      assertThat(search.traffic()).contains(WriteTraffic.REFERENCE);
     }
   }
 
