@@ -39,6 +39,9 @@ record DirectedScenario(RaftStage stage, int nodes, String tactics) {
               RaftStage.REPLICATION,
               3,
               "timeout 1, vote 1 2 3, timeout 3, propose 1, copy 1 2, kill 1"),
+          // The same, but the survivor with the newer log still leads the earlier term.
+          new DirectedScenario(
+              RaftStage.REPLICATION, 3, "timeout 1, vote 1 2 3, timeout 3, propose 1, kill 2"),
           // A follower misses entries.
           new DirectedScenario(
               RaftStage.REPLICATION,
@@ -49,6 +52,11 @@ record DirectedScenario(RaftStage stage, int nodes, String tactics) {
               RaftStage.REPLICATION,
               3,
               "elect 1 2, propose 1, elect 2 3, propose 2, replicate 2 3, elect 3 2, propose 3, replicate 3 1"),
+          // A leader loses entries that it has sent, and leads again with a shorter log.
+          new DirectedScenario(
+              RaftStage.REPLICATION,
+              3,
+              "elect 1 2, propose 1, propose 1, propose 1, elect 2 3, propose 2, replicate 2 1, elect 1 2"),
           // Of the two survivors, one has the longer log and the other has the newer one.
           new DirectedScenario(
               RaftStage.COMMIT,

@@ -3,6 +3,7 @@ package sandstore.ownraft.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.Transition;
 
@@ -18,15 +19,15 @@ public record FailedRun(RaftStage stage, Simulation run, int chosenSteps) {
    * recovers.
    */
   static Optional<FailedRun> of(RaftStage stage, Simulation run) throws InterruptedException {
-    return of(stage, run, Long.MAX_VALUE);
+    return of(stage, run, OptionalLong.empty());
   }
 
-  /** The same, but it also returns empty if the recovery needs more than so much work. */
-  static Optional<FailedRun> of(RaftStage stage, Simulation run, long maxWork)
+  /** The same, but it also returns empty if the recovery exceeds an allowance of characters. */
+  static Optional<FailedRun> of(RaftStage stage, Simulation run, OptionalLong allowance)
       throws InterruptedException {
     int chosen = run.steps().size();
     if (run.violation().isEmpty()) {
-      new ProgressCheck(run, stage, maxWork).play();
+      new ProgressCheck(run, stage, allowance).play();
     }
     return run.violation()
         .map(violation ->

@@ -4,6 +4,7 @@ package sandstore.ownraft.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import sandstore.ownraft.search.RunDirector.Tactic;
 
 /**
@@ -36,6 +37,8 @@ enum LargeRun {
   MANY_TERMS(RaftStage.REPLICATION),
   /** A leader commits many writes, one by one, while a follower gets none. */
   MANY_COMMITS(RaftStage.COMMIT),
+  /** A leader that goes back by a whole term resends more committed entries than fit a request. */
+  RESENT_COMMITS(RaftStage.COMMIT),
   /** The logs differ after many committed entries, in a high term. */
   HIGH_INDEX(RaftStage.COMMIT);
 
@@ -45,9 +48,6 @@ enum LargeRun {
   private static final int SOME = 130;
   static final int MANY = 260;
   private static final int VERY_MANY = 1_030;
-
-  /** The work of about 40 steps with {@link #VERY_MANY} entries. */
-  private static final int MAX_WORK = 1_000;
 
   private static final Map<Integer, Integer> TO_NODE2 = Map.of(1, 0);
   private static final Map<Integer, Integer> TO_ALL = Map.of(1, 0, 2, 0);
@@ -62,9 +62,17 @@ enum LargeRun {
     return stage;
   }
 
-  /** The limit for the check of progress, which keeps the longest logs affordable. */
-  long maxWork() {
-    return this == FAR_LAGGING_FOLLOWER || this == HIGH_INDEX ? MAX_WORK : Long.MAX_VALUE;
+  /**
+   * The characters that a program may write until the check of progress ends without a verdict. A
+   * step with the longest logs has about 20,000.
+   */
+  OptionalLong allowance() {
+    return OptionalLong.of(
+        switch (this) {
+          case FAR_LAGGING_FOLLOWER -> 1 << 20;
+          case HIGH_INDEX -> 2 << 20;
+          default -> 24 << 20;
+        });
   }
 
   /** The saved states before the run. The nodes of some runs are new. */
@@ -80,6 +88,7 @@ enum LargeRun {
           case FAR_LAGGING_FOLLOWER -> List.of(won(0, 1, VERY_MANY, TO_NODE2));
           case LONG_CONFLICT -> List.of(won(2, 1, VERY_MANY, Map.of()), won(0, 1, 2, TO_NODE2));
           case MANY_TERMS -> alternatingLeaders();
+          case RESENT_COMMITS -> List.of(won(1, 0, traits.batch() + 3, Map.of(0, 1)));
           case HIGH_INDEX -> diverging(inHighTerm(VERY_MANY));
         };
     long lastId = this == HIGH_ENTRIES ? Past.HIGHEST_ID : 0;
@@ -140,6 +149,11 @@ enum LargeRun {
           director.apply(Tactic.PROPOSE, "node1", List.of());
           director.apply(Tactic.REPLICATE, "node1", List.of("node2"));
         }
+      }
+      case RESENT_COMMITS -> {
+        director.apply(Tactic.ELECT, "node1", List.of("node3"));
+        director.apply(Tactic.PROPOSE, "node1", List.of());
+        director.apply(Tactic.REPLICATE, "node1", List.of("node2"));
       }
       default -> {} // the start has all faults
     }

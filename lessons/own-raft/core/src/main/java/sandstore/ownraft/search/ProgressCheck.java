@@ -6,6 +6,7 @@ import com.google.common.collect.Multiset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import sandstore.ownraft.contract.HostedNode;
 import sandstore.ownraft.contract.ProgramEntry;
@@ -37,11 +38,11 @@ final class ProgressCheck {
   private final RaftStage stage;
   private final ReliableNetwork network;
 
-  /** A check that needs more than so much work ends without a verdict. */
-  ProgressCheck(Simulation run, RaftStage stage, long maxWork) {
+  /** A check that exceeds the allowance of its {@link ReliableNetwork} has no verdict. */
+  ProgressCheck(Simulation run, RaftStage stage, OptionalLong allowance) {
     this.run = run;
     this.stage = stage;
-    network = new ReliableNetwork(run, stage, maxWork);
+    network = new ReliableNetwork(run, stage, allowance);
   }
 
   /** Continues the run until it has recovered or failed. */

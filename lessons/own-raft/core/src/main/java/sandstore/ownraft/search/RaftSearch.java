@@ -24,6 +24,9 @@ public final class RaftSearch implements AutoCloseable {
   /** A shorter search leaves out each {@link LargeRun}, which alone would exceed its budget. */
   private static final int BUDGET_FOR_LARGE_RUNS = 1_000;
 
+  /** The seeded runs leave one step of so many for the large runs. */
+  private static final int SHARE_OF_LARGE_RUNS = 7;
+
   private final ProgramLauncher launcher;
   private final CachedProgram program;
 
@@ -54,8 +57,7 @@ public final class RaftSearch implements AutoCloseable {
   /**
    * Searches one stage. The directed scenarios always run.
    *
-   * @param budget the number of steps after which no further seeded run begins; a step with a long
-   *     log counts as several
+   * @param budget about the number of steps to take; a step with a long log counts as several
    * @param progress gets the used part of the budget after each run
    * @throws ProgramException if the program does not start, is too slow, or has hidden state
    */
@@ -77,12 +79,13 @@ public final class RaftSearch implements AutoCloseable {
       return new Outcome(runs, 0, confirmShortest(failures), List.of());
     }
     StageSearch search = new StageSearch(program, stage, traits(stage, budget), seed);
+    boolean large = budget >= BUDGET_FOR_LARGE_RUNS;
+    long seededBudget = large ? budget - budget / SHARE_OF_LARGE_RUNS : budget;
     long steps = 0;
     for (long work = 0; !isEnough(failures); runs++) {
-      boolean seeded = search.continuesAfter(work, budget);
+      boolean seeded = search.continuesAfter(work, seededBudget);
       // A large run is hard to read, so it comes last.
-      if (!seeded
-          && (!failures.isEmpty() || budget < BUDGET_FOR_LARGE_RUNS || !search.hasLargeRun())) {
+      if (!seeded && (!failures.isEmpty() || !large || !search.hasLargeRun())) {
         break;
       }
       long stepsBefore = program.steps();
@@ -91,7 +94,7 @@ public final class RaftSearch implements AutoCloseable {
       steps += program.steps() - stepsBefore;
       if (seeded) {
         work += program.work() - workBefore;
-        progress.accept(work > budget ? work - budget : work);
+        progress.accept(work % Math.max(1, seededBudget));
       }
       if (failure.filter(FailedRun::belongsToReplication).isEmpty()) {
         shrink(failure).ifPresent(failures::add);

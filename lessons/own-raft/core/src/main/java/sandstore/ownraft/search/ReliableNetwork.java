@@ -4,6 +4,7 @@ package sandstore.ownraft.search;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Continues a run without faults. Messages that were already waiting are lost, and every later
@@ -16,15 +17,20 @@ final class ReliableNetwork {
 
   private final Simulation run;
   private final RaftStage stage;
-  private final long maxWork;
-  private long work;
+  private final OptionalLong allowance;
+  private boolean gaveUp;
   private boolean withheldReply;
 
-  /** The network stops when its steps have taken so much work; see {@link CachedProgram#weight}. */
-  ReliableNetwork(Simulation run, RaftStage stage, long maxWork) {
+  /**
+   * Creates a network that delivers the messages of a stage.
+   *
+   * @param allowance if the program has written so many characters in the run, or sends very many
+   *     messages, the network stops without a verdict. A slow Raft is not a wrong one
+   */
+  ReliableNetwork(Simulation run, RaftStage stage, OptionalLong allowance) {
     this.run = run;
     this.stage = stage;
-    this.maxWork = maxWork;
+    this.allowance = allowance;
   }
 
   /** Gives a node an input, and delivers all messages that follow from it. Returns the steps. */
@@ -37,6 +43,7 @@ final class ReliableNetwork {
       Simulation.Sent next = onTheirWay.values().iterator().next();
       onTheirWay.remove(next.message().json());
       if (delivered == limit) {
+        gaveUp = allowance.isPresent();
         fail(
             "the nodes answer each other without end: one input caused more than "
                 + MAX_MESSAGES
@@ -55,12 +62,12 @@ final class ReliableNetwork {
     for (Simulation.Sent sent : run.play(move).map(Simulation.Played::sent).orElse(List.of())) {
       onTheirWay.putIfAbsent(sent.message().json(), sent);
     }
-    work += CachedProgram.weight(run.node(move.node()).log().size());
+    gaveUp |= run.characters() > allowance.orElse(Long.MAX_VALUE);
   }
 
-  /** False after a violation, and when the work is used up. */
+  /** False after a violation, and when the allowance is used up. */
   boolean isRunning() {
-    return run.violation().isEmpty() && work < maxWork;
+    return run.violation().isEmpty() && !gaveUp;
   }
 
   /** Whether a leader has missed a reply, because the stage does not test its code for replies. */

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -49,9 +50,9 @@ final class StageSearch {
         .forEach(largeRuns::add);
   }
 
-  /** After an unsafe step, the search for its harm gets the budget a second time. */
+  /** After an unsafe step, the search for its harm gets the budget two more times. */
   boolean continuesAfter(long work, long budget) {
-    return !scenarios.isEmpty() || work < (guide.hasUnsafeStep() ? 2 : 1) * budget;
+    return !scenarios.isEmpty() || work < (guide.hasUnsafeStep() ? 3 : 1) * budget;
   }
 
   List<RaftSearch.Warning> warnings() {
@@ -67,7 +68,7 @@ final class StageSearch {
     LargeRun large = largeRuns.remove();
     Simulation run = newRun(large.start(traits));
     large.play(RunDirector.withoutBranches(run, guide));
-    return finish(run, large.maxWork());
+    return finish(run, large.allowance());
   }
 
   /** Plays the next run, and returns it if it fails. */
@@ -171,12 +172,13 @@ final class StageSearch {
   }
 
   private Optional<FailedRun> finish(Simulation run) throws InterruptedException {
-    return finish(run, Long.MAX_VALUE);
+    return finish(run, OptionalLong.empty());
   }
 
-  private Optional<FailedRun> finish(Simulation run, long maxWork) throws InterruptedException {
+  private Optional<FailedRun> finish(Simulation run, OptionalLong allowance)
+      throws InterruptedException {
     int chosen = run.steps().size();
-    Optional<FailedRun> failure = FailedRun.of(stage, run, maxWork);
+    Optional<FailedRun> failure = FailedRun.of(stage, run, allowance);
     run.steps().subList(chosen, run.steps().size()).forEach(guide::compare);
     return failure;
   }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import sandstore.ownraft.contract.ProgramMessage;
 import sandstore.ownraft.contract.RaftProgram;
 
@@ -30,11 +31,11 @@ public record WriteTraffic(double messages, long bytes) {
   static Optional<WriteTraffic> of(RaftProgram program) throws InterruptedException {
     RaftStage stage = RaftStage.COMMIT;
     Simulation run = new Simulation(program, RunStart.empty(3), RaftProperty.of(stage));
-    Optional<String> leader = new ProgressCheck(run, stage, Long.MAX_VALUE).elect();
+    Optional<String> leader = new ProgressCheck(run, stage, OptionalLong.empty()).elect();
     if (leader.isEmpty()) {
       return Optional.empty();
     }
-    ReliableNetwork network = new ReliableNetwork(run, stage, Long.MAX_VALUE);
+    ReliableNetwork network = new ReliableNetwork(run, stage, OptionalLong.empty());
     network.play(RaftMove.Kind.HEARTBEAT, leader.get());
     int earlier = run.network().size();
     for (int i = 0; i < WRITES; i++) {
