@@ -2,6 +2,7 @@
 package sandstore.ownraft.search;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,7 +94,9 @@ final class HarmSearch {
       return;
     }
     var search = new SecondVoteSearch(guide, winner, rival.get().name());
-    for (HostedNode voter : run.nodes()) {
+    // A follower's second vote is the easier failure to read, so the winner comes last.
+    for (HostedNode voter :
+        run.nodes().stream().sorted(Comparator.comparing(winner::equals)).toList()) {
       if (failed == null
           && run.lastStep().observed().replies().votes().contains(voter.name())
           && !rival.get().state().end().isOlderThan(voter.state().end())
