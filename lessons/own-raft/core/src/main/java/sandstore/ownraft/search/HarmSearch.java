@@ -2,6 +2,7 @@
 package sandstore.ownraft.search;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,19 +86,22 @@ final class HarmSearch {
     }
   }
 
-  /** A vote must last for its term. The voters hear the winner and time out, and a rival asks. */
+  /** A vote must last for its term, whatever happens to the voter, so a rival asks again. */
   private void temptVoters(HostedNode winner) throws InterruptedException {
-    for (HostedNode rival : run.nodes()) {
-      if (isCandidate(rival, winner.term())) {
-        List<String> voters = others(winner.name(), rival.name());
-        attempt(branch -> {
-          for (String voter : voters) {
-            branch.deliver(ProgramMessage.Type.APPEND, winner.name(), voter);
-            branch.play(RaftMove.on(RaftMove.Kind.TIMEOUT, voter));
-          }
-          branch.apply(Tactic.VOTE, rival.name(), voters);
-        });
-        return;
+    Optional<HostedNode> rival =
+        run.nodes().stream().filter(node -> isCandidate(node, winner.term())).findFirst();
+    if (rival.isEmpty()) {
+      return;
+    }
+    var search = new SecondVoteSearch(guide, winner, rival.get().name());
+    // A follower's second vote is the easier failure to read, so the winner comes last.
+    for (HostedNode voter :
+        run.nodes().stream().sorted(Comparator.comparing(winner::equals)).toList()) {
+      if (failed == null
+          && run.lastStep().observed().replies().votes().contains(voter.name())
+          && !rival.get().state().end().isOlderThan(voter.state().end())
+          && guide.tempts(winner, voter)) {
+        failed = search.tempt(run, voter.name()).orElse(null);
       }
     }
   }

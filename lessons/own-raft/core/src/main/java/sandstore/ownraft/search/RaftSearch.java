@@ -21,6 +21,12 @@ public final class RaftSearch implements AutoCloseable {
 
   private static final int MAX_FAILURES = 6;
 
+  /** A shorter search leaves out each {@link LargeRun}, which alone would exceed its budget. */
+  private static final int BUDGET_FOR_LARGE_RUNS = 1_000;
+
+  /** The seeded runs leave one step of so many for the large runs. */
+  private static final int SHARE_OF_LARGE_RUNS = 7;
+
   private final ProgramLauncher launcher;
   private final CachedProgram program;
 
@@ -51,8 +57,7 @@ public final class RaftSearch implements AutoCloseable {
   /**
    * Searches one stage. The directed scenarios always run.
    *
-   * @param budget the number of steps after which no further seeded run begins; a step with a long
-   *     log counts as several
+   * @param budget about the number of steps to take; a step with a long log counts as several
    * @param progress gets the used part of the budget after each run
    * @throws ProgramException if the program does not start, is too slow, or has hidden state
    */
@@ -73,16 +78,24 @@ public final class RaftSearch implements AutoCloseable {
     if (isEnough(failures)) {
       return new Outcome(runs, 0, confirmShortest(failures), List.of());
     }
-    List<FailedRun> withLongLog = new ArrayList<>();
-    StageSearch search = new StageSearch(program, stage, traits(stage, budget, withLongLog), seed);
+    StageSearch search = new StageSearch(program, stage, traits(stage, budget), seed);
+    boolean large = budget >= BUDGET_FOR_LARGE_RUNS;
+    long seededBudget = large ? budget - budget / SHARE_OF_LARGE_RUNS : budget;
     long steps = 0;
-    for (long work = 0; search.continuesAfter(work, budget) && !isEnough(failures); runs++) {
+    for (long work = 0; !isEnough(failures); runs++) {
+      boolean seeded = search.continuesAfter(work, seededBudget);
+      // A large run is hard to read, so it comes last.
+      if (!seeded && (!failures.isEmpty() || !large || !search.hasLargeRun())) {
+        break;
+      }
       long stepsBefore = program.steps();
       long workBefore = program.work();
-      Optional<FailedRun> failure = search.playRun();
+      Optional<FailedRun> failure = seeded ? search.playRun() : search.playLargeRun();
       steps += program.steps() - stepsBefore;
-      work += program.work() - workBefore;
-      progress.accept(work > budget ? work - budget : work);
+      if (seeded) {
+        work += program.work() - workBefore;
+        progress.accept(work % Math.max(1, seededBudget));
+      }
       if (failure.filter(FailedRun::belongsToReplication).isEmpty()) {
         shrink(failure).ifPresent(failures::add);
       } else {
@@ -92,15 +105,19 @@ public final class RaftSearch implements AutoCloseable {
         }
       }
     }
-    if (failures.isEmpty()) {
-      shrink(withLongLog.stream().findFirst()).ifPresent(failures::add);
-    }
     return new Outcome(runs, steps, confirmShortest(failures), search.warnings());
   }
 
-  /** Adds the run with a long log to the failures, if it fails. */
-  private ProgramTraits traits(RaftStage stage, long budget, List<FailedRun> failures)
-      throws InterruptedException {
+  /**
+   * Measures the messages and bytes for each write. Empty if the program does not commit writes.
+   *
+   * @throws ProgramException as {@link #search} does
+   */
+  public Optional<WriteTraffic> traffic() throws InterruptedException {
+    return WriteTraffic.of(program);
+  }
+
+  private ProgramTraits traits(RaftStage stage, long budget) throws InterruptedException {
     if (traitsWithBatch != null) {
       return traitsWithBatch;
     }
@@ -108,11 +125,7 @@ public final class RaftSearch implements AutoCloseable {
     if (budget == 0 || !traits.restarts() || !stage.includes(RaftStage.REPLICATION)) {
       return traits;
     }
-    Simulation run = traits.copyLongLog(program, stage);
-    if (run.violation().isPresent()) {
-      FailedRun.of(stage, run).ifPresent(failures::add);
-    }
-    traitsWithBatch = traits.withBatchOf(run);
+    traitsWithBatch = traits.withBatchOf(traits.copyLongLog(program, stage));
     return traitsWithBatch;
   }
 
