@@ -17,14 +17,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * A small file of lines such as {@code key = value}, which people may edit. Keys ignore case, and a
- * value may have quotes. A line that starts with {@code #} is a comment. UTF-8 and UTF-16 with a
- * byte order mark work, too.
+ * value may have quotes. A {@code #} begins a comment at the start of a line, or after a blank.
+ * UTF-8 and UTF-16 with a byte order mark work, too.
  */
 public final class KeyValueFile {
   private static final int MAX_BYTES = 1 << 18;
+  private static final Pattern QUOTED_OR_COMMENT = Pattern.compile("\"[^\"]*\"|'[^']*'|(\\h#.*)");
 
   private final Path file;
   private final Map<String, String> values = new TreeMap<>();
@@ -49,12 +51,16 @@ public final class KeyValueFile {
       }
       String key =
           CharMatcher.whitespace().trimFrom(line.substring(0, sign)).toLowerCase(Locale.ROOT);
-      if (values.put(key, unquote(CharMatcher.whitespace().trimFrom(line.substring(sign + 1))))
-          != null) {
+      String value = CharMatcher.whitespace().trimFrom(withoutComment(line.substring(sign + 1)));
+      if (values.put(key, unquote(value)) != null) {
         throw problem("line " + (i + 1) + " sets " + key + " a second time");
       }
     }
     unread.addAll(values.keySet());
+  }
+
+  private static String withoutComment(String value) {
+    return QUOTED_OR_COMMENT.matcher(value).replaceAll(part -> part.group(1) == null ? "$0" : "");
   }
 
   /** Single quotes around a blank stay, because a shell line may need them. */
@@ -107,9 +113,10 @@ public final class KeyValueFile {
 
   /** A whole number from {@code min} to {@code max}. */
   public int number(String key, int otherwise, int min, int max) throws IOException {
-    Integer value = Ints.tryParse(text(key, Integer.toString(otherwise)));
+    String text = text(key, Integer.toString(otherwise));
+    Integer value = Ints.tryParse(text);
     if (value == null || value < min || value > max) {
-      throw problem(key + " must be a number from " + min + " to " + max);
+      throw problem(key + " must be a number from " + min + " to " + max + ", not \"" + text + '"');
     }
     return value;
   }

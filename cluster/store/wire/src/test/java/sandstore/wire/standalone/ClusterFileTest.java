@@ -72,6 +72,8 @@ final class ClusterFileTest {
     }
     assertThat(read(TEXT.replaceAll(" = (.*)", " = \"$1\""), StandardCharsets.UTF_8))
         .isEqualTo(clean);
+    assertThat(read(TEXT.replaceAll(" = (.*)", " = $1\t# Eva's note"), StandardCharsets.UTF_8))
+        .isEqualTo(clean);
     assertThatThrownBy(() -> read(TEXT, StandardCharsets.ISO_8859_1))
         .hasMessageContaining("is not UTF-8");
   }
@@ -82,7 +84,7 @@ final class ClusterFileTest {
       textBlock =
           """
           replicaz = 2               | knows no key replicaz
-          replicas = many            | replicas must be a number from 1 to 15
+          replicas = many            | replicas must be a number from 1 to 15, not "many"
           heartbeat-millis = 900     | heartbeat must be 10 to 500 ms here, not 900
           retry = often              | retry must be none, fixed, exponential or jitter
           cluster = c2               | line 6 sets cluster a second time
