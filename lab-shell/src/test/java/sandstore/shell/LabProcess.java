@@ -33,7 +33,12 @@ final class LabProcess {
 
   /** Starts it; what it is to do is yet to be said on its standard input. */
   Running start(String... arguments) throws IOException {
-    return start(command(arguments), Map.of(), arguments);
+    return start(Map.of(), arguments);
+  }
+
+  /** The same with more variables in its environment. */
+  Running start(Map<String, String> environment, String... arguments) throws IOException {
+    return start(command(arguments), environment, arguments);
   }
 
   /**

@@ -58,7 +58,9 @@ record ClientSettings(RunningServer server, AccessKey key, boolean act) {
     String host =
         Iterables.getFirst(server.binding.hosts(), names.names().get(0)) + ":" + names.port();
     Optional<Path> authority = server.binding.certificates().map(TlsCredentials::authority);
+    Optional<String> forwarded = Codespace.hostOf(names.port()).map("https://"::concat);
     return (authority.isPresent() ? text : text.replaceAll(".*@AUTHORITY@.*\n", ""))
+        .replace("@PAGE@", forwarded.orElse(names.scheme() + "://" + host))
         .replace("@URL@", names.scheme() + "://" + host)
         .replace("@HOST@", host)
         .replace("@SCHEME@", names.scheme())
@@ -68,7 +70,7 @@ record ClientSettings(RunningServer server, AccessKey key, boolean act) {
         .replace("@SECRET@", key.secret())
         .replace("@API@", server.settings.token("api"))
         .replace("@READER@", server.settings.token("api-reader"))
-        .replace("@LOCAL@", names.address())
+        .replace("@OWN_PAGE@", forwarded.orElse(names.address()))
         .replace("@WEB@", server.settings.token("web"))
         .replace("@VIEWER@", server.settings.token("web-reader"))
         .replace("@MCP@", server.settings.token(act ? "mcp-act" : "mcp"))

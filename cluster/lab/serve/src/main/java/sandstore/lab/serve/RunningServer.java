@@ -95,8 +95,10 @@ public final class RunningServer implements LabServer {
     requests = new RequestReporter(store, counts);
     api = new RestApi(lab, store, requests::served);
     s3 = new S3Handler(requests, ServerSettings.PAIRS.stream().map(settings::pair).toList());
-    names.complete(
-        new HostNames(tls.isPresent() ? "https" : "http", binding.names(), listener.port()));
+    List<String> hosts =
+        Stream.concat(binding.names().stream(), Codespace.hostOf(listener.port()).stream())
+            .toList();
+    names.complete(new HostNames(tls.isPresent() ? "https" : "http", hosts, listener.port()));
     try {
       settings.save(listener.port());
     } catch (IOException e) {
