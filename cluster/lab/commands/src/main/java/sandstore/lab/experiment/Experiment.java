@@ -94,6 +94,16 @@ public record Experiment(
     return Variant.all(variables);
   }
 
+  /** The names of the variants, in the order of their numbers. */
+  public List<String> variantNames() {
+    return variants().stream().map(Variant::name).toList();
+  }
+
+  /** The names of the measures, in the order of the script. */
+  public List<String> measureNames() {
+    return measures().stream().map(Step::measure).toList();
+  }
+
   List<Step> measures() {
     return steps.stream().filter(step -> step.kind() != Step.Kind.COMMANDS).toList();
   }

@@ -35,6 +35,7 @@ public final class ExperimentRun {
   private ExperimentResult result;
   private @Nullable TrialCluster cluster;
   private int clusterNumber;
+  private int failuresOfClusters;
 
   /**
    * Prepares a run.
@@ -67,6 +68,11 @@ public final class ExperimentRun {
   /** The trials so far, also after an interrupt. */
   ExperimentResult result() {
     return result;
+  }
+
+  /** The trials of this run that have failed, although each part has worked. */
+  int failuresOfClusters() {
+    return failuresOfClusters;
   }
 
   /** Returns the failure that shows that the script cannot work; empty if all trials have run. */
@@ -153,6 +159,7 @@ public final class ExperimentRun {
                 ProcessorTimes.read().otherLoadSince(before).orElse(null),
                 failure.map(Throwable::getMessage).orElse("")));
     if (failure.isPresent()) {
+      failuresOfClusters += failure.get().byPart ? 0 : 1;
       closeCluster();
     }
     return failure;

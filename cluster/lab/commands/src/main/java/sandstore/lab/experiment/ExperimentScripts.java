@@ -19,13 +19,15 @@ import sandstore.wire.text.English;
  * Finds the script of an experiment: a file of the user or of a lesson, or else one that comes with
  * the lab.
  */
-final class ExperimentScripts {
-  static final List<String> SHIPPED =
+public final class ExperimentScripts {
+  /** The names of those that come with the lab. */
+  public static final List<String> SHIPPED =
       List.of("election-timeouts", "copysets", "tail", "backoff", "copies", "staleness");
 
   private ExperimentScripts() {}
 
-  static Experiment shipped(String name) {
+  /** One of {@link #SHIPPED}. */
+  public static Experiment shipped(String name) {
     return ExperimentParser.parse(name, resource(name));
   }
 
@@ -59,9 +61,7 @@ final class ExperimentScripts {
       if (SHIPPED.contains(typed)) {
         context.note("this is your file " + withExtension(typed) + ", not the lab's own " + typed);
       }
-      Experiment own =
-          ExperimentParser.parse(
-              nameOf(file.get()), TextFile.read(file.get(), Experiment.MAX_BYTES).text());
+      Experiment own = read(file.get());
       return context.mayRunPrograms()
           ? own.withPrograms(file.get().toAbsolutePath().resolveSibling(""))
           : own;
@@ -72,6 +72,11 @@ final class ExperimentScripts {
           "the lab has " + English.and(SHIPPED) + "; experiment new NAME begins your own");
     }
     return shipped(typed);
+  }
+
+  /** The script in a file, without the right to start a program. */
+  public static Experiment read(Path file) throws IOException {
+    return ExperimentParser.parse(nameOf(file), TextFile.read(file, Experiment.MAX_BYTES).text());
   }
 
   /** The names of the scripts in a folder. */

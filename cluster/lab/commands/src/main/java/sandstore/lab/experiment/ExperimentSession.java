@@ -33,6 +33,7 @@ public final class ExperimentSession {
   private final Map<String, ChartUnit> units;
   private final ResultFiles files;
   private final String typedName;
+  private int failuresOfClusters;
 
   /**
    * Checks the script and the files.
@@ -50,6 +51,11 @@ public final class ExperimentSession {
     files.check(context);
   }
 
+  /** The trials of the last {@link #run} that have failed, although each part has worked. */
+  public int failuresOfClusters() {
+    return failuresOfClusters;
+  }
+
   private Path home() {
     return context.lab().lifecycle().home().root();
   }
@@ -62,6 +68,11 @@ public final class ExperimentSession {
                     "this script has not run in this home, or its lines have changed since",
                     "experiment run " + typedName));
     report(new ExperimentResult(experiment, units, last.header(), last.records()));
+  }
+
+  /** Replies with the result of an earlier run. */
+  public void show(ExperimentResult earlier) throws IOException {
+    report(new ExperimentResult(experiment, units, earlier.header(), earlier.trials()));
   }
 
   /**
@@ -108,6 +119,7 @@ public final class ExperimentSession {
     } catch (InterruptedException e) {
       stopped(run.result());
     }
+    failuresOfClusters = run.failuresOfClusters();
     if (failure.isPresent()) {
       journal.discard();
       context.propagateFailure(

@@ -44,11 +44,19 @@ import sandstore.wire.settings.Timing;
 final class TrialCluster implements Closeable {
   /** A line has not ended as it must. */
   static final class LineFailedException extends Exception {
+    /** Whether a learner's part has failed, and not the cluster. */
+    final boolean byPart;
+
     private final transient CommandResult result;
 
     LineFailedException(Experiment.Step step, CommandResult result) {
+      this(step, result, false);
+    }
+
+    LineFailedException(Experiment.Step step, CommandResult result, boolean byPart) {
       super(Style.strip("line " + step.number() + ": " + result.message()));
       this.result = result;
+      this.byPart = byPart;
     }
 
     CommandResult result() {
@@ -135,7 +143,7 @@ final class TrialCluster implements Closeable {
   private void requireWorkingParts(Experiment.Step step) throws LineFailedException {
     for (PartChanged part : lab.view().admin().getPartsList()) {
       if (part.getState() == PartChanged.State.FAILED) {
-        throw new LineFailedException(step, new CommandResult(1, PartSentences.of(part), ""));
+        throw new LineFailedException(step, new CommandResult(1, PartSentences.of(part), ""), true);
       }
     }
   }

@@ -110,6 +110,23 @@ final class TrialJournal {
     Files.deleteIfExists(unfinished);
   }
 
+  /** The name of the file, and then the lines of the finished run; none if there is none. */
+  List<String> finishedLines() throws IOException {
+    List<String> lines = new ArrayList<>();
+    if (Files.exists(finished)) {
+      lines.add(String.valueOf(finished.getFileName()));
+      lines.addAll(Files.readAllLines(finished));
+    }
+    return lines;
+  }
+
+  /** Reads {@link #finishedLines}; empty if they are of another script, size or seed. */
+  Optional<Stored> readFinished(List<String> lines) {
+    return lines.indexOf(String.valueOf(finished.getFileName())) == 0
+        ? read(lines.subList(1, lines.size()))
+        : Optional.empty();
+  }
+
   /** The last run of this script that has a trial. */
   static Optional<Stored> latest(Path home, Experiment experiment) throws IOException {
     List<Path> files =
@@ -129,11 +146,15 @@ final class TrialJournal {
     return Optional.empty();
   }
 
-  /** Ends at a line that a crash has left incomplete. */
   private static Optional<Stored> read(Path file) throws IOException {
+    return read(new String(Files.readAllBytes(file), UTF_8).lines().toList());
+  }
+
+  /** Ends at a line that a crash has left incomplete. */
+  private static Optional<Stored> read(List<String> lines) {
     Optional<Stored> stored = Optional.empty();
     try {
-      for (String line : new String(Files.readAllBytes(file), UTF_8).lines().toList()) {
+      for (String line : lines) {
         if (stored.isEmpty()) {
           stored =
               Optional.of(

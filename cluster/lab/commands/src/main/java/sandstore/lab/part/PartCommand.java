@@ -141,6 +141,11 @@ public final class PartCommand implements LabCommand {
       description = "score: the trials of each rule (default: 6)")
   private @Nullable Integer trials;
 
+  @Option(
+      names = "--alone",
+      description = "score: leave out the built-in rule, unless the goal compares with it")
+  private boolean alone;
+
   @Mixin private ResultFiles files = new ResultFiles();
 
   @Override
@@ -167,7 +172,7 @@ public final class PartCommand implements LabCommand {
     }
     if ((language != null && !action.equals("new"))
         || (command != null && !action.equals("use"))
-        || ((trials != null || !files.isEmpty()) && !action.equals("score"))) {
+        || ((trials != null || alone || !files.isEmpty()) && !action.equals("score"))) {
       throw new UsageException(
           "these options do not apply to part " + action, "help part says where each belongs");
     }
@@ -309,11 +314,15 @@ public final class PartCommand implements LabCommand {
   private void score(CommandContext context, PartSource source)
       throws IOException, InterruptedException {
     ExperimentSession session =
-        new ExperimentSession(context, PartScore.experiment(source), files, "");
+        new ExperimentSession(context, PartScore.experiment(source, alone), files, "");
     try (RunningPart part = new RunningPart(source, failed -> {})) {
       part.probe();
       requireWorking(context, part);
     }
-    PartScore.judge(context, source, session.run(trials, 1, false));
+    try {
+      PartScore.judge(context, source, session.run(trials, 1, false));
+    } finally {
+      PartScore.reportDisturbed(context, session.failuresOfClusters());
+    }
   }
 }

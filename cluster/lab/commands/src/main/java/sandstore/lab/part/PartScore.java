@@ -15,6 +15,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.ResourceText;
+import sandstore.wire.text.English;
 
 /**
  * Runs the experiment that compares a part with the built-in rule, and judges it by the goal of its
@@ -30,10 +31,27 @@ public final class PartScore {
   public record Judged(
       String part, String program, boolean reached, String goal, List<String> missed) {}
 
+  /** So many trials of {@code part score} have failed, although the part has worked. */
+  @ResultKind("part-disturbed")
+  public record Disturbed(int trials) {}
+
   private PartScore() {}
 
-  /** The first variant is the part, and the second one the built-in rule. */
-  static Experiment experiment(PartSource source) {
+  static void reportDisturbed(CommandContext context, int trials) {
+    if (trials > 0) {
+      context.result(
+          new Disturbed(trials),
+          English.count(trials, "trial")
+              + " failed although the part has worked; the machine may be too busy for a score");
+    }
+  }
+
+  /**
+   * The first variant is the part, and the second one the built-in rule.
+   *
+   * @param alone leaves out the second one if the goal does not need it
+   */
+  static Experiment experiment(PartSource source, boolean alone) {
     String name =
         source
             .file()
@@ -45,6 +63,11 @@ public final class PartScore {
           "a part with ' or $ in its name cannot be scored", "give the file another name");
     }
     String script = ResourceText.of(PartScore.class, source.kind().word() + ".experiment");
+    if (alone
+        && PartExercise.of(source.kind()).limits().stream()
+            .noneMatch(PartExercise.Limit::relative)) {
+      script = script.replace("vary rule YOURS built-in", "").replace("$rule", name);
+    }
     Experiment experiment =
         ExperimentParser.parse(
             "score of " + source.kind().word(),
@@ -67,8 +90,9 @@ public final class PartScore {
             limit.measure() + " is " + unit.precise(own) + ", and may be " + unit.precise(most));
       }
     }
-    if (result.samples(exercise.limits().get(0).measure(), 0).values().size()
-        < result.samples(exercise.limits().get(0).measure(), 1).values().size()) {
+    String variant = result.experiment().variantNames().getFirst();
+    if (result.trials().stream()
+        .anyMatch(trial -> trial.hasFailed() && trial.variant().equals(variant))) {
       missed.add("some of its trials have failed");
     }
     context.result(
