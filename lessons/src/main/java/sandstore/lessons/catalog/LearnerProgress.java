@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,9 @@ public final class LearnerProgress {
   private static final int MOST_BYTES = 1 << 20;
 
   private final Path file;
+
+  /** The hints of each lesson as they were before this object first saved its end. */
+  private final Map<String, Integer> earlierHints = new HashMap<>();
 
   /** True in a lesson for a class: then nothing is saved. */
   private final boolean presented;
@@ -151,12 +155,13 @@ public final class LearnerProgress {
     keep("at " + lesson + " " + (screen + 1));
   }
 
+  /** One run can finish twice, with its unaided task. So it is compared only with earlier runs. */
   public synchronized void finished(String lesson, int hints, LocalDate today) {
     if (!presented) {
       lines.remove("at " + lesson);
       lines.keySet().removeIf(k -> k.startsWith(VALUE + lesson + "/"));
     }
-    int before = hints(lesson);
+    int before = earlierHints.computeIfAbsent(lesson, this::hints);
     int fewest = before < 0 ? hints : Math.min(before, hints);
     keep("done %s %s hints %s".formatted(lesson, today, fewest));
   }

@@ -34,7 +34,6 @@ import sandstore.lessons.catalog.CourseTranscript;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.driver.LessonSession;
-import sandstore.lessons.grade.Grading;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 
@@ -248,7 +247,7 @@ public final class LessonCommand implements ImmediateCommand {
       case "grade" ->
           SubmissionActions.grade(
               output,
-              new Grading(source == null ? LessonCatalog.graded() : catalog(context).all()),
+              source == null ? LessonCatalog.graded() : catalog(context).all(),
               lessons,
               report);
       case "handout" ->

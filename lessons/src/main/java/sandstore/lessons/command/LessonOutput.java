@@ -25,7 +25,7 @@ public record LessonOutput(CommandContext context, boolean force) {
   private static final String MARKDOWN = ".md";
 
   /** A file that replaces no other, because it is edited or cannot be made again. */
-  OutputFile newFile(String named, String extension, String example) throws IOException {
+  public OutputFile newFile(String named, String extension, String example) throws IOException {
     if (!named.endsWith(extension)) {
       throw new UsageException("name a file that ends in " + extension, example);
     }
@@ -72,7 +72,8 @@ public record LessonOutput(CommandContext context, boolean force) {
     return name.toLowerCase(Locale.ROOT).endsWith(".csv");
   }
 
-  private OutputFile file(String named, OutputKind kind) throws IOException {
+  /** A file that replaces only one of its kind. */
+  public OutputFile file(String named, OutputKind kind) throws IOException {
     return OutputFile.of(context.local(named), kind.orAnyIf(force)).without(paths());
   }
 
@@ -82,7 +83,7 @@ public record LessonOutput(CommandContext context, boolean force) {
   }
 
   /** A new or empty folder, so that no page of an earlier site stays in it. */
-  OutputFolder site(String named) throws IOException {
+  public OutputFolder site(String named) throws IOException {
     OutputFolder folder = folder(named);
     folder.check("index.html", OutputKind.ANY);
     if (!force && Files.exists(folder.path()) && !MoreFiles.listFiles(folder.path()).isEmpty()) {

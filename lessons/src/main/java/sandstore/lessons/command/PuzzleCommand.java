@@ -30,10 +30,10 @@ import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.catalog.PuzzleText;
 import sandstore.lessons.engine.driver.LessonSession;
-import sandstore.lessons.grade.Grading;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.Puzzle;
+import sandstore.lessons.work.Student;
 
 /** Plays, tests and grades puzzles. They run on the engine of lessons. */
 @AutoService(LabCommand.class)
@@ -44,7 +44,8 @@ import sandstore.lessons.script.Puzzle;
     headerHeading = "Lessons",
     description = "Puzzles: you get a cluster in some state and a goal, and you find the commands.",
     footer = {
-      "Each start picks a random seed, which varies the names of nodes and files. During a",
+      "Each start picks a random seed, which varies the names of nodes and files. After",
+      "assignment start, your student id selects the seed. During a",
       "puzzle, task shows the goal beside the current state, hint gives a hint, and solution",
       "shows one way to the goal. The action reset restarts the puzzle with the same seed, and",
       "quit ends it.",
@@ -177,10 +178,7 @@ public final class PuzzleCommand implements ImmediateCommand {
       case "submit" -> SubmissionActions.submit(output, names);
       case "grade" ->
           SubmissionActions.grade(
-              output,
-              new Grading(source == null ? LessonCatalog.graded() : catalog.all()),
-              names,
-              report);
+              output, source == null ? LessonCatalog.graded() : catalog.all(), names, report);
       default ->
           throw new UsageException(
               "puzzle does not know " + Style.sanitize(action),
@@ -190,9 +188,17 @@ public final class PuzzleCommand implements ImmediateCommand {
 
   private void start(CommandContext context, Lesson puzzle)
       throws InterruptedException, IOException {
-    int chosen = seed == null ? 1 + ThreadLocalRandom.current().nextInt(Puzzle.MAX_SEED) : seed;
+    Student student = Student.in(context.lab().home());
+    int usual =
+        student.isKnown()
+            ? student.variant(puzzle.id(), Puzzle.MAX_SEED)
+            : 1 + ThreadLocalRandom.current().nextInt(Puzzle.MAX_SEED);
+    int chosen = seed == null ? usual : seed;
     if (chosen < 0 || chosen > Puzzle.MAX_SEED) {
       throw new UsageException("a seed is 0 to " + Puzzle.MAX_SEED, "--seed 7");
+    }
+    if (!student.hasVariant(puzzle, chosen)) {
+      context.note("in an assignment, only your own variant counts: leave out --seed");
     }
     LessonSession.start(context, puzzle.withSeed(chosen), true, false, Optional.empty());
   }

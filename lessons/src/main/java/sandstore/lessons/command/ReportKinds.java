@@ -36,7 +36,7 @@ final class ReportKinds {
       "\uFEFFname,lessons,tasks,tasks_of,predictions_right,predictions,hints,unaided,remarks";
 
   static final OutputKind GRADES_IN_CSV =
-      beginning(GRADES_HEADER + "\r\n").and(lines(GRADES_HEADER + "|\".*\"(,-?\\d+){7},\".*\""));
+      beginning(GRADES_HEADER + "\r\n").and(lines(GRADES_HEADER + "|\".*\"(,-?\\d*){7},\".*\""));
 
   static final OutputKind TRANSCRIPT =
       beginning(

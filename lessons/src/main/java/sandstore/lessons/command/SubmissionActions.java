@@ -3,25 +3,30 @@ package sandstore.lessons.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.LocalPatterns;
-import sandstore.lab.output.OutputDraft;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.PathPattern;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.grade.ClassReport;
-import sandstore.lessons.grade.Grading;
-import sandstore.lessons.grade.Submission;
+import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.HandIn;
+import sandstore.lessons.grade.LessonItem;
+import sandstore.lessons.grade.SavedVerdicts;
+import sandstore.lessons.grade.SubmissionDraft;
+import sandstore.lessons.grade.SubmissionFinder;
 import sandstore.lessons.page.MarkdownText;
+import sandstore.lessons.script.Lesson;
 import sandstore.lessons.work.StoredPasses;
 import sandstore.wire.text.English;
 
@@ -68,14 +73,10 @@ public final class SubmissionActions {
     if (lessons.isEmpty()) {
       throw new UsageException("nothing has been played yet", "lesson start elections");
     }
-    Map<String, Integer> screens;
-    long bytes;
-    try (OutputDraft draft = zip.open()) {
-      screens =
-          Submission.write(
-              draft.stream(), output.paths(), passes, lessons, LearnerProgress.in(home)::hints);
-      bytes = draft.commit();
-    }
+    Map<String, Integer> screens = new LinkedHashMap<>();
+    lessons.forEach(lesson -> screens.put(lesson, passes.passFile(lesson).size()));
+    List<LessonItem> items = lessons.stream().map(id -> LessonItem.anyWork(id, List.of())).toList();
+    long bytes = zip.write(SubmissionDraft.of(context, items)::writeTo);
     if (LessonSession.isUnfinished(context.lab())) {
       context.note("the current screen is not included yet");
     }
@@ -98,27 +99,35 @@ public final class SubmissionActions {
             .filter(matches -> !matches.isEmpty())
             .orElseGet(() -> LocalPatterns.existing(context, word));
     if (found.isEmpty()) {
-      throw new UsageException("there is no file " + Style.sanitize(word), GRADE);
+      throw new UsageException(
+          "there is no file " + Style.sanitize(word),
+          "name a zip file, or a folder with such files");
     }
     return found;
   }
 
   /** Grades all submissions in these files. */
   static void grade(
-      LessonOutput output, Grading grading, List<String> words, @Nullable String report)
+      LessonOutput output, List<Lesson> lessons, List<String> words, @Nullable String report)
       throws IOException, InterruptedException {
     CommandContext context = output.context();
     if (words.isEmpty()) {
       throw new UsageException("name the files to grade", GRADE);
     }
     OutputFile to = output.grades(report);
-    List<Path> files = new ArrayList<>();
-    for (String word : words) {
-      files.addAll(named(context, word));
+    try (SubmissionFinder finder = new SubmissionFinder()) {
+      Grader grader = new Grader(context, SavedVerdicts.NONE, Optional.empty());
+      report(context, ClassReport.ofLessons(grader, find(finder, context, words), lessons), to);
     }
-    ClassReport grades =
-        grading.all(files, done -> context.progress("grade", done, files.size(), "files", ""));
-    report(context, grades, to);
+  }
+
+  /** All submissions in the files, folders and patterns that these arguments name. */
+  public static List<HandIn> find(
+      SubmissionFinder finder, CommandContext context, List<String> words) throws IOException {
+    for (Path file : words.stream().flatMap(word -> named(context, word).stream()).toList()) {
+      finder.search(file);
+    }
+    return finder.found();
   }
 
   /** Shows the grades, or writes them to a file. Fails afterwards if a submission has remarks. */

@@ -29,6 +29,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.grade.ExerciseItem;
 import sandstore.lessons.ownraft.ExerciseFields;
 import sandstore.lessons.ownraft.MissingRuleExercise;
 import sandstore.lessons.ownraft.RaftExercise;
@@ -151,6 +152,9 @@ public final class ExerciseCommand implements ImmediateCommand {
           "the actions are " + String.join(", ", new Actions()));
     }
     Optional<MissingRule> puzzle = Optional.ofNullable(name).flatMap(MissingRule::named);
+    if (action.equals("solution")) {
+      saveThatSolutionIsShown(context);
+    }
     if (action.equals("list")) {
       list(context);
     } else if (meantPart(context).isPresent()) {
@@ -168,6 +172,19 @@ public final class ExerciseCommand implements ImmediateCommand {
       new MissingRuleExercise(context, puzzle.get()).run(action, raftOptions);
     } else {
       runOnNodeRule(context);
+    }
+  }
+
+  private void saveThatSolutionIsShown(CommandContext context) throws IOException {
+    if (meansRaft(context) && meantPart(context).isEmpty()) {
+      return; // it has none
+    }
+    String meant =
+        meantPart(context)
+            .map(part -> part.kind().word())
+            .orElseGet(() -> name == null ? chosen(context).name() : name);
+    if (Iterables.contains(new Names(), meant)) {
+      ExerciseItem.history(context.lab().home(), meant).addSolution(meant);
     }
   }
 

@@ -6,15 +6,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.work.HelpTaken;
 
-/** Compares the submissions of a class. Pure. */
+/** The report of {@code lesson grade} and {@code exercise grade}, which know no assignment. */
 public final class ClassReport {
   static final String NO_PROOF =
       "This report assumes honest work. It proves nothing: a submission can be forged.";
@@ -38,7 +37,8 @@ public final class ClassReport {
    * @param tasksOf all guided tasks
    * @param right correct predictions
    * @param predictions all graded predictions
-   * @param unaided unaided tasks that were solved
+   * @param hintsKnown false if an earlier lab has not recorded some hints
+   * @param unaided unaided tasks that were solved without their solution
    */
   record Grade(
       String who,
@@ -48,6 +48,7 @@ public final class ClassReport {
       long right,
       long predictions,
       long hints,
+      boolean hintsKnown,
       long unaided,
       List<String> remarks) {}
 
@@ -68,6 +69,44 @@ public final class ClassReport {
     this.all = List.copyOf(all);
   }
 
+  /** Grades all lessons and puzzles that these submissions have. */
+  public static ClassReport ofLessons(Grader grader, List<HandIn> found, List<Lesson> lessons)
+      throws InterruptedException {
+    List<HandIn> handIns = found.stream().filter(handIn -> !handIn.stray()).toList();
+    List<String> names = HandIn.names(handIns);
+    List<List<ItemResult>> results =
+        grader.grade(
+            handIns,
+            one -> one.lessons().stream().map(id -> LessonItem.anyWork(id, lessons)).toList());
+    SharedWork shared = new SharedWork(names, results);
+    List<GradedSubmission> rows = new ArrayList<>();
+    for (int i = 0; i < handIns.size(); i++) {
+      List<String> same = shared.remarks(i, ItemResult.Fingerprint.RECORDING);
+      rows.add(GradedSubmission.ofLessons(names.get(i), handIns.get(i), results.get(i), same));
+    }
+    return new ClassReport(lessons, rows);
+  }
+
+  /** Grades one program of each submission, as a lesson with so many tasks. */
+  public static ClassReport ofPrograms(
+      Grader grader, List<HandIn> handIns, ProgramItem item, int stages)
+      throws InterruptedException {
+    List<String> names = HandIn.names(handIns);
+    List<List<ItemResult>> results = grader.grade(handIns, _ -> List.of(item));
+    SharedWork shared = new SharedWork(names, results);
+    List<GradedSubmission> rows = new ArrayList<>();
+    for (int i = 0; i < handIns.size(); i++) {
+      rows.add(
+          GradedSubmission.ofProgram(
+              names.get(i),
+              item.name(),
+              handIns.get(i),
+              results.get(i),
+              shared.firstOwnerOfProgram(i)));
+    }
+    return new ClassReport(List.of(), rows, stages);
+  }
+
   /**
    * A question with wrong answers.
    *
@@ -84,9 +123,8 @@ public final class ClassReport {
   /** Number of submissions with remarks other than warnings. */
   public long withRemarks() {
     return all.stream()
-        .filter(g ->
-            remarks(g).stream()
-                .anyMatch(remark -> !remark.startsWith(ProgramSubmissions.Grade.WARNING)))
+        .filter(
+            g -> g.remarks().stream().anyMatch(remark -> !remark.startsWith(ItemResult.WARNING)))
         .count();
   }
 
@@ -109,9 +147,10 @@ public final class ClassReport {
         tasksOf(g.lessons()),
         g.right(),
         g.graded(),
-        g.hintsTaken(),
-        unaidedTasks(g),
-        remarks(g));
+        g.hints(),
+        g.hintsKnown(),
+        unaidedTasks(g, true),
+        g.remarks());
   }
 
   /** In Markdown, which is also shown on the terminal. */
@@ -130,12 +169,13 @@ public final class ClassReport {
       page.append("| %s | %s | %s ".formatted(who, g.lessons().size(), tasks));
       page.append(
           "| %s of %s | %s | %s |\n"
-              .formatted(g.right(), g.graded(), g.hintsTaken(), unaidedTasks(g)));
+              .formatted(
+                  g.right(), g.graded(), g.hintsKnown() ? g.hints() : "?", unaidedTasks(g, true)));
     }
-    if (all.stream().anyMatch(g -> !remarks(g).isEmpty())) {
+    if (all.stream().anyMatch(g -> !g.remarks().isEmpty())) {
       page.append("\n## Remarks\n\n");
       all.forEach(g ->
-          remarks(g)
+          g.remarks()
               .forEach(r ->
                   page.append(
                       "- %s: %s\n".formatted(Markup.markdown(g.who()), Markup.markdown(r)))));
@@ -177,20 +217,24 @@ public final class ClassReport {
                       tasksOf(g.lessons()),
                       g.right(),
                       g.graded(),
-                      g.hintsTaken(),
-                      unaidedTasks(g),
-                      Markup.spreadsheet(String.join("; ", remarks(g)))))
+                      g.hintsKnown() ? g.hints() : "",
+                      unaidedTasks(g, true),
+                      Markup.spreadsheet(String.join("; ", g.remarks()))))
           .append("\r\n");
     }
     return table.toString();
   }
 
   private long guidedTasks(GradedSubmission g) {
-    return g.tasks() - unaidedTasks(g);
+    return g.tasks() - unaidedTasks(g, false);
   }
 
-  /** They count apart, so that editions with and without them give the same grades. */
-  private long unaidedTasks(GradedSubmission g) {
+  /**
+   * They count apart, so that editions with and without them give the same grades.
+   *
+   * @param alone leaves out those whose solution was shown
+   */
+  private long unaidedTasks(GradedSubmission g, boolean alone) {
     return lessons.stream()
         .mapToLong(lesson ->
             lesson
@@ -199,7 +243,9 @@ public final class ClassReport {
                     task.guidance().unaided()
                         && g.outcomes().stream()
                             .anyMatch(o ->
-                                o.lesson().equals(lesson.id()) && o.done().contains(task.id())))
+                                o.lesson().equals(lesson.id())
+                                    && o.done().contains(task.id())
+                                    && !(alone && o.took(task.id(), HelpTaken.SOLUTION))))
                 .count())
         .sum();
   }
@@ -210,30 +256,6 @@ public final class ClassReport {
             .filter(l -> ids.contains(l.id()))
             .mapToLong(l -> l.tasks().filter(t -> !t.guidance().unaided()).count())
             .sum();
-  }
-
-  private List<String> remarks(GradedSubmission submission) {
-    return Stream.concat(submission.remarks().stream(), copies(submission).stream()).toList();
-  }
-
-  /** Other submissions with the same recordings. Two runs of a real cluster are never equal. */
-  private List<String> copies(GradedSubmission submission) {
-    List<String> remarks = new ArrayList<>();
-    for (GradedSubmission other : all) {
-      String screens =
-          submission.outcomes().stream()
-              .filter(o -> other != submission && !o.fingerprint().isEmpty() && has(other, o))
-              .map(o -> o.lesson() + " " + o.screen())
-              .collect(Collectors.joining(", "));
-      if (!screens.isEmpty()) {
-        remarks.add("the same recording as " + other.who() + "'s of " + screens);
-      }
-    }
-    return remarks;
-  }
-
-  private static boolean has(GradedSubmission other, ScreenOutcome outcome) {
-    return other.outcomes().stream().anyMatch(o -> o.fingerprint().equals(outcome.fingerprint()));
   }
 
   /** Those with the largest share of wrong answers first. */

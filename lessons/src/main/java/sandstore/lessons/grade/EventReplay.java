@@ -1,5 +1,7 @@
 package sandstore.lessons.grade;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.util.ArrayDeque;
@@ -69,7 +71,7 @@ final class EventReplay {
    * @param lesson accepts the edition of the pass
    * @throws IllegalArgumentException if the pass does not fit the lesson, so that no lab wrote it
    */
-  static ScreenOutcome evaluate(Lesson lesson, ScreenPass pass) {
+  static ScreenOutcome evaluate(Lesson lesson, ScreenPass pass) throws InterruptedException {
     if (pass.screen() < 1 || pass.screen() > lesson.screens().size()) {
       throw new IllegalArgumentException("there is no screen " + pass.screen());
     }
@@ -80,12 +82,15 @@ final class EventReplay {
     }
   }
 
-  private ScreenOutcome evaluate() {
+  private ScreenOutcome evaluate() throws InterruptedException {
     command(Verb.START, "");
     for (int number = 1; number <= pass.recordings().size(); number++) {
       Recording recording = pass.recordings().get(number - 1);
       apply(number, recording.first() - 1);
       for (long order = recording.first(); order <= recording.last(); order++) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         LabEvent event = recording.event(order).orElseThrow();
         digest.putBytes(event.event().toByteArray());
         events++;
@@ -102,6 +107,7 @@ final class EventReplay {
         List.copyOf(done),
         List.copyOf(broken),
         screen.parts(ScreenPart.Question.class).map(this::prediction).toList(),
+        pass.help(),
         pass.completed(),
         events == 0 ? "" : digest.hash().toString());
   }
@@ -137,7 +143,8 @@ final class EventReplay {
   /** A recording lacks the tasks that were skipped. Returns false if the part is passed already. */
   private boolean moveTo(ScreenPart part) {
     int place = steps.placeOf(pass.screen() - 1, screen.parts().indexOf(part));
-    while (state.place() < place) {
+    for (int tries = 0; state.place() < place; tries++) {
+      checkArgument(tries <= 2 * steps.size(), "the lesson does not reach this part");
       command(state.phase() == Phase.TASK_DONE ? Verb.NEXT : Verb.SKIP, "");
     }
     return state.place() == place;
@@ -188,9 +195,12 @@ final class EventReplay {
 
   private ScreenOutcome.Prediction prediction(ScreenPart.Question question) {
     String id = question.id();
-    Optional<String> said =
-        Optional.ofNullable(state.answers().get(id)).filter(question.choices()::containsKey);
-    return new ScreenOutcome.Prediction(
-        id, asked.contains(id), said, Optional.ofNullable(state.grades().get(id)));
+    Optional<String> said = Optional.ofNullable(state.answers().get(id)).filter(question::accepts);
+    Optional<String> was = Optional.ofNullable(state.grades().get(id));
+    Optional<Boolean> verdict =
+        question.kind() == ScreenPart.Question.Kind.CHOICE
+            ? was.flatMap(right -> said.map(right::equals))
+            : said.flatMap(question::isRight);
+    return new ScreenOutcome.Prediction(id, asked.contains(id), said, verdict);
   }
 }

@@ -1,8 +1,12 @@
 package sandstore.lessons.grade;
 
+import com.google.common.io.ByteStreams;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,8 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,13 +26,15 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import sandstore.lab.local.LocalPaths;
+import sandstore.lessons.work.UngradableException;
 
 /**
  * The files of a folder or a zip file, by name, with {@code /} between folders. It leaves out files
  * that operating systems add.
  */
-final class FileTree implements Closeable {
+public final class FileTree implements Closeable {
   /** No class hands in more files. */
   private static final int MOST_FILES = 100_000;
 
@@ -42,6 +50,7 @@ final class FileTree implements Closeable {
   }
 
   private final SortedMap<String, Opener> files = new TreeMap<>();
+  private final Map<String, Path> paths = new HashMap<>();
   private final List<String> linkedFolders = new ArrayList<>();
   private final Closeable source;
 
@@ -63,12 +72,51 @@ final class FileTree implements Closeable {
         String name = String.join("/", parts(root.relativize(path)));
         if (Files.isRegularFile(path)) {
           tree.add(name, () -> Files.newInputStream(path));
+          tree.paths.put(name, path);
         } else if (Files.isSymbolicLink(path) && Files.isDirectory(path)) {
           tree.linkedFolders.add(name);
         }
       }
     }
     return tree;
+  }
+
+  /** Files in memory. */
+  static FileTree of(Map<String, byte[]> contents) {
+    FileTree tree = new FileTree(() -> {});
+    contents.forEach((name, bytes) -> tree.files.put(name, () -> new ByteArrayInputStream(bytes)));
+    return tree;
+  }
+
+  /** Writes files as a zip file, and closes the stream. */
+  public static void writeZip(Map<String, byte[]> contents, OutputStream out) throws IOException {
+    try (var zip = new ZipOutputStream(out)) {
+      for (Map.Entry<String, byte[]> file : contents.entrySet()) {
+        zip.putNextEntry(new ZipEntry(file.getKey()));
+        zip.write(file.getValue());
+      }
+    }
+  }
+
+  /**
+   * Opens a zip file among these files.
+   *
+   * @throws UngradableException if it must be unpacked, and is larger than that
+   */
+  FileTree zipInside(String name, long mostBytes) throws IOException, UngradableException {
+    Path path = paths.get(name);
+    if (path != null) {
+      return zip(path);
+    }
+    Path copy = Files.createTempFile("sandstore-submission", ".zip");
+    try (InputStream in = ByteStreams.limit(open(name), mostBytes + 1)) {
+      if (Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING) > mostBytes) {
+        throw new UngradableException("is larger than " + (mostBytes >> 20) + " MiB");
+      }
+      return zip(copy);
+    } finally {
+      Files.delete(copy); // the open file stays readable
+    }
   }
 
   /** The names in a path. A name that is not text is written as in a URL, so no two are equal. */
@@ -94,7 +142,7 @@ final class FileTree implements Closeable {
    * @throws ZipException if the file is no zip file
    * @throws TooManyFilesException above {@value #MOST_FILES}
    */
-  static FileTree zip(Path file) throws IOException {
+  public static FileTree zip(Path file) throws IOException {
     if (!LocalPaths.isText(file)) { // ZipFile takes only a name that is text
       Path copy = Files.createTempFile("sandstore-submission", ".zip");
       try {
@@ -148,8 +196,26 @@ final class FileTree implements Closeable {
   }
 
   /** In alphabetical order. */
-  List<String> names() {
+  public List<String> names() {
     return List.copyOf(files.keySet());
+  }
+
+  /** Those that begin with the prefix. */
+  List<String> namesFrom(String prefix) {
+    return List.copyOf(files.subMap(prefix, prefix + Character.MAX_VALUE).keySet());
+  }
+
+  /** Reads a file. The limit holds whatever size an archive claims. */
+  public byte[] bytes(String name, int most) throws IOException, UngradableException {
+    try (InputStream in = open(name)) {
+      byte[] bytes = in.readNBytes(most + 1);
+      if (bytes.length > most) {
+        throw new UngradableException("holds a file that is too large: " + name);
+      }
+      return bytes;
+    } catch (ZipException | EOFException e) {
+      throw new UngradableException("is damaged: " + name);
+    }
   }
 
   boolean has(String name) {

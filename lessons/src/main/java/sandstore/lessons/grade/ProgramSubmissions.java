@@ -2,31 +2,32 @@
 package sandstore.lessons.grade;
 
 import com.google.common.base.Splitter;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.local.LocalPaths;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
+import sandstore.lessons.work.UngradableException;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.wire.error.ErrorText;
 
@@ -35,26 +36,10 @@ import sandstore.wire.error.ErrorText;
  * a zip file, or in zip files inside those.
  */
 public final class ProgramSubmissions {
-  private static final int MAX_PROGRAM_BYTES = 256 << 10;
   private static final int MAX_ZIP_BYTES = 16 << 20;
-  private static final int MAX_FILES = 50;
   private static final int MAX_PROGRAMS = 1_000;
-  private static final Pattern TOOL_FILES =
-      Pattern.compile("(^|/)(\\.|node_modules/|venv/|__pycache__/)");
 
-  /** The tasks that a program has passed, and what went wrong. */
-  public record Grade(List<String> passed, List<String> remarks) {
-    /** Begins a remark that does not change the exit status of the grading. */
-    public static final String WARNING = "warning: ";
-  }
-
-  /** Runs one program. */
-  public interface Judge {
-    /** Returns a grade also if the program does not start. */
-    Grade judge(SubmittedProgram program) throws IOException, InterruptedException;
-  }
-
-  /** Without a program, {@code problem} says why the submission cannot be graded. */
+  /** Without a program, {@code problem} continues a sentence that begins with "it". */
   private record Found(@Nullable SubmittedProgram program, String problem) {}
 
   /** By the parts of their paths. */
@@ -71,10 +56,18 @@ public final class ProgramSubmissions {
     ProgramSubmissions all = new ProgramSubmissions();
     String name = Style.sanitize(String.valueOf(place.getFileName()));
     try (FileTree tree = Files.isDirectory(place) ? FileTree.folder(place) : FileTree.zip(place)) {
-      all.search(tree, "");
+      Optional<Found> whole =
+          !folders(tree).containsKey("") || tree.names().stream().anyMatch(SubmissionFinder::isZip)
+              ? Optional.empty()
+              : readFolder(tree, folders(tree));
+      if (whole.isPresent()) {
+        all.add(FileTree.parts(LocalPaths.withoutDots(place)).getLast() + "/", whole.get());
+      } else {
+        all.search(tree, "");
+      }
       for (String link : tree.linkedFolders()) {
-        if (!TOOL_FILES.matcher(link + "/").find()) {
-          all.add(link + "/", new Found(null, "it " + FileTree.LINKED_FOLDER));
+        if (!ProgramFiles.TOOL_FILES.matcher(link + "/").find()) {
+          all.add(link + "/", new Found(null, FileTree.LINKED_FOLDER));
         }
       }
     } catch (ZipException e) {
@@ -82,7 +75,7 @@ public final class ProgramSubmissions {
           name + " is neither a folder nor an intact zip file",
           "exercise run raft tests one program");
     }
-    if (all.found.values().stream().allMatch(one -> one.program() == null)) {
+    if (all.programs().isEmpty()) {
       throw new UsageException(
           name + " has no readable program",
           "a program is a text file whose name ends in .py, .java, .mjs or .go");
@@ -90,15 +83,19 @@ public final class ProgramSubmissions {
     return all;
   }
 
+  /** The names of the files, by their folder. */
+  private static SortedMap<String, List<String>> folders(FileTree tree) {
+    return tree.names().stream()
+        .filter(name -> !ProgramFiles.TOOL_FILES.matcher(name).find())
+        .collect(
+            Collectors.groupingBy(
+                name -> name.substring(0, name.lastIndexOf('/') + 1),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+
   private void search(FileTree tree, String prefix) throws IOException {
-    SortedMap<String, List<String>> folders =
-        tree.names().stream()
-            .filter(name -> !TOOL_FILES.matcher(name).find())
-            .collect(
-                Collectors.groupingBy(
-                    name -> name.substring(0, name.lastIndexOf('/') + 1),
-                    TreeMap::new,
-                    Collectors.toList()));
+    SortedMap<String, List<String>> folders = folders(tree);
     Set<String> taken = new HashSet<>();
     for (Map.Entry<String, List<String>> folder : folders.entrySet()) {
       if (taken.contains(folder.getKey())) {
@@ -121,13 +118,11 @@ public final class ProgramSubmissions {
         } else if (prefix.isEmpty() && name.toLowerCase(Locale.ROOT).endsWith(".zip")) {
           searchZip(tree, name);
         } else if (name.endsWith(".js")) {
-          add(
-              prefix + name,
-              new Found(null, "JavaScript must be a module, like the skeleton raft.mjs"));
+          add(prefix + name, new Found(null, "is no JavaScript module like the skeleton raft.mjs"));
         }
       }
       if (size() == before && below.size() == 1 && !(prefix + folder.getKey()).isEmpty()) {
-        add(prefix + folder.getKey(), new Found(null, "it has no .py, .java, .mjs or .go file"));
+        add(prefix + folder.getKey(), new Found(null, "has no .py, .java, .mjs or .go file"));
       }
     }
   }
@@ -148,18 +143,21 @@ public final class ProgramSubmissions {
     }
     SortedMap<String, String> files = new TreeMap<>();
     List<String> problems = new ArrayList<>();
-    if (names.size() > MAX_FILES) {
-      problems.add("it has more than " + MAX_FILES + " source files");
+    if (names.size() > ProgramFiles.MAX_FILES) {
+      problems.add("has more than " + ProgramFiles.MAX_FILES + " source files");
     }
     List<String> nearest =
-        names.stream().sorted(Comparator.comparingInt(String::length)).limit(MAX_FILES).toList();
+        names.stream()
+            .sorted(Comparator.comparingInt(String::length))
+            .limit(ProgramFiles.MAX_FILES)
+            .toList();
     for (String name : nearest) {
       String relative = name.substring(folders.firstKey().length());
       try {
         files.put(relative, text(tree, name, relative));
       } catch (IOException | BadTextException e) {
         files.put(relative, "");
-        problems.add(ErrorText.of(e));
+        problems.add("cannot be read: " + ErrorText.of(e));
       }
     }
     return SubmittedProgram.ofFolder(files)
@@ -171,30 +169,23 @@ public final class ProgramSubmissions {
     try {
       return new Found(SubmittedProgram.ofOne(language, text(tree, name, "the program")), "");
     } catch (IOException | BadTextException e) {
-      return new Found(null, ErrorText.of(e));
+      return new Found(null, "cannot be read: " + ErrorText.of(e));
     }
   }
 
   private static String text(FileTree tree, String name, String label) throws IOException {
     try (InputStream in = tree.open(name)) {
-      return TextFile.read(label, in, MAX_PROGRAM_BYTES).text();
+      return TextFile.read(label, in, ProgramFiles.MAX_BYTES).text();
     }
   }
 
   private void searchZip(FileTree outer, String name) throws IOException {
-    Path copy = Files.createTempFile("submission", ".zip");
-    try (InputStream in = outer.open(name)) {
-      Files.write(copy, in.readNBytes(MAX_ZIP_BYTES));
-      try (FileTree tree = FileTree.zip(copy)) {
-        search(tree, name.substring(0, name.lastIndexOf('.')) + "/");
-      }
-    } catch (ZipException e) {
-      add(
-          name,
-          new Found(
-              null, "the zip file is damaged, or larger than " + (MAX_ZIP_BYTES >> 20) + " MiB"));
-    } finally {
-      Files.delete(copy);
+    try (FileTree tree = outer.zipInside(name, MAX_ZIP_BYTES)) {
+      search(tree, name.substring(0, name.lastIndexOf('.')) + "/");
+    } catch (ZipException | EOFException | FileTree.TooManyFilesException e) {
+      add(name, new Found(null, "is a damaged zip file"));
+    } catch (UngradableException e) {
+      add(name, new Found(null, e.reason()));
     }
   }
 
@@ -216,41 +207,25 @@ public final class ProgramSubmissions {
     }
   }
 
-  /** The number of submissions. */
-  public int size() {
+  private int size() {
     return found.size();
   }
 
-  /**
-   * Grades all programs as one lesson with so many tasks. {@code progress} gets the number of
-   * finished submissions.
-   */
-  public ClassReport grade(String exercise, int tasks, Judge judge, IntConsumer progress)
-      throws IOException, InterruptedException {
-    Map<List<String>, String> names = LearnerNames.of(found.keySet());
-    Map<Found, String> firstOwners = new HashMap<>();
-    List<GradedSubmission> all = new ArrayList<>();
+  /** The programs that were found, in order. */
+  List<SubmittedProgram> programs() {
+    return found.values().stream().map(Found::program).filter(Objects::nonNull).toList();
+  }
+
+  /** Each learner's program as a submission for this item. */
+  public List<HandIn> handIns(ProgramItem item) throws IOException {
+    List<HandIn> all = new ArrayList<>();
     for (Map.Entry<List<String>, Found> entry : found.entrySet()) {
-      progress.accept(all.size());
-      String who = Style.sanitize(names.getOrDefault(entry.getKey(), ""));
-      Found submission = entry.getValue();
-      SubmittedProgram program = submission.program();
-      Grade grade =
-          program == null
-              ? new Grade(List.of(), List.of("not graded: " + submission.problem()))
-              : judge.judge(program);
-      List<String> remarks = new ArrayList<>(grade.remarks());
-      String owner = firstOwners.putIfAbsent(submission, who);
-      if (owner != null && program != null) {
-        remarks.add("the same program as " + owner + "'s");
-      }
+      SubmittedProgram program = entry.getValue().program();
       all.add(
-          new GradedSubmission(
-              who,
-              List.of(new ScreenOutcome(exercise, 1, grade.passed(), List.of(), List.of(), 0, "")),
-              Map.of(),
-              remarks));
+          program == null
+              ? HandIn.unreadable(entry.getKey(), entry.getValue().problem())
+              : HandIn.of(entry.getKey(), program.asSubmissionOf(item)));
     }
-    return new ClassReport(List.of(), all, tasks);
+    return all;
   }
 }

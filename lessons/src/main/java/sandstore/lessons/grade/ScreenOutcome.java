@@ -1,7 +1,9 @@
 package sandstore.lessons.grade;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
+import sandstore.lessons.work.HelpTaken;
 
 /**
  * The result of a pass through a screen.
@@ -11,15 +13,17 @@ import java.util.Optional;
  * @param done ids of tasks that were done
  * @param broken checks that must never be true, and were
  * @param predictions and other questions, in the lesson's order
+ * @param help empty if the pass does not show it
  * @param claimed how many tasks and questions the learner's lab counted as completed
  * @param fingerprint hash of its events; empty if there were none
  */
-record ScreenOutcome(
+public record ScreenOutcome(
     String lesson,
     int screen,
     List<String> done,
     List<String> broken,
     List<Prediction> predictions,
+    Optional<List<HelpTaken>> help,
     int claimed,
     String fingerprint) {
   /**
@@ -27,17 +31,26 @@ record ScreenOutcome(
    *
    * @param asked false if the learner skipped the question or did not reach it
    * @param said the first answer
-   * @param was the right answer, by the events; empty if it is not known, or if a slip may have
-   *     changed it
+   * @param verdict whether it is right, by the events; empty if that is not known, or if a slip may
+   *     have changed it
    */
-  record Prediction(String question, boolean asked, Optional<String> said, Optional<String> was) {
+  record Prediction(
+      String question, boolean asked, Optional<String> said, Optional<Boolean> verdict) {
     boolean graded() {
-      return said.isPresent() && was.isPresent();
+      return verdict.isPresent();
     }
 
     boolean right() {
-      return graded() && said.equals(was);
+      return verdict.orElse(false);
     }
+  }
+
+  Prediction prediction(String question) {
+    return Iterables.find(predictions, one -> one.question().equals(question));
+  }
+
+  boolean took(String task, String what) {
+    return help.orElse(List.of()).contains(new HelpTaken(task, what));
   }
 
   /** How many tasks were done and questions answered, by the events. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.grade;
 
-import com.google.common.io.MoreFiles;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import sandstore.lessons.work.Student;
+import sandstore.lessons.work.WorkNotes;
 import sandstore.ownraft.contract.ProgramLanguage;
 
 /**
@@ -21,7 +23,7 @@ import sandstore.ownraft.contract.ProgramLanguage;
  *     it
  * @param files texts with Unix line ends and no byte-order mark, by relative path
  */
-public record SubmittedProgram(String command, Map<String, String> files) {
+record SubmittedProgram(String command, Map<String, String> files) {
   private static final Pattern READS_INPUT =
       Pattern.compile("(?i)stdin|System\\.in\\b|\\binput\\(");
 
@@ -72,19 +74,14 @@ public record SubmittedProgram(String command, Map<String, String> files) {
     return text.replace("raft", "main").replace("Raft", "Main");
   }
 
-  /**
-   * Writes the files into an empty folder.
-   *
-   * @throws IOException also if a path leads out of the folder
-   */
-  public void writeTo(Path folder) throws IOException {
-    for (Map.Entry<String, String> file : files.entrySet()) {
-      Path target = folder.resolve(file.getKey().replace('\0', '_')).normalize();
-      if (!target.startsWith(folder.normalize())) {
-        throw new IOException("the path " + file.getKey() + " leads out of the submission");
-      }
-      MoreFiles.createParentDirectories(target);
-      Files.writeString(target, file.getValue());
+  /** The same program as the submission of an assignment has it, without a student. */
+  Submission asSubmissionOf(ProgramItem item) throws IOException {
+    Map<String, byte[]> contents = new HashMap<>();
+    files.forEach((name, text) -> contents.put(item.folder() + name, text.getBytes(UTF_8)));
+    if (files.size() > 1) {
+      contents.put(item.folder() + item.name() + ".sh", command.getBytes(UTF_8));
     }
+    contents.put(Submission.notesOf(item), new WorkNotes(Student.NONE, List.of()).toBytes());
+    return new Submission(FileTree.of(contents), "", Student.NONE, Optional.empty());
   }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.ownraft.puzzle.PuzzleGame;
 import sandstore.ownraft.report.StepSentences;
@@ -29,12 +27,9 @@ public record MissingRuleExercise(CommandContext context, MissingRule rule) {
       case "hint" -> context.result(new ExerciseFields.Hint(rule.hint()), rule.hint());
       case "solution" -> play(rule.solution().stream().map(String::valueOf).toList());
       default -> {
-        if (play(
-            Splitter.on(',')
-                .trimResults()
-                .omitEmptyStrings()
-                .splitToList(Strings.nullToEmpty(options.moves)))) {
-          new PracticeProgress(context.lab().home()).finish(rule.toString());
+        List<String> moves = MissingRuleItem.MOVES.splitToList(Strings.nullToEmpty(options.moves));
+        if (play(moves)) {
+          MissingRuleItem.saveSolved(context.lab().home(), rule, moves);
         }
       }
     }

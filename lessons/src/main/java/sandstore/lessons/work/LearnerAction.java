@@ -1,5 +1,9 @@
 package sandstore.lessons.work;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -42,8 +46,7 @@ public sealed interface LearnerAction {
       implements LearnerAction {
     @Override
     public String toString() {
-      return line(
-          "answered", recording, after, question, choice.orElse(NOTHING), first.orElse(NOTHING));
+      return line("answered", recording, after, question, word(choice), word(first));
     }
   }
 
@@ -86,6 +89,11 @@ public sealed interface LearnerAction {
   }
 
   private static Optional<String> choice(String word) {
-    return word.equals(NOTHING) ? Optional.empty() : Optional.of(word);
+    return word.equals(NOTHING) ? Optional.empty() : Optional.of(URLDecoder.decode(word, UTF_8));
+  }
+
+  /** An answer can be a sentence. */
+  private static String word(Optional<String> choice) {
+    return choice.map(text -> URLEncoder.encode(text, UTF_8).replace("-", "%2D")).orElse(NOTHING);
   }
 }

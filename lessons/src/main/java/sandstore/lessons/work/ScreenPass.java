@@ -1,6 +1,7 @@
 package sandstore.lessons.work;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import sandstore.lab.record.Recording;
 import sandstore.lab.view.ClusterView;
@@ -12,20 +13,29 @@ import sandstore.lab.view.ClusterView;
  * @param edition of the lesson's text
  * @param screen from 1
  * @param completed how many tasks were done and questions answered, as the learner's lab counted
+ * @param tested how many predictions the run has decided, likewise
  * @param marks in order
+ * @param help in this and all earlier passes; empty if the lab did not record help yet
  * @param recordings one for each cluster, in order
  */
 public record ScreenPass(
+    Student student,
     String lesson,
     String edition,
     int screen,
     int completed,
+    int tested,
     List<LearnerAction> marks,
+    Optional<List<HelpTaken>> help,
     List<Recording> recordings) {
-  static final String TITLE = "sandstore work 1";
-
-  /** File name of the marks. */
+  /** Up to version 1.2, the notes of a pass were in a file of this name. */
   public static final String MARKS = "marks.txt";
+
+  static final String NO_WORK = "is not the work of a lesson, or of a newer lab";
+
+  static final String TESTED = "tested ";
+
+  private static final String MARKS_TITLE = "sandstore work 1";
 
   /** A file with more marks is refused. */
   private static final int MOST_MARKS = 100_000;
@@ -46,7 +56,7 @@ public record ScreenPass(
 
   /** The lines before the marks. */
   static List<String> head(String lesson, String edition, int screen) {
-    return List.of(TITLE, "lesson " + lesson + " " + edition, "screen " + screen);
+    return List.of("lesson " + lesson + " " + edition, "screen " + screen);
   }
 
   /** The line after the marks. */
@@ -57,35 +67,58 @@ public record ScreenPass(
   /**
    * Reads a pass from its files.
    *
-   * @param lines of {@link #MARKS}
-   * @param recordings from the same folder
+   * @param marksFile the lines of {@link #MARKS}, if there is one. They count only if the
+   *     recordings have no notes
    * @throws UngradableException if no lesson wrote these files; the message says why
    */
-  public static ScreenPass read(List<String> lines, List<Recording> recordings)
+  public static ScreenPass read(List<Recording> recordings, List<String> marksFile)
       throws UngradableException {
-    if (lines.isEmpty() || !lines.get(0).equals(TITLE)) {
-      throw new UngradableException("is not the work of a lesson, or of a newer lab");
+    if (recordings.isEmpty()) {
+      throw new UngradableException("lacks a recording");
     }
+    if (recordings.stream().map(Recording::notes).distinct().count() > 1) {
+      throw new UngradableException("has recordings of different runs");
+    }
+    if (recordings.getFirst().notes().isEmpty() && marksFile.indexOf(MARKS_TITLE) == 0) {
+      var notes = new WorkNotes(Student.NONE, marksFile.subList(1, marksFile.size()));
+      return read(notes, Optional.empty(), recordings);
+    }
+    WorkNotes notes = WorkNotes.of(recordings.getFirst());
+    return read(notes, Optional.of(HelpTaken.in(notes.lines())), recordings);
+  }
+
+  private static ScreenPass read(
+      WorkNotes notes, Optional<List<HelpTaken>> help, List<Recording> recordings)
+      throws UngradableException {
+    List<String> lines = notes.lines();
     if (lines.size() > MOST_MARKS) {
       throw new UngradableException("is longer than a screen can be");
     }
     try {
-      String[] lesson = words(lines, 1, "lesson", 3);
-      String[] screen = words(lines, 2, "screen", 2);
+      String[] lesson = words(lines, 0, "lesson", 3);
+      String[] screen = words(lines, 1, "screen", 2);
       String[] done = words(lines, lines.size() - 1, "done", 2);
       if (!ID.matcher(lesson[1]).matches() || !EDITION.matcher(lesson[2]).matches()) {
-        throw new IllegalArgumentException(lines.get(1));
+        throw new IllegalArgumentException(lines.getFirst());
       }
       List<LearnerAction> marks =
-          lines.subList(3, lines.size() - 1).stream().map(LearnerAction::read).toList();
-      if (recordings.isEmpty()
-          || marks.stream().anyMatch(m -> m.recording() < 1 || m.recording() > recordings.size())) {
+          lines.subList(2, lines.size() - 1).stream()
+              .filter(line -> !HelpTaken.isLine(line) && !line.startsWith(TESTED))
+              .map(LearnerAction::read)
+              .toList();
+      if (marks.stream().anyMatch(m -> m.recording() < 1 || m.recording() > recordings.size())) {
         throw new UngradableException("lacks a recording");
       }
-      int number = Integer.parseInt(screen[1]);
-      int completed = Integer.parseInt(done[1]);
       return new ScreenPass(
-          lesson[1], lesson[2], number, completed, marks, List.copyOf(recordings));
+          notes.student(),
+          lesson[1],
+          lesson[2],
+          Integer.parseInt(screen[1]),
+          Integer.parseInt(done[1]),
+          (int) lines.stream().filter(line -> line.startsWith(TESTED)).count(),
+          marks,
+          help,
+          List.copyOf(recordings));
     } catch (IllegalArgumentException e) {
       throw new UngradableException("is damaged");
     }

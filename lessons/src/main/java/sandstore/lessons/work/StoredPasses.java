@@ -23,19 +23,24 @@ import sandstore.wire.file.DurableFiles;
  * The passes in a lab's home, as {@code lesson-work/elections/02/}. A lesson goes on even if its
  * pass cannot be saved.
  */
-public record StoredPasses(Path folder) {
+public record StoredPasses(Path home) {
   private static final String FOLDER = "lesson-work";
   private static final String OPEN = ".open";
 
   public static StoredPasses in(Path home) {
-    return new StoredPasses(home.resolve(FOLDER));
+    return new StoredPasses(home);
+  }
+
+  private Path folder() {
+    return home.resolve(FOLDER);
   }
 
   /**
    * Starts to record a pass; {@link #end} saves it. Empty if the folder cannot be written.
    *
    * @param screen from 0
-   * @param firstAnswer returns the first answer to a question in an earlier run
+   * @param firstAnswer returns the first answer to a question in the progress of the course. It
+   *     does not count in an assignment, because it may be from before its start
    */
   public Optional<PassRecorder> begin(
       Lesson lesson,
@@ -50,11 +55,20 @@ public record StoredPasses(Path folder) {
       return Optional.empty();
     }
     List<String> head = ScreenPass.head(lesson.id(), lesson.playedEdition(), screen + 1);
-    return Optional.of(new PassRecorder(open, head, begin, firstAnswer));
+    WorkHistory history = new WorkHistory(home, "lesson " + lesson.id());
+    return Optional.of(
+        new PassRecorder(
+            open,
+            head,
+            lesson.screens().get(screen),
+            begin,
+            history,
+            history.student().isKnown() ? _ -> Optional.empty() : firstAnswer));
   }
 
   /**
-   * Saves a pass if it is the first one, or completed more than the saved one.
+   * Saves a pass if it is the first one that counts for its student, or completed more than the
+   * saved one. If both completed the same, the one that tested more predictions stays.
    *
    * @param completed how many tasks were done and questions answered
    */
@@ -62,7 +76,7 @@ public record StoredPasses(Path folder) {
     Path open = open(lesson, screen);
     Path kept = passFile(lesson, screen);
     try {
-      if (recorder.close(completed) && isBetter(kept, lesson, completed)) {
+      if (recorder.close(completed) && isBetter(kept, lesson, recorder, completed)) {
         try (var files = Files.newDirectoryStream(open)) {
           for (Path file : files) {
             DurableFiles.force(file);
@@ -78,18 +92,25 @@ public record StoredPasses(Path folder) {
     }
   }
 
-  private static boolean isBetter(Path kept, Lesson lesson, int completed) {
+  private static boolean isBetter(Path kept, Lesson lesson, PassRecorder now, int completed) {
+    Student student = now.history().student();
     return read(kept)
-        .filter(p -> lesson.accepts(p.edition()) && p.completed() >= completed)
-        .isEmpty();
+        .filter(saved -> saved.student().equals(student) && lesson.accepts(saved.edition()))
+        .filter(saved -> student.hasVariant(lesson, lesson.seedOf(saved.edition()).orElseThrow()))
+        .map(saved ->
+            student.hasVariant(lesson, lesson.seed())
+                && (completed == saved.completed()
+                    ? saved.help().isPresent() && now.tested() > saved.tested()
+                    : completed > saved.completed()))
+        .orElse(true);
   }
 
   private Path open(Lesson lesson, int screen) {
-    return folder.resolve(lesson.id()).resolve(number(screen) + OPEN);
+    return folder().resolve(lesson.id()).resolve(number(screen) + OPEN);
   }
 
   private Path passFile(Lesson lesson, int screen) {
-    return folder.resolve(lesson.id()).resolve(number(screen));
+    return folder().resolve(lesson.id()).resolve(number(screen));
   }
 
   private static String number(int screen) {
@@ -106,9 +127,16 @@ public record StoredPasses(Path folder) {
                 .map(pass::viewAt));
   }
 
+  /** Whether this student has a saved pass through a screen, which is numbered from 0. */
+  public boolean hasPass(Lesson lesson, int screen, Student student) {
+    return read(passFile(lesson, screen))
+        .filter(pass -> pass.student().equals(student) && lesson.accepts(pass.edition()))
+        .isPresent();
+  }
+
   /** Ids of the lessons with a saved pass, sorted. */
   public List<String> lessons() {
-    return list(folder).stream()
+    return list(folder()).stream()
         .map(p -> String.valueOf(p.getFileName()))
         .filter(l -> !passFile(l).isEmpty())
         .toList();
@@ -116,8 +144,9 @@ public record StoredPasses(Path folder) {
 
   /** The folders of a lesson's saved passes, in order. */
   public List<Path> passFile(String lesson) {
-    return list(folder.resolve(lesson)).stream()
-        .filter(p -> !p.toString().endsWith(OPEN) && Files.exists(p.resolve(ScreenPass.MARKS)))
+    return list(folder().resolve(lesson)).stream()
+        .filter(
+            p -> !p.toString().endsWith(OPEN) && Files.exists(p.resolve(ScreenPass.recording(1))))
         .toList();
   }
 
@@ -132,14 +161,16 @@ public record StoredPasses(Path folder) {
     }
   }
 
-  private static Optional<ScreenPass> read(Path kept) {
+  /** Reads a folder of {@link #passFile}; empty if it is damaged. */
+  public static Optional<ScreenPass> read(Path kept) {
     try {
       List<Recording> recordings = new ArrayList<>();
       for (int i = 1; Files.exists(kept.resolve(ScreenPass.recording(i))); i++) {
         recordings.add(Recording.read(kept.resolve(ScreenPass.recording(i))));
       }
+      Path marks = kept.resolve(ScreenPass.MARKS);
       return Optional.of(
-          ScreenPass.read(Files.readAllLines(kept.resolve(ScreenPass.MARKS)), recordings));
+          ScreenPass.read(recordings, Files.exists(marks) ? Files.readAllLines(marks) : List.of()));
     } catch (IOException | UngradableException | UsageException e) {
       return Optional.empty();
     }

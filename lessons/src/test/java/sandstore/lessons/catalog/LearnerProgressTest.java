@@ -32,8 +32,9 @@ class LearnerProgressTest {
     progress.at("elections", 2);
     progress.predicted("elections", "split", "b", "c");
     progress.predicted("elections", "split", "c", "c");
-    progress.finished("first-hour", 3, LocalDate.of(2026, 3, 1));
-    progress.finished("first-hour", 5, LocalDate.of(2026, 3, 2));
+    progress.finished("first-hour", 2, LocalDate.of(2026, 3, 1));
+    progress.finished("first-hour", 3, LocalDate.of(2026, 3, 1)); // after the unaided task
+    LearnerProgress.in(home).finished("first-hour", 5, LocalDate.of(2026, 3, 2));
 
     assertThat(file)
         .hasContent(

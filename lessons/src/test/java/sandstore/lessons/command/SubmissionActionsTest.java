@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -22,6 +23,7 @@ import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.card.Card;
+import sandstore.lab.record.Recording;
 import sandstore.lessons.Learner;
 
 /** A learner submits work on a real node, and a teacher grades it. */
@@ -170,12 +172,18 @@ class SubmissionActionsTest {
   private void whatIsDamagedIsReported() throws IOException {
     Map<String, byte[]> whole = unpacked("anna.zip");
     Map<String, byte[]> claims = new LinkedHashMap<>(whole);
-    claims.compute(
-        "deeds/02/marks.txt",
-        (name, bytes) -> text(bytes).replace("done 1", "done 7").getBytes(StandardCharsets.UTF_8));
+    rewriteNotes(claims, "deeds/02/", "done 1", "done 7");
     pack("claims.zip", claims);
     assertThat(types("lesson grade claims.zip --lessons class"))
         .contains("deeds, screen 2: claims 7 tasks and answers, and its");
+
+    Map<String, byte[]> beside = new LinkedHashMap<>(whole);
+    List<String> notes = Recording.read("", whole.get("deeds/01/1.rec")).notes();
+    String marks = "sandstore work 1\n" + String.join("\n", notes.subList(2, notes.size()));
+    beside.put(
+        "deeds/01/marks.txt", marks.replace(" b b", " a a").getBytes(StandardCharsets.UTF_8));
+    pack("beside.zip", beside);
+    assertThat(types("lesson grade beside.zip --lessons class")).containsPattern("2 of 2 +0 of 1");
 
     Map<String, byte[]> flipped = new LinkedHashMap<>(whole);
     flipped.compute(
@@ -190,12 +198,8 @@ class SubmissionActionsTest {
         .contains("deeds/01 was not graded: it has an incomplete recording", "1 of 2");
 
     Map<String, byte[]> strange = new LinkedHashMap<>(whole);
-    strange.compute(
-        "deeds/02/marks.txt",
-        (name, bytes) -> text(bytes).replace("folder", "riches").getBytes(StandardCharsets.UTF_8));
-    strange.compute(
-        "deeds/01/marks.txt",
-        (name, bytes) -> text(bytes).replace("work 1", "work 2").getBytes(StandardCharsets.UTF_8));
+    rewriteNotes(strange, "deeds/02/", "folder", "riches");
+    rewriteNotes(strange, "deeds/01/", "work 2", "work 3");
     pack("strange.zip", strange);
     assertThat(types("lesson grade strange.zip --lessons class"))
         .contains("deeds/02 was not graded: it was not written by a lab")
@@ -225,8 +229,16 @@ class SubmissionActionsTest {
     assertThat(home.resolve("x.zip")).doesNotExist();
   }
 
-  private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8);
+  /** Forges the recordings of a pass, as only a program can. */
+  private static void rewriteNotes(Map<String, byte[]> files, String pass, String from, String to)
+      throws IOException {
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      if (file.getKey().startsWith(pass)) {
+        Recording recording = Recording.read(file.getKey(), file.getValue());
+        file.setValue(
+            recording.withNotes(recording.notes().stream().map(n -> n.replace(from, to)).toList()));
+      }
+    }
   }
 
   private Map<String, byte[]> unpacked(String name) throws IOException {

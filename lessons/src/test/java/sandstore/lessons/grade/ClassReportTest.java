@@ -4,7 +4,6 @@ package sandstore.lessons.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import sandstore.lessons.page.MarkdownTree;
@@ -28,7 +27,7 @@ class ClassReportTest {
             "> i",
             "~~~",
             "j\\")) {
-      var submission = new GradedSubmission(name, List.of(), Map.of(), List.of(name));
+      var submission = new GradedSubmission(name, List.of(), 0, true, List.of(name));
       String page = String.join("\n", new ClassReport(List.of(), List.of(submission)).lines());
       assertThat(MarkdownTree.of(page).toString())
           .contains("[tr, [td, " + name + "], [td, 0]", "[li, [p, " + name + ": " + name + "]]");
@@ -39,7 +38,7 @@ class ClassReportTest {
   void namesStayTextInASpreadsheet() {
     var all =
         Stream.of("=1+1", "@x", "007", "May 5", "a;=1", "Müller, \"Eva\"")
-            .map(name -> new GradedSubmission(name, List.of(), Map.of(), List.of()))
+            .map(name -> new GradedSubmission(name, List.of(), 0, true, List.of()))
             .toList();
     assertThat(
             new ClassReport(List.of(), all)

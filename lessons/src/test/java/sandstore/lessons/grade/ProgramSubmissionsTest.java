@@ -8,13 +8,15 @@ import com.google.common.base.Splitter;
 import com.google.common.io.MoreFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lessons.work.Student;
 
 /**
  * Which files belong to one learner. A name with {@code <} stands for a file that reads the
@@ -28,6 +30,8 @@ class ProgramSubmissionsTest {
       delimiter = '|',
       textBlock =
           """
+          raft.py< counting.py                            | python3 raft.py [counting.py, raft.py]
+          raft.py< ana.py<                                | python3 raft.py [raft.py]; python3 raft.py [raft.py]
           ana/raft.py< ana/rules.py                       | python3 raft.py [raft.py, rules.py]
           ana/Raft.PY ana/lib/wire.py< ana/docs/notes.txt | python3 raft.py [lib/wire.py, raft.py]
           ana/main.py< ana/raft.py                        | python3 main.py [main.py, raft.py]
@@ -43,39 +47,49 @@ class ProgramSubmissionsTest {
       MoreFiles.createParentDirectories(file);
       Files.writeString(file, name.endsWith("<") ? "stdin" : "rules");
     }
-    List<String> found = new ArrayList<>();
-    ProgramSubmissions submissions = ProgramSubmissions.in(folder);
-    var unused =
-        submissions.grade(
-            "raft",
-            4,
-            program -> {
-              found.add(program.command() + " " + program.files().keySet());
-              return new ProgramSubmissions.Grade(List.of(), List.of());
-            },
-            done -> {});
-    assertThat(found)
-        .hasSize(submissions.size())
+    assertThat(ProgramSubmissions.in(folder).programs())
+        .extracting(program -> program.command() + " " + program.files().keySet())
         .containsExactlyInAnyOrderElementsOf(Splitter.on("; ").split(programs));
   }
 
   @Test
-  void aWarningIsReportedAndFailsNoClass() throws Exception {
-    Files.writeString(folder.resolve("ana.py"), "");
-    var grade =
-        new ProgramSubmissions.Grade(
-            List.of("election"), List.of(ProgramSubmissions.Grade.WARNING + "late"));
-    ClassReport report =
-        ProgramSubmissions.in(folder).grade("raft", 1, program -> grade, done -> {});
+  void aWarningIsReportedAndFailsNoClass() {
+    var row = new GradedSubmission("ana", List.of(), 0, true, List.of(ItemResult.WARNING + "late"));
+    ClassReport report = new ClassReport(List.of(), List.of(row), 1);
     assertThat(report.withRemarks()).isZero();
     assertThat(report.lines()).anyMatch(line -> line.contains("late"));
   }
 
-  @Test
-  void noFileIsWrittenOutsideTheFolder() {
-    assertThatThrownBy(
-            () -> new SubmittedProgram("", Map.of("../out.py", "")).writeTo(folder.resolve("in")))
-        .hasMessageContaining("leads out");
-    assertThat(folder).isEmptyDirectory();
+  @ParameterizedTest
+  @ValueSource(strings = {"../out.py", "/out.py", "a/../../out.py"})
+  void noFileIsWrittenOutsideTheFolder(String name) {
+    var submission =
+        new Submission(
+            FileTree.of(Map.of("p/" + name, new byte[0])), "", Student.NONE, Optional.empty());
+    assertThatThrownBy(() -> ProgramFiles.in(submission, "p/")).hasMessageContaining("leads out");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          raft.py   | import rules         | lib/wire.py raft.py rules.py
+          Raft.java | new Log()            | Log.java Raft.java
+          raft.sh   | ruby raft.rb         | raft.rb raft.sh
+          raft.go   | package main         | go.mod other.go raft.go
+          """)
+  void aSubmissionHasOnlyTheFilesThatItsProgramNames(String main, String text, String expected)
+      throws Exception {
+    for (String name :
+        Splitter.on(' ')
+            .split(
+                "rules.py rules.txt diary.py lib/wire.py lib/keys.pem Log.java AckRule.java raft.rb raft-failure.txt other.go go.mod")) {
+      MoreFiles.createParentDirectories(folder.resolve(name));
+      Files.writeString(
+          folder.resolve(name), name.equals("rules.py") ? "from lib import wire" : "");
+    }
+    assertThat(ProgramFiles.around(Files.writeString(folder.resolve(main), text)).files().keySet())
+        .containsExactlyElementsOf(Splitter.on(' ').split(expected));
   }
 }

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -45,16 +45,32 @@ class SubmissionFinderTest {
 
   /** Learners, and what became of each. */
   private Map<String, String> search(String... given) throws IOException {
-    Map<List<String>, GradedSubmission> found = new LinkedHashMap<>();
-    var graded = new GradedSubmission("", List.of(), Map.of(), List.of(FOUND));
-    SubmissionFinder finder = new SubmissionFinder(submission -> graded, found);
-    for (String name : given) {
-      finder.search(folder.resolve(name));
+    try (SubmissionFinder finder = new SubmissionFinder()) {
+      for (String name : given) {
+        finder.search(folder.resolve(name));
+      }
+      Iterator<HandIn> found = finder.found().iterator();
+      Map<String, String> learners = new LinkedHashMap<>();
+      for (String name : HandIn.names(finder.found())) {
+        HandIn next = found.next();
+        learners.put(
+            name, next.submission().isPresent() ? FOUND : "not graded: it " + next.problem());
+      }
+      return learners;
     }
-    Map<String, String> learners = new LinkedHashMap<>();
-    LearnerNames.of(found.keySet())
-        .forEach((p, name) -> learners.put(name, found.get(p).remarks().get(0)));
-    return learners;
+  }
+
+  @Test
+  void otherFilesOfLearnersAreListedButNotThoseOfTheTeacher() throws IOException {
+    write("in/anna.zip", zip("submission.txt"));
+    write("in/ben/work.zip", zip("submission.txt"));
+    write("in/ben/report.pdf", new byte[1]);
+    write("in/cleo.tar.gz", new byte[1]);
+    write("in/dan/raft.py", new byte[1]);
+    write("in/roster.csv", new byte[1]);
+
+    assertThat(search("in", "in/anna.zip"))
+        .containsOnlyKeys("anna", "ben/work", "cleo.tar.gz", "dan");
   }
 
   private void write(String name, byte[] bytes) throws IOException {
@@ -134,9 +150,7 @@ class SubmissionFinderTest {
         .containsOnly(
             entry("Anna Miller", FOUND),
             entry("Ben Ito", FOUND),
-            entry(
-                "Cleo Sy",
-                "not graded: it is notes.docx, not a submission: lesson submit makes one"),
+            entry("Cleo Sy", "not graded: it is notes.docx, not a submission: submit makes one"),
             entry("Dan Ek", "not graded: it is not a zip file"));
   }
 
@@ -155,7 +169,6 @@ class SubmissionFinderTest {
     write("empty.zip", zip("readme.txt"));
 
     assertThat(search("empty.zip"))
-        .containsExactly(
-            entry("empty", "not graded: it is not a submission: lesson submit makes one"));
+        .containsExactly(entry("empty", "not graded: it is not a submission: submit makes one"));
   }
 }

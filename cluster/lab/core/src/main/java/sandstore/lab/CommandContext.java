@@ -65,6 +65,11 @@ public final class CommandContext {
     return new CommandContext(lab.workspaces().front(), runner, statement, source, changes);
   }
 
+  /** The same context for work whose replies the user must not see. */
+  public CommandContext silent() {
+    return new CommandContext(lab, runner, statement, source.withReplies(_ -> {}), changes);
+  }
+
   /**
    * The whole cluster that is up. Prefer the part that a command needs, such as {@link #client}.
    *

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.ownraft.MissingRuleItem;
 import sandstore.lessons.ownraft.RaftExercise;
-import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.ownraft.puzzle.PuzzleGame;
 import sandstore.ownraft.search.RaftMove;
@@ -29,7 +29,7 @@ public final class PuzzleBoard implements SteppedSource {
 
   private PuzzleGame game;
   private MovePicker picker;
-  private boolean wasSolved;
+  private List<RaftMove> winningMoves = List.of();
   private boolean showsHint;
 
   public PuzzleBoard(MissingRule rule) {
@@ -37,10 +37,10 @@ public final class PuzzleBoard implements SteppedSource {
     picker = new MovePicker(game.position());
   }
 
-  /** Saves for the course map that the player has solved the puzzle, if that is so. */
+  /** Saves that the player has solved the puzzle, if that is so. */
   void saveProgress(Path home) throws IOException {
-    if (wasSolved) {
-      new PracticeProgress(home).finish(game.rule().toString());
+    if (!winningMoves.isEmpty()) {
+      MissingRuleItem.saveSolved(home, game.rule(), winningMoves);
     }
   }
 
@@ -118,7 +118,7 @@ public final class PuzzleBoard implements SteppedSource {
     }
     game = move.flatMap(game::after).orElseGet(game::undo);
     picker = new MovePicker(game.position());
-    wasSolved |= game.verdict().isPresent();
+    winningMoves = game.verdict().isPresent() ? game.moves() : winningMoves;
     showsHint = false;
     return Optional.of(options.select(move.map(picker::selectionAfter).orElse(null)));
   }

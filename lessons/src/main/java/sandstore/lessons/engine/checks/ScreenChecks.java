@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.checks;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import sandstore.lessons.script.TypedLine;
 import sandstore.lessons.work.PassRecorder;
 import sandstore.lessons.work.PassWriter;
 import sandstore.lessons.work.StoredPasses;
+import sandstore.lessons.work.WorkHistory;
 
 /** Passes the events of the lab's cluster to the checks of the present screen, and records them. */
 public final class ScreenChecks {
@@ -133,6 +135,11 @@ public final class ScreenChecks {
   }
 
   private void onEvent(int number, List<CheckEvent> results, ClusterView view) {
+    Optional<PassRecorder> recorder =
+        running.filter(now -> now.screen() == number).flatMap(Running::recorder);
+    for (CheckEvent.Graded graded : Iterables.filter(results, CheckEvent.Graded.class)) {
+      recorder.filter(_ -> !graded.offPlan()).ifPresent(to -> to.tested(graded.question().id()));
+    }
     if (!muted) {
       listener.onEvent(number, results, view);
     }
@@ -176,6 +183,11 @@ public final class ScreenChecks {
       StoredPasses.in(lab.home())
           .end(lesson, now.screen(), now.recorder().get(), now.evaluator().completed());
     }
+  }
+
+  /** Where help on this screen is saved; empty if the screen is not recorded. */
+  public Optional<WorkHistory> history() {
+    return running.flatMap(Running::recorder).map(PassRecorder::history);
   }
 
   /**

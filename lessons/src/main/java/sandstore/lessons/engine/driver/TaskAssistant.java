@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine.driver;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.reply.ResultKind;
@@ -18,6 +21,8 @@ import sandstore.lessons.engine.output.LessonText;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
+import sandstore.lessons.work.HelpTaken;
+import sandstore.lessons.work.WorkHistory;
 
 /**
  * The commands that help with the open task, and do not move the lesson. The caller holds the lock
@@ -58,6 +63,7 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
       texts.print(context, texts.obstacle(help.obstacle().get()));
     } else {
       TaskHelp.NumberedHint hint = driver.hints.next(task.id(), help.hints());
+      save(history -> history.add(new HelpTaken(task.id(), String.valueOf(hint.number()))));
       String read = driver.values.hint(hint.markdown(), driver.checks::value);
       int count = driver.lesson.hintSteps(task.id()).size();
       texts.print(context, texts.hint(read, hint.number(), count, task.guidance().unaided()));
@@ -79,8 +85,25 @@ record TaskAssistant(LessonDriver driver, CommandContext context) {
                 ? PuzzleText.solution(
                     lesson, task, line -> driver.checks.evaluator().filled(task.id(), line))
                 : help.solution());
+    save(history -> history.addSolution(task.id()));
     driver.hints.solutionShown(task.id());
     context.result("solution", new Aside(LessonText.plain(text)), text);
+  }
+
+  private interface HistoryChange {
+    void apply(WorkHistory history) throws IOException;
+  }
+
+  /** Help that cannot be saved is not given. */
+  private void save(HistoryChange change) {
+    try {
+      Optional<WorkHistory> history = driver.checks.history();
+      if (history.isPresent()) {
+        change.apply(history.get());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void show() throws InterruptedException {

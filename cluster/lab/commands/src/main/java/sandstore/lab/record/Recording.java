@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import sandstore.lab.event.EventTimeline;
@@ -32,10 +33,13 @@ public final class Recording implements EventTimeline {
   private final int count;
   private final int[] offsets;
   private final ClusterView[] views;
+  private final List<String> notes;
   private ClusterView cachedView;
   private long cachedOrder;
 
-  private Recording(ByteBuffer file, long start, int count, int[] offsets, ClusterView first) {
+  private Recording(ByteBuffer file, long start, int count, int[] offsets, Picture picture) {
+    ClusterView first = ViewCodec.view(picture, start);
+    this.notes = List.copyOf(picture.getNotesList());
     this.file = file;
     this.start = start;
     this.count = count;
@@ -106,8 +110,7 @@ public final class Recording implements EventTimeline {
     }
     try {
       Picture picture = OlderEvents.complete(Picture.parseFrom(message(file, offsets[0])));
-      ClusterView first = ViewCodec.view(picture, start);
-      return new Recording(file, start, (int) count, offsets, first);
+      return new Recording(file, start, (int) count, offsets, picture);
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       throw damaged(name, "its initial state cannot be read");
     }
@@ -177,7 +180,32 @@ public final class Recording implements EventTimeline {
         writer.add(paths.removeFrom(event(order).orElseThrow()));
       }
     }
-    return bytes.toByteArray();
+    return notes.isEmpty() ? bytes.toByteArray() : read("", bytes.toByteArray()).withNotes(notes);
+  }
+
+  /** A recording without a cluster and without events. */
+  public static Recording empty() throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    new RecordingWriter(OutputDraft.into(bytes), ClusterView.EMPTY, 0, 0).close();
+    return read("", bytes.toByteArray());
+  }
+
+  /** The lines of {@link #withNotes}. They change no view. */
+  public List<String> notes() {
+    return notes;
+  }
+
+  /** The same recording with other notes, in the format of the file. */
+  public byte[] withNotes(List<String> lines) throws IOException {
+    ByteBuffer picture = message(file, offsets[0]);
+    int rest = offsets[0] + RecordingFormat.HEAD + RecordingFormat.STAMP + picture.remaining();
+    Picture noted = Picture.parseFrom(picture).toBuilder().clearNotes().addAllNotes(lines).build();
+    byte[] first = RecordingWriter.frame(start, nanos(start), noted.toByteArray());
+    return ByteBuffer.allocate(offsets[0] + first.length + file.capacity() - rest)
+        .put(RecordingFormat.MAGIC)
+        .put(first)
+        .put(file.slice(rest, file.capacity() - rest))
+        .array();
   }
 
   public long events() {

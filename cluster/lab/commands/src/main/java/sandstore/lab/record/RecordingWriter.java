@@ -49,7 +49,7 @@ public final class RecordingWriter implements Closeable {
     this.last = order;
     try {
       out.write(RecordingFormat.MAGIC);
-      frame(order, nowNanos, ViewCodec.of(start).toByteArray());
+      write(frame(order, nowNanos, ViewCodec.of(start).toByteArray()));
     } catch (IOException e) {
       draft.close();
       throw e;
@@ -87,7 +87,7 @@ public final class RecordingWriter implements Closeable {
     }
     last = event.order();
     events++;
-    frame(event.order(), event.receivedNanos(), event.event().toByteArray());
+    write(frame(event.order(), event.receivedNanos(), event.event().toByteArray()));
   }
 
   public long events() {
@@ -99,16 +99,22 @@ public final class RecordingWriter implements Closeable {
     return new Written(events, bytes);
   }
 
-  private void frame(long order, long nanos, byte[] message) throws IOException {
+  static byte[] frame(long order, long nanos, byte[] message) {
     ByteBuffer stamp = ByteBuffer.allocate(RecordingFormat.STAMP).putLong(order).putLong(nanos);
     CRC32C crc = new CRC32C();
     crc.update(stamp.array());
     crc.update(message);
+    return ByteBuffer.allocate(RecordingFormat.HEAD + RecordingFormat.STAMP + message.length)
+        .putInt(message.length)
+        .putInt((int) crc.getValue())
+        .put(stamp.array())
+        .put(message)
+        .array();
+  }
+
+  private void write(byte[] frame) throws IOException {
     damaged = true; // unless the whole frame is written
-    out.writeInt(message.length);
-    out.writeInt((int) crc.getValue());
-    out.write(stamp.array());
-    out.write(message);
+    out.write(frame);
     damaged = false;
   }
 

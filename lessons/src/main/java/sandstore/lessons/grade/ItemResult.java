@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.grade;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.reply.Style;
+import sandstore.lessons.work.HelpTaken;
+
+/**
+ * What one submission has achieved in one item.
+ *
+ * @param shares each has the same weight. The item decides their number, not the submission
+ * @param remarks what is wrong with the work, beyond the reasons of its shares
+ * @param notes what else the teacher may want to know
+ * @param command shows a failure, in the folder of the unpacked submission; may be empty
+ * @param fingerprints by which copies are found
+ * @param screens the passes of a lesson or puzzle
+ */
+public record ItemResult(
+    List<Share> shares,
+    List<String> remarks,
+    List<String> notes,
+    String command,
+    List<Fingerprint> fingerprints,
+    List<ScreenOutcome> screens)
+    implements ItemReading {
+  /** Begins a remark that describes no failure. */
+  public static final String WARNING = "warning: ";
+
+  /** What has become of a share. */
+  public enum Outcome {
+    EARNED,
+    MISSED,
+    /** The student can still earn it. For a grade, it is missed. */
+    OWED,
+    /** The lab cannot know it, or the teacher must read it. */
+    UNKNOWN
+  }
+
+  /**
+   * A task, a question or a stage.
+   *
+   * @param reason why it is not earned; empty if it is
+   */
+  public record Share(String name, Outcome outcome, String reason) {
+    /** A share without a reason. */
+    public static Share earned(String name) {
+      return new Share(name, Outcome.EARNED, "");
+    }
+
+    /** A share that the teacher grades. */
+    public static Share toRead(String name, String sentence) {
+      return new Share(
+          name, Outcome.UNKNOWN, "for the teacher to read: " + Style.sanitize(sentence));
+    }
+  }
+
+  /**
+   * Equal for two copies of the same work.
+   *
+   * @param kind {@link #PROGRAM} or {@link #RECORDING}
+   * @param label such as {@code elections 2}
+   */
+  public record Fingerprint(String kind, String label, String hash) {
+    public static final String PROGRAM = "program";
+    public static final String RECORDING = "recording";
+  }
+
+  /** A result that has only these shares. */
+  public static ItemResult of(List<Share> shares) {
+    return new ItemResult(shares, List.of(), List.of(), "", List.of(), List.of());
+  }
+
+  /** The whole item has one outcome. */
+  public static ItemResult of(Outcome outcome, String reason) {
+    return of(List.of(new Share("", outcome, reason)));
+  }
+
+  /** The same result, with a command that shows its failure. */
+  public ItemResult shownBy(String line) {
+    return new ItemResult(shares, remarks, notes, line, fingerprints, screens);
+  }
+
+  /** The same result for this work. */
+  public ItemResult with(Fingerprint fingerprint) {
+    return new ItemResult(shares, remarks, notes, command, List.of(fingerprint), screens);
+  }
+
+  /** The part of the item that has this outcome, from 0 to 1. */
+  public double part(Outcome outcome) {
+    long count = shares.stream().filter(share -> share.outcome() == outcome).count();
+    return count / (double) Math.max(1, shares.size());
+  }
+
+  /** Why shares are not earned. Shares with the same reason stand together. */
+  public List<String> reasons() {
+    ListMultimap<String, String> names = LinkedListMultimap.create();
+    shares.stream()
+        .filter(share -> share.outcome() != Outcome.EARNED)
+        .forEach(share -> names.put(share.reason(), share.name()));
+    return names.keySet().stream()
+        .map(reason ->
+            names.size() == shares.size() && names.keySet().size() == 1
+                ? reason
+                : String.join(", ", names.get(reason)) + ": " + reason)
+        .toList();
+  }
+
+  /** The hints and solutions that were read; empty if the work does not show that. */
+  public Optional<Long> hints() {
+    return screens.isEmpty() || screens.stream().anyMatch(screen -> screen.help().isEmpty())
+        ? Optional.empty()
+        : Optional.of(
+            screens.stream()
+                .flatMap(screen -> screen.help().orElseThrow().stream())
+                .filter(HelpTaken::isHint)
+                .count());
+  }
+}

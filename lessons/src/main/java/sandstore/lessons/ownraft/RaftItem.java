@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.ownraft;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import sandstore.lab.CommandContext;
+import sandstore.lab.TrialFolder;
+import sandstore.lessons.grade.ItemResult;
+import sandstore.lessons.grade.ItemResult.Outcome;
+import sandstore.lessons.grade.ItemResult.Share;
+import sandstore.lessons.grade.ProgramFiles;
+import sandstore.lessons.grade.ProgramItem;
+import sandstore.ownraft.contract.ProgramLanguage;
+import sandstore.ownraft.contract.ProgramProcess;
+import sandstore.ownraft.paper.PaperRule;
+import sandstore.ownraft.report.FailureText;
+import sandstore.ownraft.search.FailedRun;
+import sandstore.ownraft.search.RaftSearch;
+import sandstore.ownraft.search.RaftStage;
+import sandstore.ownraft.search.WriteTraffic;
+import sandstore.wire.part.ProgramException;
+
+/** A student's Raft. Each stage is one share, and the first failure ends the search. */
+public final class RaftItem extends ProgramItem {
+  private static final String SCRIPT = "raft.sh";
+  private static final int MAX_LEADS = 3;
+
+  /** If memory runs out, Linux ends the program first, and not the grader. */
+  private static final String FIRST_TO_END =
+      "{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; ";
+
+  private final List<RaftStage> stages;
+  private final RaftOptions options;
+
+  RaftItem(List<RaftStage> stages, RaftOptions options) {
+    super(
+        RaftExercise.NAME,
+        Stream.concat(
+                Stream.of(ProgramLanguage.values()).map(ProgramLanguage::fileName),
+                Stream.of(SCRIPT))
+            .toList(),
+        false);
+    this.stages = stages;
+    this.options = options;
+  }
+
+  /** The default search of all stages up to this one. */
+  public static RaftItem upTo(RaftStage last) {
+    return new RaftItem(
+        Stream.of(RaftStage.values()).filter(last::includes).toList(), new RaftOptions());
+  }
+
+  @Override
+  public String title() {
+    RaftStage last = stages.getLast();
+    return super.title() + (last == RaftStage.RESTART ? "" : " up to " + last);
+  }
+
+  @Override
+  protected String testLine(String main) {
+    return super.testLine(main) + (main.equals(SCRIPT) ? " --rules 'sh " + SCRIPT + "'" : "");
+  }
+
+  /** No submitted name reaches the shell, except through the student's own script. */
+  private static String command(ProgramFiles program, String main) {
+    if (main.equals(SCRIPT)) {
+      String script = program.files().getOrDefault(SCRIPT, "");
+      return script.startsWith("#!") ? "./" + SCRIPT : script;
+    }
+    ProgramLanguage language = ProgramLanguage.ofFile(main).orElseThrow();
+    return program.files().size() > 1 ? language.commandForSeveralFiles() : language.command();
+  }
+
+  @Override
+  protected ItemResult judge(
+      CommandContext context, TrialFolder folder, ProgramFiles program, String main)
+      throws IOException, InterruptedException {
+    String command = FIRST_TO_END + command(program, main);
+    List<Share> shares = new ArrayList<>();
+    Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
+    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder.path()))) {
+      for (RaftStage stage : stages) {
+        RaftSearch.Outcome outcome = options.search(search, stage, _ -> {});
+        for (RaftSearch.Warning warning : outcome.warnings()) {
+          warnings.putIfAbsent(
+              warning.difference().rule(), ItemResult.WARNING + warning.difference());
+        }
+        if (outcome.failure().isPresent()) {
+          FailedRun run = outcome.failure().get();
+          String reason =
+              "stage " + stage + ": " + run.violation() + lastOf(run.run().crashDetails());
+          List<String> leads = new FailureText(run).leads().stream().limit(MAX_LEADS).toList();
+          return result(program, failed(shares, reason), leads, List.of());
+        }
+        shares.add(Share.earned(stage.toString()));
+      }
+      return result(program, shares, List.copyOf(warnings.values()), traffic(search));
+    } catch (ProgramException e) {
+      String reason = e.getMessage() + lastOf(e.details());
+      return result(program, failed(shares, reason), List.of(), List.of());
+    }
+  }
+
+  /** Only a program that commits can complete a write. */
+  private List<String> traffic(RaftSearch search) throws InterruptedException {
+    return stages.getLast().includes(RaftStage.COMMIT)
+        ? search.traffic().stream()
+            .map(own ->
+                "a write takes " + own + "; in the lab's own program, " + WriteTraffic.REFERENCE)
+            .toList()
+        : List.of();
+  }
+
+  private List<Share> failed(List<Share> passed, String reason) {
+    return Stream.concat(
+            passed.stream(),
+            stages.stream()
+                .skip(passed.size())
+                .map(stage -> new Share(stage.toString(), Outcome.OWED, reason)))
+        .toList();
+  }
+
+  private ItemResult result(
+      ProgramFiles program, List<Share> shares, List<String> remarks, List<String> notes) {
+    return new ItemResult(
+        shares, remarks, notes, "", List.of(program.fingerprint(name())), List.of());
+  }
+
+  private static String lastOf(List<String> details) {
+    return details.isEmpty() ? "" : " (" + details.getLast().strip() + ")";
+  }
+}
