@@ -56,6 +56,7 @@
     <!-- what runs -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.15.0</cel.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commonmark.version>0.33.0</commonmark.version>
     <disruptor.version>4.0.0</disruptor.version>
@@ -445,6 +446,12 @@
         <groupId>org.apache.james</groupId>
         <artifactId>apache-mime4j-core</artifactId>
         <version>${mime4j.version}</version>
+      </dependency>
+      <!-- reads the roster of a class -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
       </dependency>
       <!-- JRaft and Mime4J ask for different versions -->
       <dependency>

@@ -52,6 +52,12 @@
       <artifactId>commonmark-ext-gfm-tables</artifactId>
     </dependency>
 
+    <!-- a roster is CSV -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+
     <!-- annotations for the checkers and for ServiceLoader -->
     <dependency>
       <groupId>org.jspecify</groupId>

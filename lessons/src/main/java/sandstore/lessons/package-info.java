@@ -20,6 +20,7 @@
  *   <li>{@link sandstore.lessons.review} asks missed questions again.
  *   <li>{@link sandstore.lessons.grade} grades the saved work again for a teacher.
  *   <li>{@link sandstore.lessons.command} has the commands.
+ *   <li>{@link sandstore.lessons.assignment} makes homework with points of all these.
  * </ul>
  *
  * <p>{@link sandstore.lessons.drill}, {@link sandstore.lessons.exercise} and {@link

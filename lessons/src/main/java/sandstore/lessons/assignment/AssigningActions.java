@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.assignment;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.lab.CommandContext;
+import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.ByteSizes;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.ResultKind;
+import sandstore.lab.reply.Style;
+import sandstore.lab.reply.TextTable;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.catalog.LessonCatalog;
+import sandstore.lessons.command.LessonOutput;
+import sandstore.lessons.command.SubmissionActions;
+import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.HandIn;
+import sandstore.lessons.grade.SavedVerdicts;
+import sandstore.lessons.grade.SubmissionFinder;
+import sandstore.wire.text.English;
+
+/**
+ * The actions of {@code assignment} for teachers.
+ *
+ * @param force whether the user gave {@code --force}
+ */
+record AssigningActions(CommandContext context, boolean force) {
+  /** {@code assignment new}, {@code pack} and {@code autograder}. */
+  @ResultKind("assignment-file")
+  record WrittenFile(Path file) {}
+
+  /**
+   * {@code assignment lint}.
+   *
+   * @param items with their points
+   */
+  @ResultKind("assignment-items")
+  record Listing(String assignment, Map<String, Double> items, double points, double passMark) {}
+
+  private LessonOutput output() {
+    return new LessonOutput(context, force);
+  }
+
+  private static String typed(String name) {
+    return Style.sanitize(CommandLineParser.quoted(name));
+  }
+
+  void create(String name) throws IOException {
+    String file = LessonCatalog.isFile(name) ? name : name + ".md";
+    OutputFile markdown = output().file(file, OutputKind.NONE);
+    markdown.write(AssignmentFiles.starter(MoreFiles.getNameWithoutExtension(markdown.path())));
+    context.result(
+        new WrittenFile(markdown.path()),
+        "wrote " + markdown.path() + "; change its items and points in your editor",
+        "  " + Style.NODE.of("assignment lint " + typed(file)) + " checks it");
+  }
+
+  void lint(String file) throws IOException {
+    Assignment assignment = AssignmentFiles.open(context, file);
+    Map<String, Double> items = new LinkedHashMap<>();
+    assignment.entries().forEach(entry -> items.put(entry.item().title(), entry.points()));
+    List<String> text = new ArrayList<>(List.of(Style.STRONG.of(assignment.title())));
+    for (Assignment.Entry entry : assignment.entries()) {
+      String questions =
+          entry.item() instanceof ExperimentItem item
+              ? ", " + English.count(item.fenced().size(), "question")
+              : "";
+      text.add(
+          TextTable.row("%7s  %s%s", Points.text(entry.points()), entry.item().title(), questions));
+    }
+    text.add(
+        TextTable.row(
+            "%7s  in all; %s to pass",
+            Points.text(assignment.points()), Points.text(assignment.passMark())));
+    boolean alone = assignment.ownLessons().isEmpty() && assignment.ownExperiments().isEmpty();
+    text.add(
+        alone || file.endsWith(".zip")
+            ? "the students type: "
+                + Style.NODE.of("assignment start " + typed(file) + " --student ID")
+            : "it needs your own files, so hand out what this writes: "
+                + Style.NODE.of("assignment pack " + typed(file) + " handout.zip"));
+    context.result(
+        new Listing(assignment.title(), items, assignment.points(), assignment.passMark()), text);
+  }
+
+  void pack(String file, String to) throws IOException {
+    Assignment assignment = AssignmentFiles.open(context, file);
+    OutputFile zip = output().newFile(to, ".zip", "assignment pack week1.md week1.zip");
+    byte[] bytes = AssignmentFiles.pack(assignment);
+    zip.write(out -> out.write(bytes));
+    context.result(
+        new WrittenFile(zip.path()),
+        "wrote "
+            + zip.path()
+            + ", without solutions. A student can read the answers to its questions.",
+        "the students type: " + Style.NODE.of("assignment start " + typed(to) + " --student ID"));
+  }
+
+  void grade(String file, List<String> work, List<String> students, GradingOptions options)
+      throws IOException, InterruptedException {
+    Assignment written = AssignmentFiles.open(context, file);
+    Assignment assignment =
+        options.passMark == null
+            ? written
+            : written.withPassMark(Points.passMark(options.passMark, written.points()));
+    Roster roster = roster(students, options);
+    Map<OutputFile, GradeFormat> reports = reports(options);
+    if (assignment.runsPrograms()) {
+      context.requireRightToRunPrograms();
+      if (!options.runPrograms) {
+        throw new UsageException(
+            Grader.WARNING + "; nothing was run",
+            "use a container or a spare account, and add --run-programs");
+      }
+    }
+    Gradebook book;
+    try (SubmissionFinder finder = new SubmissionFinder()) {
+      List<HandIn> found = SubmissionActions.find(finder, context, work);
+      if (options.service().isPresent() && !roster.single() && found.size() > 1) {
+        throw new UsageException(
+            "a service takes the grade of one student", "name one submission, or add --student");
+      }
+      SavedVerdicts saved = SavedVerdicts.in(context.lab().home(), !options.again);
+      book =
+          Gradebook.of(
+              assignment,
+              roster,
+              found,
+              new Grader(context, saved, Optional.of(options.timeLimit)));
+    }
+    List<String> text = GradeTable.lines(book);
+    for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
+      report.getKey().write(report.getValue().text(book));
+      if (report.getKey().replacesFile()) {
+        Path mark = markOf(report.getKey().path());
+        MoreFiles.createParentDirectories(mark);
+        MoreFiles.touch(mark);
+      }
+      text.add("wrote " + report.getKey().path());
+    }
+    context.result(book, text);
+    requirePassed(book);
+  }
+
+  private Roster roster(List<String> students, GradingOptions options) throws IOException {
+    if (options.roster != null && !students.isEmpty()) {
+      throw new UsageException("give either --roster or --student");
+    }
+    return options.roster != null
+        ? Roster.read(context.local(options.roster))
+        : students.isEmpty() ? Roster.NONE : Roster.ofOne(students);
+  }
+
+  private Map<OutputFile, GradeFormat> reports(GradingOptions options) throws IOException {
+    if (options.service().isPresent() && options.reports.size() != 1) {
+      throw new UsageException(
+          "--for needs one --report", "--for gradescope --report results.json");
+    }
+    Map<OutputFile, GradeFormat> reports = new LinkedHashMap<>();
+    for (String name : options.reports) {
+      GradeFormat format = options.service().orElseGet(() -> GradeFormat.of(name));
+      reports.put(output().file(name, file -> Files.exists(markOf(file))), format);
+    }
+    return reports;
+  }
+
+  /** Exists if the lab has written this report. One with a teacher's own marks is not replaced. */
+  private Path markOf(Path report) throws IOException {
+    String hash = MoreFiles.asByteSource(report).hash(Hashing.sha256()).toString();
+    return LabHome.privateFile(context.lab().home(), "reports").resolve(hash);
+  }
+
+  private void requirePassed(Gradebook book) {
+    long failed = book.count(StudentGrade.FAILED);
+    long undecided = book.count(StudentGrade.UNDECIDED);
+    String all = " of " + book.students().size();
+    if (failed > 0) {
+      throw new ExpectationFailedException("below the pass mark: " + failed + all);
+    }
+    if (undecided > 0) {
+      context.propagateFailure(
+          new CommandResult(
+              3,
+              undecided + all + " may reach the pass mark, by points that the lab cannot decide",
+              ""));
+    }
+  }
+
+  void autograder(String file, String to, GradingOptions options)
+      throws IOException, InterruptedException {
+    Autograder autograder = new Autograder(context, AssignmentFiles.open(context, file));
+    String runs =
+        "The service will run students' programs. Try it there with one submission first.";
+    if (options.service().orElse(GradeFormat.GRADESCOPE) == GradeFormat.CLASSROOM50) {
+      Path folder = output().site(to).path();
+      autograder.writeFolder(folder);
+      context.result(
+          new WrittenFile(folder),
+          "wrote "
+              + folder
+              + ". Commit it as CLASSROOM/autograders/ASSIGNMENT, with Java 25 as the runtime.",
+          "Students must use their GitHub name as their id, and commit the file of assignment submit.",
+          runs);
+      return;
+    }
+    OutputFile zip = output().newFile(to, ".zip", "assignment autograder week1.md autograder.zip");
+    long bytes = autograder.writeZip(zip, Optional.ofNullable(options.java).map(context::local));
+    context.result(
+        new WrittenFile(zip.path()),
+        "wrote "
+            + zip.path()
+            + " ("
+            + ByteSizes.of(bytes)
+            + "), with the lab and a Java. Upload it as the autograder.",
+        "Students must use the e-mail address that Gradescope has as their id.",
+        runs);
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.assignment;
+
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+
+/** The options of {@code assignment grade} and {@code assignment autograder}. */
+final class GradingOptions {
+  /** For completion. */
+  static final class Services implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("gradescope", "classroom50").iterator();
+    }
+  }
+
+  @Option(
+      names = "--roster",
+      paramLabel = "FILE",
+      description = "grade: the students of the class, as CSV or with one id on each line")
+  @Nullable String roster;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "grade: write the grades to this .csv, .md, .json or .xml file; can be repeated")
+  List<String> reports = List.of();
+
+  @Option(
+      names = "--for",
+      paramLabel = "SERVICE",
+      completionCandidates = Services.class,
+      description =
+          "gradescope (the default of autograder) or classroom50; grade: write the report in its format")
+  private @Nullable String service;
+
+  @Option(
+      names = "--pass-mark",
+      paramLabel = "MARK",
+      description = "grade: such as 60% or 30points (default: as in the assignment)")
+  @Nullable String passMark;
+
+  @Option(
+      names = "--run-programs",
+      description = "grade: accept that the submissions run with your permissions")
+  boolean runPrograms;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      converter = Quantities.AsDuration.class,
+      description =
+          "grade: for the test of one program; after it, its points are unknown (default: 10m)")
+  Duration timeLimit = Duration.ofMinutes(10);
+
+  @Option(names = "--again", description = "grade: also run the programs whose results are saved")
+  boolean again;
+
+  @Option(
+      names = "--java",
+      paramLabel = "DIR",
+      description = "autograder: pack this Java for Linux on x86-64, in place of the lab's own")
+  @Nullable String java;
+
+  /** The format of the service that {@code --for} names. */
+  Optional<GradeFormat> service() {
+    return Optional.ofNullable(service)
+        .map(word ->
+            Stream.of(GradeFormat.GRADESCOPE, GradeFormat.CLASSROOM50)
+                .filter(format -> format.name().equalsIgnoreCase(word.replaceAll("[ -]", "")))
+                .findFirst()
+                .orElseThrow(() ->
+                    new UsageException(
+                        "there is no service " + Style.sanitize(word),
+                        "the services are gradescope and classroom50")));
+  }
+}
