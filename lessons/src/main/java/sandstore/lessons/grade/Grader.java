@@ -47,6 +47,8 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Durat
   /** A cluster has several processes, and its timing decides a verdict. */
   private static final int PROCESSORS_PER_CLUSTER = 4;
 
+  private static final long MAX_HEAP_BETWEEN_PROGRAMS = 384L << 20;
+
   /** One item of one submission. */
   private record Job(Submission submission, Item item) {}
 
@@ -130,6 +132,18 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Durat
       return unknown(Objects.requireNonNullElse(e.getCause(), e));
     } finally {
       running.cancel(true);
+      limitHeap();
+    }
+  }
+
+  /**
+   * The serial collector enlarges its old generation before it collects there. The dead runs of a
+   * class would fill a quarter of the machine's memory.
+   */
+  private static void limitHeap() {
+    Runtime runtime = Runtime.getRuntime();
+    if (runtime.totalMemory() - runtime.freeMemory() > MAX_HEAP_BETWEEN_PROGRAMS) {
+      System.gc();
     }
   }
 
