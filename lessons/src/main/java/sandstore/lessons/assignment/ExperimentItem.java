@@ -3,13 +3,13 @@ package sandstore.lessons.assignment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.Streams;
 import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.experiment.Experiment;
@@ -190,13 +190,13 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
 
   @Override
   public ItemResult forStudent(ItemResult result) {
-    return ItemResult.of(
-        Streams.mapWithIndex(
-                result.shares().stream(),
-                (share, index) ->
-                    index == 0 || share.outcome() == Outcome.OWED
-                        ? share
-                        : new Share(share.name(), Outcome.UNKNOWN, HIDDEN))
-            .toList());
+    Stream<Share> answers =
+        result.shares().stream()
+            .skip(1)
+            .map(share ->
+                share.outcome() == Outcome.OWED
+                    ? share
+                    : new Share(share.name(), Outcome.UNKNOWN, HIDDEN));
+    return ItemResult.of(Stream.concat(result.shares().stream().limit(1), answers).toList());
   }
 }

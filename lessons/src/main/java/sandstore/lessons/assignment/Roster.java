@@ -170,7 +170,7 @@ record Roster(List<Member> members, boolean single) {
     } catch (UncheckedIOException openQuote) {
       return List.of();
     }
-    return members;
+    return List.copyOf(members);
   }
 
   private static List<String> cells(List<String> row, List<String> header, Pattern column) {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +30,7 @@ import sandstore.wire.part.Interpreter;
  *
  * @param files texts with Unix line ends and no byte-order mark, by relative path
  */
-public record ProgramFiles(SortedMap<String, String> files) {
+public record ProgramFiles(NavigableMap<String, String> files) {
   static final int MAX_FILES = 50;
   static final int MAX_BYTES = 256 << 10;
 
@@ -54,7 +54,7 @@ public record ProgramFiles(SortedMap<String, String> files) {
    */
   static ProgramFiles around(Path main) throws IOException {
     String name = String.valueOf(main.getFileName());
-    SortedMap<String, String> files = new TreeMap<>();
+    NavigableMap<String, String> files = new TreeMap<>();
     files.put(name, TextFile.read(main, MAX_BYTES).text());
     Path folder = main.toAbsolutePath().resolveSibling("");
     List<Path> others = new ArrayList<>(MoreFiles.listFiles(folder));
@@ -129,7 +129,7 @@ public record ProgramFiles(SortedMap<String, String> files) {
     if (names.size() > MAX_FILES + 1) {
       throw new UngradableException("has more than " + MAX_FILES + " source files");
     }
-    SortedMap<String, String> files = new TreeMap<>();
+    NavigableMap<String, String> files = new TreeMap<>();
     for (String name : names) {
       if (name.contains("\0")
           || Splitter.on('/').splitToStream(name).anyMatch(List.of("", "..")::contains)) {

@@ -1,6 +1,5 @@
 package sandstore.lessons.grade;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lessons.work.HelpTaken;
@@ -46,7 +45,10 @@ public record ScreenOutcome(
   }
 
   Prediction prediction(String question) {
-    return Iterables.find(predictions, one -> one.question().equals(question));
+    return predictions.stream()
+        .filter(one -> one.question().equals(question))
+        .findFirst()
+        .orElseThrow();
   }
 
   boolean took(String task, String what) {
