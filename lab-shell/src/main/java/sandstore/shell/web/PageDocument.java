@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sandstore.lab.output.OutputKind;
 import sandstore.lab.text.ResourceText;
@@ -14,12 +15,15 @@ import sandstore.lab.text.ResourceText;
  * that script and style.
  */
 public final class PageDocument {
-  private static final String LIVE_SCRIPT = script("live");
-  private static final String STYLE =
-      PageDesign.css() + resource("page.css") + resource("picture.css");
-  private static final String LIVE_STYLE = STYLE + resource("lesson.css");
+  /** A string, a comment, or a sign with blanks that mean nothing. The groups are what stays. */
+  private static final Pattern STYLE_PADDING =
+      Pattern.compile("(?s)(\"[^\"]*\"|'[^']*')|/\\*.*?\\*/\\s*|\\s*([{};])\\s*|([:,])\\s+");
 
-  private static final String SITE_STYLE = LIVE_STYLE + resource("site.css");
+  private static final String LIVE_SCRIPT = script("live");
+  private static final String STYLE = PageDesign.css() + style("page.css") + style("picture.css");
+  private static final String LIVE_STYLE = STYLE + style("lesson.css");
+
+  private static final String SITE_STYLE = LIVE_STYLE + style("site.css");
 
   /** On a disk, the pages of the site embed {@link #progress}. */
   private static final String OWN_FRAMES = "; frame-src file:";
@@ -64,7 +68,7 @@ public final class PageDocument {
   /** The first page of the site. */
   static byte[] map(String data) {
     String script = script("map");
-    String style = STYLE + resource("site-map.css");
+    String style = STYLE + style("site-map.css");
     return html("site-map.html", policy(script, style) + OWN_FRAMES, script, style, data);
   }
 
@@ -96,6 +100,10 @@ public final class PageDocument {
         .collect(
             Collectors.collectingAndThen(
                 Collectors.joining("\n", "'use strict';\n", ""), PageDesign::withTables));
+  }
+
+  private static String style(String name) {
+    return STYLE_PADDING.matcher(resource(name)).replaceAll("$1$2$3");
   }
 
   private static String policy(String script, String style) {
