@@ -117,7 +117,7 @@ record StudentActions(CommandContext context) {
         new ArrayList<>(MarkdownText.lines(assignment.introduction(), context.lab().columns()));
     text.add(
         Style.DIM.of(
-            "Work counts from now on. In a lesson, your first answer counts, and skip gives none."));
+            "Work counts from now on. In a lesson, your first answer counts; skip is not an answer."));
     text.add(
         Style.DIM.of("A hint costs nothing. A task whose solution you have seen earns no points."));
     show(assignment, false, text);
