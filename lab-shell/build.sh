@@ -8,11 +8,12 @@
 # there, or below ~/.cache if that cannot be written.
 #   current       the name of the build in use; as old as the start of that build, so that any
 #                 source file which is newer was not in it
-#   builds/NAME/  the one jar of our classes and the libraries, and the archives for each Java
+#   builds/NAME/  the one jar of our classes and the libraries, the list of its sources, and the
+#                 archives for each Java
 #   build.log     the output of Maven, and of the run that makes the archives
 #   lock          the process of the launcher that is building
 #   maven         the process of the Maven that was started last
-#   unfinished    there while a build is under way; left behind, it says that one was cut off
+#   unfinished    there while Maven builds; left behind, it says that one was cut off
 # A build goes into a directory of its own and is then put in use at once, by a rename: no launcher
 # sees half of one, and a lab that runs keeps the jar it was started with.
 #
@@ -242,9 +243,29 @@ gather() {
   "$java" $options -XX:TieredStopAtLevel=1 -cp "$(cat "$new/classpath")" sandstore.shell.warmup.OneJar "$new/lab.jar" >>"$log" 2>&1
 }
 
-build() {
+# Lists the files that a build reads, without an editor's backups beside the Java sources.
+list_sources() { find_sources -type f \( -name '*.java' -o ! -path '*/src/main/java/*' \) "$@" | sort; }
+
+show_edit_progress() { progress "$why: compiling what you edited"; }
+
+# Runs in the background, like run_maven.
+run_incremental_build() {
+  cd "$root" || exit
+  # shellcheck disable=SC2086 # the options are words
+  exec "$java" $options -XX:TieredStopAtLevel=1 -cp "$last/lab.jar" sandstore.shell.warmup.IncrementalBuild \
+    "$last/lab.jar" "$new/lab.jar" "$new/edited"
+}
+
+# Fails unless only the code in some Java files differs from the last build.
+build_without_maven() {
+  last=$home/builds/$previous
+  list_sources -newer "$home/current" >"$new/edited" 2>/dev/null
+  cmp -s "$new/sources" "$last/sources" && [ -s "$new/edited" ] && ! grep -q -v '/src/main/java/' "$new/edited" &&
+    run_in_background show_edit_progress run_incremental_build
+}
+
+build_with_maven() {
   command -v mvn >/dev/null || fail "mvn not found. To build the lab, install Maven 3.10 or later."
-  if [ -e "$home/current" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
   # A launcher that was killed outright may have left its Maven at work on the same files.
   while is_running "$(cat "$home/maven" 2>/dev/null)"; do
     progress "$why: waiting for the Maven of an earlier start"
@@ -254,12 +275,7 @@ build() {
     rm -rf "$root"/*/target/launch "$root"/*/*/target/launch "$root"/*/*/*/target/launch
   fi
   : >"$home/unfinished"
-  : >"$log"
   run_in_background show_build_progress run_maven || explain_failure $?
-
-  name=$(date +%Y%m%d-%H%M%S)-$$
-  new=$home/builds/$name
-  mkdir -p "$new"
   # A folder without a pom.xml can still have the jar of a module that has moved.
   for pom in "$root"/*/pom.xml "$root"/*/*/pom.xml "$root"/*/*/*/pom.xml; do
     for part in "${pom%/*}"/target/launch/sandstore-*.jar; do
@@ -269,13 +285,21 @@ build() {
   write_classpath || fail "the class path could not be read. The whole log: $log"
   progress "$why: putting it together"
   gather || fail "the jars could not be put together. The whole log: $log"
+  rm -f "$home/unfinished"
+}
 
+build() {
   previous=
   [ ! -r "$home/current" ] || read -r previous <"$home/current"
+  if [ -n "$previous" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
+  name=$(date +%Y%m%d-%H%M%S)-$$
+  new=$home/builds/$name
+  mkdir -p "$new"
   printf '%s\n' "$name" >"$home/current.new"
-  touch -r "$home/unfinished" "$home/current.new"
+  : >"$log"
+  list_sources >"$new/sources"
+  build_without_maven || build_with_maven
   mv "$home/current.new" "$home/current"
-  rm -f "$home/unfinished"
   find_fresh_build # sets jar; a source that was saved meanwhile goes into the next build
   # A lab that runs starts its nodes from its own build, and one that starts now uses the last one.
   running=$(command_lines) || return 0

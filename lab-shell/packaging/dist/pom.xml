@@ -30,6 +30,13 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- IncrementalBuild compiles with the lab's jar as its class path -->
+    <dependency>
+      <groupId>com.google.auto.service</groupId>
+      <artifactId>auto-service-annotations</artifactId>
+      <scope>compile</scope>
+    </dependency>
+
     <!-- tests -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -267,6 +267,51 @@ class LauncherTest {
   }
 
   @Test
+  void onlyAnEditOfJavaCodeIsBuiltWithoutMaven() throws Exception {
+    pretendToBeJava(
+        "25",
+        """
+        for last; do :; done
+        case $* in
+          *IncrementalBuild*) cat "$last" >>../calls; [ ! -e ../decline ] && : >"${last%/*}/lab.jar" ;;
+          *OneJar*) : >"$last" ;;
+        esac\
+        """);
+    pretendToBe("jar", "mkdir META-INF; : >META-INF/MANIFEST.MF");
+    pretendToBe("mvn", "echo maven >>../calls");
+    Path checkout = scratch.resolve("checkout");
+    copyModules(checkout);
+    String name = "cluster/store/node/src/main/java/Edited.java";
+    Path edited = checkout.resolve(name);
+    Files.createDirectories(edited.getParent());
+    Files.createFile(edited);
+    assertThat(toolsAfterSaving(edited, checkout)).containsExactly("maven");
+
+    Files.createFile(edited.resolveSibling("Edited.java~"));
+    assertThat(toolsAfterSaving(edited, checkout)).containsExactly("./" + name);
+    assertThat(toolsAfterSaving(checkout.resolve("pom.xml"), checkout)).containsExactly("maven");
+    Path added = Files.createFile(edited.resolveSibling("Added.java"));
+    assertThat(toolsAfterSaving(added, checkout)).containsExactly("maven");
+    Files.delete(added);
+    assertThat(toolsAfterSaving(edited, checkout)).containsExactly("maven");
+    Files.createFile(scratch.resolve("decline"));
+    assertThat(toolsAfterSaving(edited, checkout)).containsExactly("./" + name, "maven");
+  }
+
+  /** Makes one file newer than the build, starts the lab, and returns what the mocks have noted. */
+  private List<String> toolsAfterSaving(Path file, Path checkout) throws Exception {
+    try (Stream<Path> all = Files.walk(checkout)) {
+      for (Path path : all.toList()) {
+        Files.setLastModifiedTime(path, FileTime.from(BUILT));
+      }
+    }
+    Files.setLastModifiedTime(file, FileTime.from(BUILT.plusSeconds(1)));
+    Path calls = Files.writeString(scratch.resolve("calls"), "");
+    launchCopy(checkout);
+    return Files.readAllLines(calls);
+  }
+
+  @Test
   void aRebuildKeepsTheLastBuildAndEveryBuildInUse() throws Exception {
     pretendToBeJava("25", "exit 0");
     pretendToBe("jar", "mkdir META-INF; : >META-INF/MANIFEST.MF");
