@@ -58,6 +58,9 @@ public final class NodeFlags {
           // Machine code in an archive would crash on a processor with fewer instructions.
           "-XX:-AOTAdapterCaching",
           "-XX:-AOTStubCaching",
+          // With the profiles of the training run, the JVM would compile while the node starts.
+          "-XX:-AOTRecordTraining",
+          "-XX:-AOTReplayTraining",
           "-Djava.awt.headless=true");
 
   private NodeFlags() {}
