@@ -42,6 +42,9 @@ public final class EventRedactor {
   /** Two files must keep two names, or one would seem to replace the other. */
   private final Map<String, Integer> numbers = new HashMap<>();
 
+  /** Dozens of events name the same file. */
+  private final Map<String, String> redacted = new HashMap<>();
+
   /**
    * @param contents whether the contents of short files stay
    */
@@ -101,6 +104,10 @@ public final class EventRedactor {
   }
 
   synchronized String withoutSecrets(String text) {
+    return redacted.computeIfAbsent(text, this::replaceSecrets);
+  }
+
+  private String replaceSecrets(String text) {
     return secrets
         .matcher(paths.removeFrom(text))
         .replaceAll(found ->

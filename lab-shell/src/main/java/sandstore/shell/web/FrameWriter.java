@@ -55,10 +55,17 @@ import sandstore.wire.events.IdleEvents;
  */
 final class FrameWriter {
   private static final double BURST = 1500;
+
+  /** The burst if load is known to follow. It is enough for the start of a cluster and a put. */
+  private static final double BURST_BEFORE_LOAD = 250;
+
   private static final double FRAMES_A_SECOND = 60;
 
   /** Under load, a frame costs more credit, because the cluster needs the processors. */
   private static final double LOADED_COST = 6;
+
+  /** A replay of load shows this many times fewer frames than the live page. */
+  private static final int REPLAY_THINNING = 3;
 
   /** The longest time for which events wait for a shared frame. */
   static final long SHARED_MILLIS = 100;
@@ -92,6 +99,9 @@ final class FrameWriter {
   private double credit = BURST;
   private boolean pending;
 
+  /** Until this time, load is known to last. */
+  private long loadUntilNanos;
+
   /** Until this time, the sections need no update, because only heartbeats have come. */
   private long currentUntilNanos;
 
@@ -102,6 +112,7 @@ final class FrameWriter {
     state = new PageState(originNanos);
     nanos = originNanos;
     currentUntilNanos = originNanos;
+    loadUntilNanos = originNanos;
     this.history = history;
     this.frames = frames;
   }
@@ -135,6 +146,19 @@ final class FrameWriter {
   /** Whether events have begun to share frames. */
   boolean isUnderLoad() {
     return credit < FRAMES_A_SECOND;
+  }
+
+  /**
+   * Says that load follows, which only a replay can know. Its first moment then does not get most
+   * of its frames.
+   */
+  void expectLoad(long untilNanos) {
+    credit = Math.min(credit, BURST_BEFORE_LOAD);
+    loadUntilNanos = untilNanos;
+  }
+
+  private int thinning() {
+    return isUnderLoad() && nanos - loadUntilNanos < 0 ? REPLAY_THINNING : 1;
   }
 
   /** The event to add next. After a gap, it is the oldest one whose view the timeline still has. */
@@ -207,7 +231,7 @@ final class FrameWriter {
       fields.put("election", walkthrough.lastElection());
     }
     boolean heartbeat = MessageSection.isHeartbeat(event.event());
-    double cost = isUnderLoad() ? LOADED_COST : 1;
+    double cost = isUnderLoad() ? LOADED_COST * thinning() : 1;
     boolean own =
         !heartbeat
             && (credit >= cost
@@ -234,7 +258,7 @@ final class FrameWriter {
 
   /** Writes the shared frame before an event at this time, if it has waited long enough. */
   private void flushBefore(long nextNanos) {
-    if (state.millis(nextNanos) - frameMillis >= SHARED_MILLIS) {
+    if (state.millis(nextNanos) - frameMillis >= SHARED_MILLIS * thinning()) {
       flush();
     }
   }

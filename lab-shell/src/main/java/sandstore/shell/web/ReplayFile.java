@@ -84,11 +84,13 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
   private void addEvents(FrameWriter writer, long begin, long end, long last) {
     readUntil(writer, begin - 1, last, writer::skip);
     writer.writeAt(timeline.originNanos() + begin * 1_000_000);
+    LoadForecast load = new LoadForecast(timeline, timeline.originNanos() + end * 1_000_000);
     readUntil(
         writer,
         end,
         last,
         event -> {
+          load.lastsUntil(event).ifPresent(writer::expectLoad);
           if (event.event().hasNoteAdded() && pinnedAt(writer, event) < begin) {
             writer.skip(event);
           } else {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ import sandstore.shell.view.command.ReplayCommand;
 /** What a replay holds, and what it must not hold. */
 final class ReplayFileTest {
   @TempDir Path folder;
-  private final EventLog log = new EventLog(100, ClusterView.EMPTY);
+  private final EventLog log = new EventLog(10_000, ClusterView.EMPTY);
 
   /** All data of a replay, unpacked. */
   static String data(Path file) throws IOException {
@@ -103,6 +104,22 @@ final class ReplayFileTest {
             "");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("wrote", "contents of files");
     assertThat(data(file)).contains("node1");
+  }
+
+  @Test
+  void loadSharesFramesButAShortCutOfItHasEachEvent() throws IOException {
+    for (int i = 0; i < 9_000; i++) {
+      String text = "node: 'client' operation_ok { kind: 'put' path: '/f%d-' }".formatted(i);
+      log.add(
+          new LabEvent(i + 1, i * 500_000L, TextFormat.parse(text, Event.class)),
+          ClusterView.EMPTY);
+    }
+
+    String whole = export(0, Long.MAX_VALUE);
+    assertThat(whole.lines()).hasSizeBetween(200, 400);
+    assertThat(whole).contains("/f0-", "/f150-", "\"e\":9000");
+    assertThat(export(2_000, 2_500))
+        .contains(IntStream.range(4_000, 5_000).mapToObj(i -> "/f" + i + "-").toList());
   }
 
   @Test

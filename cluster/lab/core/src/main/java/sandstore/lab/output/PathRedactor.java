@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.output;
 
-import com.google.common.primitives.Bytes;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +56,8 @@ public final class PathRedactor {
       Set.of(
           "DiskFailed", "Quarantined", "NodeExited", "ExitReason", "NodeState", "SnapshotDamaged");
 
+  private static final Set<String> STORED_PATHS = Set.of("path", "paths", "key");
+
   /** Operations that read or write a local file. */
   private static final Set<String> TRANSFERS = Set.of("get", "put", "append");
 
@@ -68,6 +70,9 @@ public final class PathRedactor {
       new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(name -> name));
 
   private final Map<Pattern, String> patterns = new LinkedHashMap<>();
+
+  /** Each folder up to its first character that could be escaped. Few texts have one of them. */
+  private final Set<String> beginnings = new HashSet<>();
 
   /**
    * A folder directly below the root, such as {@code /tmp}, stays unless it is the user's home
@@ -95,6 +100,7 @@ public final class PathRedactor {
 
   private void compile() {
     names.forEach((folder, name) -> patterns.put(pattern(folder), name));
+    names.keySet().forEach(folder -> beginnings.add(folder.split("[^/\\p{Alnum}]", 2)[0]));
   }
 
   private void add(Path folder, int leastDepth, String name) {
@@ -133,6 +139,9 @@ public final class PathRedactor {
   }
 
   private String named(String text, String prefix) {
+    if (beginnings.stream().noneMatch(text::contains)) {
+      return text;
+    }
     String result = text;
     for (var each : patterns.entrySet()) {
       result = each.getKey().matcher(result).replaceAll(prefix + each.getValue());
@@ -142,9 +151,6 @@ public final class PathRedactor {
 
   public LabEvent removeFrom(LabEvent at) {
     Event event = at.event();
-    if (!Bytes.contains(event.toByteArray(), (byte) '/')) {
-      return at;
-    }
     String kind = event.getOperationFailed().getKind() + event.getOperationUnknown().getKind();
     Event changed =
         (Event)
@@ -186,7 +192,7 @@ public final class PathRedactor {
 
   /** Whether a field has the name of a file in the store. */
   public static boolean isStoredPath(FieldDescriptor field) {
-    return Set.of("path", "paths", "key").contains(field.getName())
+    return STORED_PATHS.contains(field.getName())
         || field.getContainingType().getName().equals("FileRenamed");
   }
 

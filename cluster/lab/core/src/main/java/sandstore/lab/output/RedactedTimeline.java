@@ -2,7 +2,9 @@
 package sandstore.lab.output;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
@@ -10,9 +12,20 @@ import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 
 /** A timeline whose events and views are changed when they are read. */
-record RedactedTimeline(
-    EventTimeline original, UnaryOperator<LabEvent> events, UnaryOperator<ClusterView> views)
-    implements EventTimeline {
+final class RedactedTimeline implements EventTimeline {
+  private final EventTimeline original;
+  private final UnaryOperator<LabEvent> events;
+  private final UnaryOperator<ClusterView> views;
+
+  /** By order. Each frame of a film reads the recent events again. */
+  private final Map<Long, LabEvent> changed = new ConcurrentHashMap<>();
+
+  RedactedTimeline(
+      EventTimeline original, UnaryOperator<LabEvent> events, UnaryOperator<ClusterView> views) {
+    this.original = original;
+    this.events = events;
+    this.views = views;
+  }
 
   @Override
   public long first() {
@@ -26,7 +39,7 @@ record RedactedTimeline(
 
   @Override
   public Optional<LabEvent> event(long order) {
-    return original.event(order).map(events);
+    return original.event(order).map(at -> changed.computeIfAbsent(order, _ -> events.apply(at)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package sandstore.lab.view;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +177,12 @@ public record RepairState(
 
   /** Removes unfinished tasks whose end no node will report. */
   RepairState without(Predicate<Work> abandoned) {
-    List<String> names = underWay().stream().filter(abandoned).map(Work::what).toList();
+    List<String> names = new ArrayList<>();
+    for (Work work : works.values()) { // this runs for each event
+      if (!work.finished() && abandoned.test(work)) {
+        names.add(work.what());
+      }
+    }
     return names.isEmpty() ? this : withWorks(works.minusAll(names));
   }
 
