@@ -51,6 +51,8 @@ public final class WarmUp {
       put large /large
       get /large large.copy
       put large /large --json
+      put -r small /small
+      get -r /small small.copy
       mkdir /folder
       stat /large
       ls /
@@ -68,6 +70,9 @@ public final class WarmUp {
       events --all
       kill node3
       """;
+
+  /** Enough to send several files at once. */
+  private static final int SMALL_FILES = 20;
 
   /** Name of the archive in a node's folder. */
   private static final String CLASSES = "classes";
@@ -128,6 +133,10 @@ public final class WarmUp {
   private void commands() throws Exception {
     ReplyPrinter plain = new PlainPrinter(nowhere, nowhere, true, false, System::nanoTime);
     ReplyPrinter json = new JsonPrinter(nowhere, nowhere);
+    Path small = Files.createDirectories(settings.home().resolve("small"));
+    for (int i = 0; i < SMALL_FILES; i++) {
+      Files.writeString(small.resolve("file" + i), "warm-up " + i);
+    }
     try (Lab lab = new LocalLab(withNodeArchives())) {
       for (String line : COMMANDS.lines().toList()) {
         CommandResult outcome = lab.runConfined(line, settings.home(), plain);

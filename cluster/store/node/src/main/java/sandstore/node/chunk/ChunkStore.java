@@ -58,6 +58,7 @@ public final class ChunkStore {
   /** The chunks that are being written, and where each comes from. */
   private final Map<ChunkKey, ChunkOrigin> writing = new ConcurrentHashMap<>();
 
+  private final SharedForce folderForce;
   private final ChunkVerifier verifier;
   private final ChunkStates states;
 
@@ -66,6 +67,7 @@ public final class ChunkStore {
   private ChunkStore(Disk disk, ChunkFiles files, EventReporter reporter, LongSupplier nanos)
       throws IOException {
     this.files = files;
+    this.folderForce = new SharedForce(() -> disk.forceFolder(files.folder));
     this.abandoned = new AbandonedFiles(disk);
     this.diskSpace = new DiskSpace(disk, files.folder);
     this.reporter = reporter;
@@ -222,7 +224,7 @@ public final class ChunkStore {
 
   private void forceNames(List<StoredChunk> renamed) {
     try {
-      files.disk.forceFolder(files.folder);
+      folderForce.run();
     } catch (IOException e) {
       DefiniteFailure failure = failures.forceFailed(files.folder, e);
       for (StoredChunk chunk : renamed) {

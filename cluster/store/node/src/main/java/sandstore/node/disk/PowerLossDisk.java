@@ -180,7 +180,7 @@ public final class PowerLossDisk extends ForwardingDisk {
   public void rename(Path from, Path to) throws IOException {
     String a = name(from);
     String b = name(to);
-    if (a == null || b == null || Files.isDirectory(from)) {
+    if (a == null || b == null || (isDurable(a) && Files.isDirectory(from))) {
       disk.rename(from, to); // a folder has no hard links, so its new name counts as durable
       return;
     }

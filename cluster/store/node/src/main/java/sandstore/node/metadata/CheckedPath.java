@@ -74,10 +74,12 @@ record CheckedPath(List<String> names) {
     if (name.equals(".") || name.equals("..")) {
       throw badPath("a path has no . or ..", path);
     }
-    for (int at = 0; at < name.length(); at = name.offsetByCodePoints(at, 1)) {
-      if (!ObjectKeys.isAllowedInName(name.codePointAt(at))) {
+    for (int at = 0; at < name.length(); ) {
+      int c = name.codePointAt(at);
+      if (!ObjectKeys.isAllowedInName(c)) {
         throw badPath("a name has no control characters", path);
       }
+      at += Character.charCount(c);
     }
     int bytes = utf8Bytes(name);
     if (bytes > MAX_NAME_BYTES) {
@@ -144,7 +146,13 @@ record CheckedPath(List<String> names) {
   }
 
   static int utf8Bytes(String name) {
-    return name.codePoints().map(c -> c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4).sum();
+    int bytes = 0;
+    for (int at = 0; at < name.length(); ) {
+      int c = name.codePointAt(at);
+      bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
+      at += Character.charCount(c);
+    }
+    return bytes;
   }
 
   int bytes() {

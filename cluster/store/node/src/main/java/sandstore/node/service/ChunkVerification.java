@@ -51,6 +51,9 @@ record ChunkVerification(
    * @param namespace knows how the chunks are stored that the file already has
    */
   CompletableFuture<CommitFile> verify(CommitFile commit, Namespace namespace) {
+    if (commit.getChunksCount() == 0 && !commit.hasPacked()) {
+      return CompletableFuture.completedFuture(commit);
+    }
     SiteGroups sites = peers.sites().groups();
     SiteGroups required =
         sites.isEmpty() || (!commit.getConvert() && namespace.isAsync(commit.getPath()))
