@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.benchmarks.figures.BenchmarkSuite;
@@ -87,6 +88,37 @@ public abstract class S3PeerSuite extends BenchmarkSuite {
 
     private static double get(MeasuredStore store) throws IOException, InterruptedException {
       return TimedSteps.run(1000, 8, i -> store.get("small" + i));
+    }
+  }
+
+  /**
+   * Puts of new small objects on warm default nodes, beside the same files written by a bare loop.
+   */
+  @AutoService(BenchmarkSuite.class)
+  public static final class Disk extends S3PeerSuite {
+    public Disk() {
+      super("s3-disk");
+    }
+
+    @Override
+    public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+      return bed.onRaftCluster(3, serving(bed, Disk::compare));
+    }
+
+    private static void compare(S3Suite.Turns served, Cluster cluster)
+        throws IOException, InterruptedException {
+      try (BareCopies bare = new BareCopies(served.bed().settings().home())) {
+        List<MeasuredStore> stores = List.of(served.stores().getFirst(), bare);
+        var turns = new S3Suite.Turns(served.bed(), stores, 1, served.figures());
+        AtomicInteger passes = new AtomicInteger();
+        S3Suite.Task newObjects =
+            store -> {
+              String folder = passes.incrementAndGet() + "/";
+              return TimedSteps.run(1000, 8, i -> store.put(folder + i, S3Suite.SMALL));
+            };
+        Small.warmUp(served, cluster, newObjects);
+        turns.compare("warm " + Small.PUT, 0.5, 1, newObjects);
+      }
     }
   }
 
