@@ -20,8 +20,8 @@ import sandstore.wire.chunk.PlacementName;
 
 /**
  * Measures the heap of a million chunks of 6+3, and the time to count those that lack a fragment.
- * The argument is the number of nodes, 9 to 15. The default placement chooses them. After {@code mvn
- * test}, run it in {@code cluster/store/node/target}:
+ * The argument is the number of nodes, 9 to 15. The default placement chooses them. After {@code
+ * mvn test}, run it in {@code cluster/store/node/target}:
  *
  * <pre>
  * java -XX:+UseSerialGC -Xmx512m -cp "test-classes:classes:$(cat libraries.txt)" \
