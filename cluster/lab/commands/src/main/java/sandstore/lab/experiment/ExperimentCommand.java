@@ -49,7 +49,12 @@ import sandstore.lab.syntax.UsageException;
       "trials N                the lines below are one trial; N of them for each variant",
       "measure NAME: COMMANDS  how long they take, by the times of their events",
       "measure NAME = VALUE    an expression as in wait, such as term - start.term, or a figure:",
-      ExperimentCommand.FIGURES,
+      "    bench.p50, .p90, .p99, .p999, .max, .perSecond, .bytesPerSecond, .failed, .hedged",
+      "    users.attempts, .ok, .okPerSecond, .time",
+      "    risk.percent, .fatal, .meanChunks, .expectedChunks, .worstChunks, .fullest",
+      "    freshness.fresh",
+      "    rebalance.moved, .percent",
+      "    events.PeerSuspected, or another kind: their number in this trial",
       "",
       "The limits are 24 variants, 1000 trials of each, and 8 measures.",
       "",
@@ -62,14 +67,6 @@ import sandstore.lab.syntax.UsageException;
       "Related words: vary, sweep, trials, homework, plot, chart, curve, paper, reproduce."
     })
 public final class ExperimentCommand implements LabCommand {
-  static final String FIGURES =
-      "    bench.p50, .p90, .p99, .p999, .max, .perSecond, .bytesPerSecond, .failed, .hedged%n"
-          + "    users.attempts, .ok, .okPerSecond, .time%n"
-          + "    risk.percent, .fatal, .meanChunks, .expectedChunks, .worstChunks, .fullest%n"
-          + "    freshness.fresh%n"
-          + "    rebalance.moved, .percent%n"
-          + "    events.PeerSuspected, or another kind: their number in this trial";
-
   /**
    * The experiments that {@code experiment run} finds by name.
    *

@@ -139,11 +139,13 @@ final class ExperimentParserTest {
         assertThat(ExperimentCheck.run(experiment, lab)).isNotEmpty();
         assertThat(experiment.published().isEmpty()).as(name).isEqualTo(name.equals("mine"));
       }
+      String help = String.join("\n", lab.spec("experiment").orElseThrow().usageMessage().footer());
+      assertThat(help).doesNotContain("%n");
       for (String command : lab.commands()) {
         List<String> figures =
             ((LabCommand) lab.spec(command).orElseThrow().userObject())
                 .figures().stream().map(ResultFigure::name).toList();
-        assertThat(ExperimentCommand.FIGURES)
+        assertThat(help)
             .contains(figures.isEmpty() ? "" : command + "." + String.join(", .", figures));
       }
     }
