@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.sandstore</groupId>
     <artifactId>sandstore-parent</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
   </parent>
 
   <artifactId>sandstore-lessons</artifactId>

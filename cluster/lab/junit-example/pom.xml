@@ -45,7 +45,7 @@
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-junit</artifactId>
-      <version>1.2.0</version>
+      <version>1.3.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

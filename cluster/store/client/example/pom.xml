@@ -19,7 +19,7 @@
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-client</artifactId>
-      <version>1.2.0</version>
+      <version>1.3.0</version>
     </dependency>
   </dependencies>
 
