@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import sandstore.lab.figures.ProcessMeter;
 
 /** Compares {@code put -r} and {@code get -r} of many small files with a tenth of them. */
@@ -26,13 +27,17 @@ public final class FolderSuite extends BenchmarkSuite {
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     Path folder = Files.createDirectories(bed.settings().home().resolve("folders"));
     ListMultimap<String, Double> ratios = LinkedListMultimap.create();
+    ListMultimap<String, Double> rates = LinkedListMultimap.create();
+    int fewFiles = Math.max(1, bed.files() / 10);
     try {
-      Path small = SmallFileTree.write(folder, Math.max(1, bed.files() / 10));
+      Path small = SmallFileTree.write(folder, fewFiles);
       Path large = SmallFileTree.write(folder, bed.files());
       for (int i = 1; i <= bed.times(); i++) {
         bed.progress().accept("copying folders, " + i + " of " + bed.times());
         Cost few = copy(small, folder);
         Cost many = copy(large, folder);
+        rates.put("put -r", fewFiles / few.putSeconds());
+        rates.put("get -r", fewFiles / few.getSeconds());
         ratios.put("time of put -r", many.putSeconds() / few.putSeconds());
         ratios.put("time of get -r", many.getSeconds() / few.getSeconds());
         ratios.put("memory (PSS)", many.memoryMiB() / few.memoryMiB());
@@ -41,8 +46,12 @@ public final class FolderSuite extends BenchmarkSuite {
       // Only now: a file system creates files slowly after many deletions.
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
     }
-    return ratios.keySet().stream()
-        .map(n -> new MeasuredFigure(n + ", all : a tenth", ratios.get(n), "x"))
+    return Stream.concat(
+            rates.keySet().stream()
+                .map(n ->
+                    new MeasuredFigure(n + ", " + fewFiles + " files", rates.get(n), "files/s")),
+            ratios.keySet().stream()
+                .map(n -> new MeasuredFigure(n + ", all : a tenth", ratios.get(n), "x")))
         .toList();
   }
 

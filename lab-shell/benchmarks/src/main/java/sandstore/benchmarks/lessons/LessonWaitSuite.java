@@ -20,7 +20,7 @@ import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.Lesson;
 
 /**
- * Plays the course with {@code skip}, and measures each wait of the learner. At the last guided
+ * Plays the course, skips its tasks, and measures each wait of the learner. At the last guided
  * task, it leaves the lesson and resumes it, which replays all before that task. A {@code retry}
  * there costs the same. {@code SANDSTORE_LESSONS=cap,lock} chooses lessons.
  */
@@ -69,7 +69,9 @@ public final class LessonWaitSuite extends BenchmarkSuite {
       time(Wait.START, "lesson start " + lesson.id() + " --again");
       while (session().state().phase() != Phase.FINISHED) {
         if (session().state().phase() != Phase.WORKING) {
-          time(Wait.CARD, "skip");
+          boolean chooses =
+              session().state().phase() == Phase.ASKING && !lab.card().choices().isEmpty();
+          time(Wait.CARD, chooses ? "answer a" : "skip");
           continue;
         }
         if (isAtLastGuidedTask()) {
