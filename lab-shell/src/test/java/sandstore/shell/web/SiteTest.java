@@ -230,16 +230,22 @@ final class SiteTest {
     browser.open(site.resolve("index.html").toUri().toString());
     browser.find("#start");
     reader.audit("map");
-    read(reader, browser, site.resolve("lesson-first-hour.html"));
+    // Firefox reads this lesson on a wide screen. Chromium does that in the long test.
+    readOnAPhone(reader, browser, site.resolve("lesson-first-hour.html"));
     read(reader, browser, site.resolve("lesson-mine.html"));
     return reader.problems;
   }
 
   /** The security policy of the page turns each request into an error, which the reader notes. */
   private static void read(SiteReader reader, Browser browser, Path page) throws IOException {
-    assertThat(Files.size(page)).isLessThan(2 * MEGABYTE);
     browser.resize(1280, 720);
     reader.read(page, true);
+    readOnAPhone(reader, browser, page);
+  }
+
+  private static void readOnAPhone(SiteReader reader, Browser browser, Path page)
+      throws IOException {
+    assertThat(Files.size(page)).isLessThan(2 * MEGABYTE);
     browser.resize(390, 844);
     reader.read(page, false);
   }
