@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.checks.CheckEvaluator;
 import sandstore.lessons.engine.checks.ScreenChecks;
@@ -101,7 +102,7 @@ final class ClusterRestore {
         done,
         Math.max(1, state.place() - from),
         "steps",
-        "");
+        lesson.isPuzzle() ? "" : Style.sanitize(lesson.screens().get(step.screen()).title()));
     try {
       switch (step.kind()) {
         case SCREEN ->

@@ -32,6 +32,7 @@ final class TaskStart {
       Set.of(
           Event.KindCase.OPERATION_INVOKED,
           Event.KindCase.REQUEST_SERVED,
+          Event.KindCase.REPAIR_DONE,
           Event.KindCase.REPLICA_REPAIRED,
           Event.KindCase.REPLICA_CORRUPT,
           Event.KindCase.ENTRIES_TRUNCATED);

@@ -20,6 +20,7 @@ import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.card.Card;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
 import sandstore.lessons.Learner;
 import sandstore.lessons.catalog.LearnerProgress;
@@ -50,7 +51,12 @@ final class SkippedTasksTest {
       lab.runOrThrow("lesson start repair-storms; answer a; kill node4");
       lab.runOrThrow(
           "wait nodes.all(n, !n.alive || n.chunks == 16) && underReplicated == 0 within 60s");
+      Cluster repaired = lab.cluster().orElseThrow();
+      long starts = repaired.view().node(NodeId.of(4)).orElseThrow().incarnation();
+
       assertThat(new Learner(lab).types("skip")).contains("the lesson has done it");
+      // On that cluster, the solution could only wait for its timeout.
+      assertThat(repaired.view().node(NodeId.of(4)).map(NodeView::incarnation)).contains(starts);
     }
   }
 

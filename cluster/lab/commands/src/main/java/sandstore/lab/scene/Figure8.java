@@ -56,7 +56,7 @@ public final class Figure8 extends Scene {
   private static void a(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
     act.run("hold AppendEntries node1 -> node3,node4,node5");
-    act.run("! mkdir " + at.folder("/fig8-" + entry) + " --at node1 --timeout 3s");
+    act.run("! mkdir " + at.folder("/fig8-" + entry) + " --at node1 --timeout 2s");
     act.expectLeader(1, at.term());
     act.expect(
         "node1 and node2 have entry " + entry + ", of term " + at.term(),

@@ -31,6 +31,7 @@ public record ForcedElection(
         feed,
         view ->
             !view.clock().isNormal()
+                || (spec.manual() && view.leader().isEmpty()) // no message would bring the term
                 || nodes.stream().allMatch(node -> term(view, node) >= view.term()),
         spec.timing().electionTimeout(),
         "a node that is cut off may start an election too");
