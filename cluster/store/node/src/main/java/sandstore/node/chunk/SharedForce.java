@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.IoAction;
 
 /**
@@ -24,7 +23,7 @@ final class SharedForce {
 
   // Guarded by this.
   private CompletableFuture<Boolean> newest = CompletableFuture.completedFuture(true);
-  private @Nullable CompletableFuture<Boolean> notBegun;
+  private boolean acceptsCallers; // the newest force has not begun
 
   SharedForce(IoAction force) {
     this.force = force;
@@ -34,13 +33,15 @@ final class SharedForce {
   void run() throws IOException {
     CompletableFuture<Boolean> before;
     CompletableFuture<Boolean> round;
+    boolean performs;
     synchronized (this) {
       before = newest;
-      round = notBegun == null ? new CompletableFuture<>() : notBegun;
-      notBegun = round;
+      performs = !acceptsCallers;
+      round = performs ? new CompletableFuture<>() : before;
+      acceptsCallers = true;
       newest = round;
     }
-    if (round != before) {
+    if (performs) {
       perform(before, round);
     }
     await(round);
@@ -50,7 +51,7 @@ final class SharedForce {
     try {
       await(before);
       synchronized (this) {
-        notBegun = null;
+        acceptsCallers = false;
       }
       force.run();
       round.complete(true);
