@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSettings;
 import sandstore.lab.doctor.TemporaryFolder;
@@ -48,9 +51,16 @@ record ProgramCall(
     return new LabSettings(
         home,
         Path.of(System.getProperty("java.home"), "bin", "java"),
-        jar.isEmpty() ? System.getProperty("java.class.path") : NOTHING_ELSE,
+        jar.isEmpty() ? absolute(System.getProperty("java.class.path")) : NOTHING_ELSE,
         NodeFlags.of(jar, System.getProperty("lab.nodes", "")),
         workingFolder);
+  }
+
+  /** A node runs in its own folder, where a relative entry of the class path would find nothing. */
+  static String absolute(String classPath) {
+    return Stream.of(classPath.split(File.pathSeparator, -1))
+        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Gives native libraries a folder in the home, if they cannot load from the temporary one. */
