@@ -126,6 +126,8 @@
     <test.reports>surefire-reports</test.reports>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
+    <!-- Only cluster/tests changes this, so that -Dtest.cluster.forks can give it more. -->
+    <test.module.forks>${test.forks}</test.module.forks>
     <!-- By JUnit's tags. The profiles of these names run the others. -->
     <test.groups/>
     <test.excluded.groups>slow,prove,faces,lint</test.excluded.groups>
@@ -796,7 +798,7 @@
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
-          <forkCount>${test.forks}</forkCount>
+          <forkCount>${test.module.forks}</forkCount>
           <argLine>${test.memory} ${test.compilers} ${test.libraries} ${test.jvm.flags} "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <environmentVariables>
             <!-- Tests use file names that are not ASCII. A container often has no locale. -->

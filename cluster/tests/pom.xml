@@ -17,6 +17,8 @@
   <properties>
     <!-- These tests wait much of the time, for timeouts and elections. -->
     <test.forks>2</test.forks>
+    <test.cluster.forks>${test.forks}</test.cluster.forks>
+    <test.module.forks>${test.cluster.forks}</test.module.forks>
     <!-- The nodes need the processors, so the tests run without C2. -->
     <test.compilers>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compilers>
   </properties>

@@ -39,6 +39,7 @@ import sandstore.wire.DefiniteFailure;
  * may change a file of the user that it does not name as its target.
  */
 @Tag("slow")
+@Tag("serial")
 class BystandersTest {
   private static final String MINE = "a file of the user\n";
 
