@@ -243,8 +243,13 @@ gather() {
   "$java" $options -XX:TieredStopAtLevel=1 -cp "$(cat "$new/classpath")" sandstore.shell.warmup.OneJar "$new/lab.jar" >>"$log" 2>&1
 }
 
-# Lists the files that a build reads, without an editor's backups beside the Java sources.
-list_sources() { find_sources -type f \( -name '*.java' -o ! -path '*/src/main/java/*' \) "$@" | sort; }
+# Lists the files that a build reads, each after its checksum and size. A time would not show that an
+# older copy was moved back. An editor's backups beside the Java sources do not count.
+list_sources() {
+  find_sources ! -type d \( -name '*.java' -o ! -path '*/src/main/java/*' \) -exec cksum {} + | LC_ALL=C sort -k 3
+}
+
+without_checksums() { cut -d ' ' -f 3- "$@"; }
 
 show_edit_progress() { progress "$why: compiling what you edited"; }
 
@@ -258,10 +263,9 @@ run_incremental_build() {
 
 # Fails unless only the code in some Java files differs from the last build.
 build_without_maven() {
-  last=$home/builds/$previous
-  list_sources -newer "$home/current" >"$new/edited" 2>/dev/null
-  cmp -s "$new/sources" "$last/sources" && [ -s "$new/edited" ] && ! grep -q -v '/src/main/java/' "$new/edited" &&
-    run_in_background show_edit_progress run_incremental_build
+  [ -s "$last/sources" ] && [ "$(without_checksums "$new/sources")" = "$(without_checksums "$last/sources")" ] || return 1
+  awk 'NR == FNR { built[$0]; next } !($0 in built)' "$last/sources" "$new/sources" | without_checksums >"$new/edited"
+  ! grep -q -v '/src/main/java/' "$new/edited" && run_in_background show_edit_progress run_incremental_build
 }
 
 build_with_maven() {
@@ -294,10 +298,17 @@ build() {
   if [ -n "$previous" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
   name=$(date +%Y%m%d-%H%M%S)-$$
   new=$home/builds/$name
+  last=$home/builds/$previous
   mkdir -p "$new"
   printf '%s\n' "$name" >"$home/current.new"
-  : >"$log"
   list_sources >"$new/sources"
+  if [ -f "$last/lab.jar" ] && [ -s "$last/sources" ] && cmp -s "$new/sources" "$last/sources"; then # only times have changed
+    rm -r "$new"
+    touch -r "$home/current.new" "$home/current"
+    find_fresh_build
+    return 0
+  fi
+  : >"$log"
   build_without_maven || build_with_maven
   mv "$home/current.new" "$home/current"
   find_fresh_build # sets jar; a source that was saved meanwhile goes into the next build

@@ -295,12 +295,19 @@ class LauncherTest {
     assertThat(toolsAfterSaving(added, checkout)).containsExactly("maven");
     Files.delete(added);
     assertThat(toolsAfterSaving(edited, checkout)).containsExactly("maven");
+    assertThat(toolsAfterTouching(edited, checkout)).isEmpty();
+    Files.writeString(edited, "an older copy, moved back with its time");
+    assertThat(toolsAfterTouching(edited.getParent(), checkout)).containsExactly("./" + name);
     Files.createFile(scratch.resolve("decline"));
     assertThat(toolsAfterSaving(edited, checkout)).containsExactly("./" + name, "maven");
   }
 
-  /** Makes one file newer than the build, starts the lab, and returns what the mocks have noted. */
   private List<String> toolsAfterSaving(Path file, Path checkout) throws Exception {
+    return toolsAfterTouching(Files.writeString(file, Files.readString(file) + "more"), checkout);
+  }
+
+  /** Makes one file newer than the build, starts the lab, and returns what the mocks have noted. */
+  private List<String> toolsAfterTouching(Path file, Path checkout) throws Exception {
     try (Stream<Path> all = Files.walk(checkout)) {
       for (Path path : all.toList()) {
         Files.setLastModifiedTime(path, FileTime.from(BUILT));
