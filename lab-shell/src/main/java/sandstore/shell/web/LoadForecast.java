@@ -17,7 +17,7 @@ final class LoadForecast {
   private final long[] nanos;
 
   /**
-   * @param endNanos later events do not count, so a short cut of a load has each of its events
+   * @param endNanos later events do not count, so a short part of a load keeps the usual burst
    */
   LoadForecast(EventTimeline timeline, long endNanos) {
     nanos =

@@ -109,7 +109,7 @@ final class ReplayFileTest {
   @Test
   void loadSharesFramesButAShortCutOfItHasEachEvent() throws IOException {
     for (int i = 0; i < 9_000; i++) {
-      String text = "node: 'client' operation_ok { kind: 'put' path: '/f%d-' }".formatted(i);
+      String text = "node: 'client' operation_ok { kind: 'put' path: '/f%s-' }".formatted(i);
       log.add(
           new LabEvent(i + 1, i * 500_000L, TextFormat.parse(text, Event.class)),
           ClusterView.EMPTY);
