@@ -97,12 +97,13 @@ final class ClusterRestore {
       throws InterruptedException {
     int from = state.restore().from();
     int done = Math.max(0, state.restore().cursor() - 1 - from);
+    String title = Style.sanitize(lesson.screens().get(step.screen()).title());
     context.progress(
         lesson.isPuzzle() ? "prepare" : PROGRESS,
         done,
         Math.max(1, state.place() - from),
         "steps",
-        lesson.isPuzzle() ? "" : Style.sanitize(lesson.screens().get(step.screen()).title()));
+        lesson.isPuzzle() ? "" : "at \"" + title + "\"");
     try {
       switch (step.kind()) {
         case SCREEN ->
