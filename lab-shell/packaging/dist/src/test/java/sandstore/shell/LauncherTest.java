@@ -242,6 +242,28 @@ class LauncherTest {
   }
 
   @Test
+  void noArchiveIsMadeOrUsedBesideAnOptionThatJavaRefusesWithIt() throws Exception {
+    pretendToBeJava(
+        "25",
+        "case $* in *--train) cd "
+            + scratch
+            + "/unpacked/archives && touch java-25.aot.new nodes-25.aot.new ;; esac; echo $*");
+    Path zip = unpacked();
+    ProcessBuilder launcher = launcherOf(zip);
+    launcher.environment().put("JAVA_TOOL_OPTIONS", "-Xshare:off");
+    assertThat(answer(launcher).said()).contains("sandstore.shell.Main").doesNotContain(".aot");
+    assertThat(zip.resolve("archives")).isEmptyDirectory();
+
+    launcher.environment().remove("JAVA_TOOL_OPTIONS");
+    assertThat(answer(launcher).said()).contains("java-25.aot", "nodes-25.aot");
+
+    for (String option : List.of("-Xshare:auto", "-XX:SharedArchiveFile=own.jsa")) {
+      launcher.environment().put("_JAVA_OPTIONS", "-Da=b " + option);
+      assertThat(answer(launcher).said()).contains("sandstore.shell.Main").doesNotContain(".aot");
+    }
+  }
+
+  @Test
   void rebuildsWhenASourceOfAnyModuleChanged() throws Exception {
     pretendToBeJava("25", "echo started");
     pretendToBe("mvn", "echo built >&2; exit 1");

@@ -45,7 +45,7 @@ final class LaunchChecks {
           CheckFinding.warn(
               "classes",
               "there is no archive of loaded classes, so a start takes twice as long",
-              "unless LAB_ARCHIVES is never, the cause is in " + log));
+              "unless LAB_ARCHIVES is never or Java gets -Xshare, the cause is in " + log));
     }
     if (!Files.exists(Path.of(archive))) {
       return Optional.of(

@@ -41,7 +41,8 @@ class LaunchChecksTest {
     Properties system = new Properties();
     system.putAll(Map.of("lab.root", "/lab", "lab.build.log", "/lab/build.log"));
     assertThat(LaunchChecks.archive(system).map(CheckFinding::remedy))
-        .hasValue("unless LAB_ARCHIVES is never, the cause is in /lab/build.log");
+        .hasValue(
+            "unless LAB_ARCHIVES is never or Java gets -Xshare, the cause is in /lab/build.log");
     Path archive = folder.resolve("nodes-25.aot");
     system.put("lab.nodes", archive.toString());
     assertThat(LaunchChecks.archive(system).orElseThrow().remedy()).contains("in the background");
