@@ -20,6 +20,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Health;
@@ -101,7 +102,25 @@ final class TestLab implements AutoCloseable {
   /** Runs the line, which must succeed. */
   void ok(String line) {
     CommandResult ending = run(line);
-    assertThat(ending.status()).as("%s: %s", line, ending.message()).isZero();
+    assertThat(ending.status())
+        .as(() -> line + ": " + ending.message() + "\n" + statusAndEvents())
+        .isZero();
+  }
+
+  /** A failure in CI leaves only its message, so the message must show what the cluster did. */
+  private String statusAndEvents() {
+    List<String> lines = new ArrayList<>();
+    for (String command : List.of("status", "events --limit 25")) {
+      var unused =
+          lab.run(
+              command,
+              reply -> {
+                if (reply instanceof Reply.Result result) {
+                  lines.addAll(result.text());
+                }
+              });
+    }
+    return Style.strip(String.join("\n", lines));
   }
 
   CommandResult run(String line) {
