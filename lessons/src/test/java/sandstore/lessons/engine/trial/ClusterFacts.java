@@ -23,12 +23,15 @@ import sandstore.proto.Consistency;
 import sandstore.proto.Event;
 import sandstore.proto.FaultSet;
 import sandstore.proto.FileInfo;
+import sandstore.proto.InspectKeyRequest;
 import sandstore.proto.ListRequest;
 import sandstore.proto.ListResponse;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.RoleChanged;
+import sandstore.proto.ValueVersion;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.settings.TopologyFeature;
 
 /**
  * The facts that each arrival at a task must share: members, faults, files and attempted writes.
@@ -56,7 +59,7 @@ final class ClusterFacts {
   static List<String> of(Lab lab) {
     return lab.cluster().stream()
         .map(cluster -> new ClusterFacts(lab, cluster))
-        .flatMap(facts -> Stream.of(facts.members(), facts.faults(), facts.files(), facts.writes()))
+        .flatMap(facts -> Stream.of(facts.members(), facts.faults(), facts.data(), facts.writes()))
         .flatMap(Collection::stream)
         .sorted()
         .toList();
@@ -115,6 +118,41 @@ final class ClusterFacts {
       }
     }
     return role;
+  }
+
+  private List<String> data() {
+    return view.has(TopologyFeature.QUORUMS) ? replicas() : files();
+  }
+
+  /**
+   * Without a leader, no node has the truth. So this lists each running node's copy of each key.
+   */
+  private List<String> replicas() {
+    return events.stream()
+        .filter(Event::hasVersionsStored)
+        .map(event -> event.getVersionsStored().getState().getKey())
+        .distinct()
+        .filter(key -> !isOfLoad(key))
+        .flatMap(key -> view.running().stream().flatMap(node -> replicasOn(node.id(), key)))
+        .toList();
+  }
+
+  private Stream<String> replicasOn(NodeId node, String key) {
+    var request = InspectKeyRequest.newBuilder().setKey(key).build();
+    return cluster.calls().inspect(node).inspectKey(request).getStatesList().stream()
+        .filter(state -> state.getVersionsCount() > 0)
+        .map(state ->
+            "%s of %s: %s"
+                .formatted(
+                    state.getHintFor().isEmpty() ? "replica" : "hint",
+                    key,
+                    state.getVersionsList().stream().map(ClusterFacts::value).sorted().toList()));
+  }
+
+  private static String value(ValueVersion version) {
+    return version.getDeleted()
+        ? "tombstone"
+        : "SHA-256 " + HashCode.fromBytes(version.getSha256().toByteArray());
   }
 
   /** The files of the running node that has applied the most entries. */

@@ -32,6 +32,7 @@ import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.machine.Phase;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
+import sandstore.wire.settings.TopologyFeature;
 
 /**
  * After a wrong move and {@code retry}, and after a resume, each task begins as it does for a first
@@ -76,6 +77,21 @@ final class WayBackTest {
     }
   }
 
+  @Test
+  void withoutALeaderTheFactsIncludeEachReplica() {
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
+      lab.runOrThrow("up leaderless --nodes 3; put --text a /k --w 3");
+      lab.runOrThrow("partition node1,node2 | node3; put --text b /k --via node1");
+      assertThat(ClusterFacts.of(lab))
+          .filteredOn(fact -> fact.startsWith("replica "))
+          .containsExactlyInAnyOrder(replicaOf("a"), replicaOf("b"), replicaOf("b"));
+    }
+  }
+
+  private static String replicaOf(String value) {
+    return "replica of /k: [SHA-256 " + Hashing.sha256().hashString(value, UTF_8) + "]";
+  }
+
   @Tag("prove")
   @ParameterizedTest
   @MethodSource("lessons")
@@ -116,7 +132,7 @@ final class WayBackTest {
               .isEqualTo(first);
           lab.runOrThrow("lesson quit");
           timed("resume", lab, "lesson start " + id);
-          assertThat(learner.openTask()).contains(task);
+          assertThat(learner.openTask()).as("after %s and a resume", move).contains(task);
           assertThat(ClusterFacts.of(lab)).as("%s, after a resume", task.id()).isEqualTo(first);
         }
         learner.step();
@@ -128,12 +144,14 @@ final class WayBackTest {
   private static String makeWrongMove(Lab lab, List<String> before, Supplier<String> draw)
       throws InterruptedException {
     List<String> moves = new ArrayList<>(Stream.generate(draw).limit(DRAWS).distinct().toList());
-    moves.add(lab.cluster().isEmpty() ? "up basic" : "mkdir /wrong --timeout 1s");
+    String write = lab.view().has(TopologyFeature.NAMESPACE) ? "mkdir" : "put --text x";
+    moves.add(lab.cluster().isEmpty() ? "up basic" : write + " /wrong --timeout 1s");
     for (String move : moves) {
       var unused = Detour.typeWithin(lab, move, move.startsWith("up ") ? START : PATIENCE);
       if (!ClusterFacts.of(lab).equals(before)) {
         return move;
       }
+      lab.runOrThrow("retry"); // otherwise a read and the next move may solve the task together
     }
     throw new AssertionError("none of these moves had an effect: " + moves);
   }
