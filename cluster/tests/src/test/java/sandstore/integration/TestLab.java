@@ -111,7 +111,7 @@ final class TestLab implements AutoCloseable {
   private String statusAndEvents() {
     List<String> lines = new ArrayList<>();
     for (String command : List.of("status", "events --limit 25")) {
-      var unused =
+      var _ =
           lab.run(
               command,
               reply -> {
