@@ -26,6 +26,20 @@ final class SlowNodeTest {
 
   @TempDir Path folder;
 
+  /** The 256 chunks need 25 s at this rate, and the default timeout of this file is 19 s. */
+  @Test
+  @Tag("prove")
+  void aSlowPutFailsOnlyIfTheUserLimitsItsTime() {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft --chunk-size 64KiB; disk all limit 10; sample 16MiB a.bin");
+      lab.ok("put a.bin /a; get /a copy");
+      assertThat(lab.path("copy")).hasSameBinaryContentAs(lab.path("a.bin"));
+
+      assertThat(lab.run("put a.bin /b --timeout 5s").message()).contains("5 s");
+      assertThat(lab.run("stat /b").message()).isEqualTo("no such file or folder: /b");
+    }
+  }
+
   @Test
   void aSlowNodeGetsNoChunksAndNoReadsUntilItRecovers() throws Exception {
     try (TestLab lab = TestLab.withoutElections(folder)) {

@@ -14,9 +14,15 @@ import sandstore.wire.NodeId;
  * @param hashed makes a get verify the SHA-256 also of a file above 4 MiB
  * @param inline lets a file of up to 64 KiB travel in its commit or its manifest. That is one call
  *     instead of four or two, but the listener does not see the way of the chunk
+ * @param sliding starts the timeout again after each chunk, so a slow transfer does not fail
  */
 public record Call(
-    Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed, boolean inline) {
+    Optional<NodeId> at,
+    Duration timeout,
+    boolean stale,
+    boolean hashed,
+    boolean inline,
+    boolean sliding) {
   public static final Call DEFAULT = new Call(Optional.empty(), Duration.ofSeconds(10), false);
 
   public Call(Optional<NodeId> at, Duration timeout, boolean stale) {
@@ -27,13 +33,23 @@ public record Call(
     this(at, timeout, stale, hashed, false);
   }
 
+  public Call(
+      Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed, boolean inline) {
+    this(at, timeout, stale, hashed, inline, false);
+  }
+
   /** Returns these options with {@code hashed} set. */
   public Call withHash() {
-    return new Call(at, timeout, stale, true, inline);
+    return new Call(at, timeout, stale, true, inline, sliding);
   }
 
   /** Returns these options with {@code inline} set. */
   public Call withInline() {
-    return new Call(at, timeout, stale, hashed, true);
+    return new Call(at, timeout, stale, hashed, true, sliding);
+  }
+
+  /** Returns these options with {@code sliding} set. */
+  public Call withSliding() {
+    return new Call(at, timeout, stale, hashed, inline, true);
   }
 }

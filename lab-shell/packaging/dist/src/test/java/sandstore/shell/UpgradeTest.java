@@ -104,13 +104,13 @@ final class UpgradeTest extends JoinedLab {
       }
       makeLeader(2);
       awaitOk("expect nodes.all(n, n.id == leader || health[leader][n.id] == 'alive')");
-      ok("put file /f --chunk-size 64KiB --timeout 2m; repair --grace 1h");
+      ok("put file /f --chunk-size 64KiB; repair --grace 1h");
       stop(4);
       ok("wait underReplicated >= 100 within 120s; repair --grace 1ms");
 
       ok("wait underReplicated == 0 within 120s");
       for (int number = 1; number <= 3; number++) {
-        ok("get /f copy" + number + " --timeout 2m --from node" + number);
+        ok("get /f copy" + number + " --from node" + number);
         assertThat(scratch.resolve("copy" + number)).hasBinaryContent(content);
       }
     }

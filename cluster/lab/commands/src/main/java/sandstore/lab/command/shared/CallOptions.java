@@ -19,7 +19,7 @@ public final class CallOptions {
   /** At manual pace the user delivers each message of Raft. */
   private static final Duration MANUAL_TIMEOUT = Duration.ofMinutes(30);
 
-  /** The default timeout grows with the file, by the time that it takes at this rate. */
+  /** The default timeout grows by the file's time at this rate, because its chunks may be large. */
   private static final long MIN_BYTES_PER_SECOND = 4 << 20;
 
   @Needs(TopologyFeature.LEADER)
@@ -34,7 +34,7 @@ public final class CallOptions {
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
       description =
-          "give up after this long, including retries (default: 15s, more for large files)")
+          "give up after this long, including retries (default: 15s without progress, more for large files)")
   private @Nullable Duration timeout;
 
   /**
@@ -47,10 +47,11 @@ public final class CallOptions {
     }
     Optional<NodeId> node =
         Optional.ofNullable(at).map(name -> context.nodes(List.of(name)).get(0));
-    boolean manual = context.spec().manual();
-    Duration usual = manual ? MANUAL_TIMEOUT : DEFAULT_TIMEOUT;
-    Duration patience = timeout == null ? usual.plusSeconds(bytes / MIN_BYTES_PER_SECOND) : timeout;
-    return new Call(node, patience, stale);
+    if (timeout != null) {
+      return new Call(node, timeout, stale);
+    }
+    Duration usual = context.spec().manual() ? MANUAL_TIMEOUT : DEFAULT_TIMEOUT;
+    return new Call(node, usual.plusSeconds(bytes / MIN_BYTES_PER_SECOND), stale).withSliding();
   }
 
   public Call call(CommandContext context) {

@@ -18,7 +18,7 @@ public record CallContext(
   public static CallContext start(Call call, ClusterClock clock) {
     return new CallContext(
         call.at(),
-        new Deadline(clock, call.timeout()),
+        new Deadline(clock, call.timeout(), call.sliding()),
         call.stale(),
         call.hashed(),
         call.inline() && call.at().isEmpty(),
