@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.health;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.Streams;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,6 +21,10 @@ import sandstore.wire.member.NodeAbilities;
 /** Computes what is wrong with a cluster. Pure. */
 public final class Problems {
   private static final Comparator<Problem> WORST_FIRST = Comparator.comparing(Problem::kind);
+
+  /** Several parts of a picture ask about the same view. Weak keys are compared by identity. */
+  private static final LoadingCache<ClusterView, List<Problem>> RECENT =
+      CacheBuilder.newBuilder().weakKeys().maximumSize(4).build(CacheLoader.from(Problems::find));
 
   private Problems() {}
 
@@ -37,6 +44,10 @@ public final class Problems {
 
   /** The problems of the present state, worst first; none if it is healthy, or no cluster is up. */
   public static List<Problem> of(ClusterView view) {
+    return RECENT.getUnchecked(view);
+  }
+
+  private static List<Problem> find(ClusterView view) {
     if (view.topology().isEmpty()) {
       return List.of();
     }

@@ -51,8 +51,11 @@ record ObservedConditions(ClusterView view, NodeView node) {
 
   /** The node that knows Raft's group best; empty in other topologies. */
   private Optional<NodeView> configuration() {
+    if (!view.has(TopologyFeature.CONSENSUS)) {
+      return Optional.empty();
+    }
     return view.nodes().values().stream()
-        .filter(other -> view.has(TopologyFeature.CONSENSUS) && !other.voters().isEmpty())
+        .filter(other -> !other.voters().isEmpty())
         .max(
             Comparator.comparingLong(NodeView::term)
                 .thenComparing(NodeView::leads)

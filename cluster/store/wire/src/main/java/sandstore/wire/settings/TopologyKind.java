@@ -12,9 +12,11 @@ import static sandstore.wire.settings.TopologyFeature.QUORUMS;
 import static sandstore.wire.settings.TopologyFeature.SNAPSHOTS;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** The designs of a store, each with its features. */
@@ -51,6 +53,9 @@ public enum TopologyKind {
       "the replicas of a key each store its whole value, and any of them takes a write",
       QUORUMS);
 
+  private static final Map<String, TopologyKind> BY_WORD =
+      Maps.uniqueIndex(Arrays.asList(values()), kind -> kind.word);
+
   private final int minNodes;
   private final int maxNodes;
   private final String design;
@@ -86,7 +91,7 @@ public enum TopologyKind {
 
   /** The topology that this word names; empty for any other word. */
   public static Optional<TopologyKind> named(String word) {
-    return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();
+    return Optional.ofNullable(BY_WORD.get(word));
   }
 
   /** The words of all topologies. */
