@@ -16,10 +16,11 @@ import sandstore.wire.NodeId;
  * The coded chunks that get the same nodes in the same order. The idea and its name are Ceph's.
  *
  * <p>A node keeps a count for each distinct list of nodes. Fifteen nodes have 45,045 rotated lists
- * of nine, but the groups use only {@link #COUNT} of them. Repair asks for the same group, so the
+ * of nine, but the groups use only {@link #LISTS} of them. Repair asks for the same group, so the
  * chunks of a group also get the same new node.
  *
- * @param number from 0 to {@code COUNT - 1}
+ * @param number from 0 to {@code LISTS - 1}. Numbers that differ by {@code COUNT} get the same
+ *     nodes, but rotated further
  */
 public record PlacementGroup(int number) {
   /** With this many, the share of a node differs from the mean by a few percent. */
@@ -30,16 +31,20 @@ public record PlacementGroup(int number) {
 
   private static final int RUN_GROUPS = 32;
 
+  /** The numbers of a run do not wrap around, or some nodes would miss their turn at a parity. */
+  static final int LISTS = COUNT + RUN_GROUPS - 1;
+
   /** The chunks of a run take its groups in turn. */
   public static PlacementGroup of(String upload, int index) {
-    int offset = index / RUN_CHUNKS * RUN_GROUPS + index % RUN_GROUPS;
-    return new PlacementGroup(Math.floorMod(RendezvousHash.seed(upload, 0) + offset, COUNT));
+    int run = index / RUN_CHUNKS;
+    int first = Math.floorMod(RendezvousHash.seed(upload, 0) + run * (long) RUN_GROUPS, COUNT);
+    return new PlacementGroup(first + index % RUN_GROUPS);
   }
 
   /** A request that is the same for all chunks of the group. See {@link PlacementRequest}. */
   public PlacementRequest request(
       int fragments, List<NodeId> kept, List<PlacementCandidate> members, Set<NodeId> avoid) {
-    return new PlacementRequest("group", number, fragments, kept, members, avoid);
+    return new PlacementRequest("group", number % COUNT, fragments, kept, members, avoid);
   }
 
   /**

@@ -55,9 +55,9 @@ class PlacementGroupTest {
       repaired.add(nodes);
     }
 
-    assertThat(written).hasSizeLessThanOrEqualTo(PlacementGroup.COUNT);
+    assertThat(written).hasSizeLessThanOrEqualTo(PlacementGroup.LISTS);
     assertThat(repaired)
-        .hasSizeLessThanOrEqualTo(PlacementGroup.COUNT)
+        .hasSizeLessThanOrEqualTo(PlacementGroup.LISTS)
         .allSatisfy(nodes ->
             assertThat(nodes).hasSize(9).doesNotHaveDuplicates().doesNotContain(NodeId.of(1)));
   }
@@ -84,6 +84,19 @@ class PlacementGroupTest {
         .hasSize(32);
     assertThat(IntStream.range(0, 2048).mapToObj(i -> PlacementGroup.of("a", i)).distinct())
         .hasSize(PlacementGroup.COUNT);
+  }
+
+  @Test
+  void fiveChunksOfAFileGiveEachOfFiveNodesEachFragment() {
+    List<NodeId> nodes = IntStream.rangeClosed(1, 5).mapToObj(NodeId::of).toList();
+    for (int file = 0; file < 10 * PlacementGroup.COUNT; file++) {
+      Set<Integer> places = new HashSet<>();
+      for (int chunk = 0; chunk < 5; chunk++) {
+        PlacementGroup group = PlacementGroup.of("upload" + file, chunk);
+        places.add(group.byFragment(nodes, NodeId::name, Set.of()).indexOf(NodeId.of(4)));
+      }
+      assertThat(places).as("upload%s", file).hasSize(5);
+    }
   }
 
   @Test
