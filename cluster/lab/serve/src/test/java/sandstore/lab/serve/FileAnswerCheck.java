@@ -109,7 +109,10 @@ record FileAnswerCheck(Lab lab, String path) {
       String chunk = String.valueOf(((Map<?, ?>) placement.get(position)).get("chunk"));
       String line =
           list(result("why '" + path + "' " + position).orElseThrow(), "details").get(0).toString();
-      assertThat(line).as(path).matches("chunk " + position + " of version " + version + "[:,] .*");
+      assertThat(line)
+          .as(path)
+          .matches(
+              "chunk %s of version %s( \\(attempt [0-9]+\\))?[:,] .*".formatted(position, version));
       Set<Path> named = new TreeSet<>();
       Set<Path> onDisks = new TreeSet<>();
       for (NodeId node : lab.view().nodes().keySet()) {
