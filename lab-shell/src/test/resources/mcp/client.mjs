@@ -15,7 +15,7 @@ await client.connect(
 );
 try {
   assert.equal(client.getNegotiatedProtocolVersion(), era === 'modern' ? '2026-07-28' : '2025-11-25');
-  assert.equal((await client.listTools()).tools.length, 25);
+  assert.equal((await client.listTools()).tools.length, 27);
   const put = await client.callTool({ name: 'put', arguments: { remote: '/greeting', text: `hello ${era}` } });
   assert.equal(put.structuredContent.outcome, 'ok');
   assert.ok((await client.callTool({ name: 'cat', arguments: { remote: '/none' } })).isError);
