@@ -58,7 +58,8 @@ function checkTexts() {
       const {left, right, top, bottom} = shared(area, other.area);
       return other.node !== node && right - left > SHARED_PIXELS.x && bottom - top > SHARED_PIXELS.y;
     });
-    const row = element.closest('[role=option], tr');
+    // A table in the card's text holds sentences, which must wrap on a phone.
+    const row = element.closest('[role=option], tr:not(#card-body tr)');
     const wraps = row && texts.slice(0, i).some(other => other.node === node && other.area.top < area.top - SHARED_PIXELS.y);
     return [
       size < SMALLEST_FONT - 0.01 && `too small (${size.toFixed(1)} px): ${text}`,
