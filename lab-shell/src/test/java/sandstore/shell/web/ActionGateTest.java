@@ -104,11 +104,16 @@ final class ActionGateTest {
     try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder)) {
       web.ok("up raft; " + AWAIT_HEALTH);
+      // Each start of the server draws the whole run again, so those starts come while it is short.
+      for (PageAction action : ACTIONS) {
+        web.ok(action.setUp());
+        withoutAConnection(browser, web, action);
+        web.ok(UNDO);
+      }
       for (PageAction action : ACTIONS) {
         web.ok(action.setUp());
         withTheReadOnlyKey(browser, web, action);
         inThePast(browser, web, action);
-        withoutAConnection(browser, web, action);
         inThePresent(browser, web, action);
         web.ok(UNDO);
       }
