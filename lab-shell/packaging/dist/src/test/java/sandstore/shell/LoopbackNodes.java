@@ -65,7 +65,7 @@ final class LoopbackNodes implements AutoCloseable {
 
   /**
    * The launcher of a packaged lab, which all tests of this JVM share. Its first start makes the
-   * archive of loaded classes.
+   * archive of loaded classes. {@code -Dtest.release=FOLDER} names an unpacked zip to use instead.
    */
   static synchronized Path sharedLab() throws IOException, InterruptedException {
     if (sharedLauncher == null) {
@@ -73,7 +73,9 @@ final class LoopbackNodes implements AutoCloseable {
       if (Files.exists(folder)) {
         MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
       }
-      Path launcher = packageLab(folder);
+      Files.createDirectories(folder);
+      String release = System.getProperty("test.release");
+      Path launcher = release == null ? packageLab(folder) : Path.of(release, "lab-shell", "lab");
       prepare(folder, launcher.toString(), "--version");
       sharedLauncher = launcher;
     }
