@@ -104,7 +104,7 @@ final class ActionGateTest {
     try (Browser browser = Browser.withReducedMotion();
         WebLab web = new WebLab(folder)) {
       web.ok("up raft; " + AWAIT_HEALTH);
-      // Each start of the server draws the whole run again, so those starts come while it is short.
+      // Each start of the server draws the whole run again, so the restarts come first.
       for (PageAction action : ACTIONS) {
         web.ok(action.setUp());
         withoutAConnection(browser, web, action);
