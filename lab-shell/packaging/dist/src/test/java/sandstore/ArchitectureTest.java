@@ -82,6 +82,13 @@ final class ArchitectureTest {
   }
 
   @ArchTest
+  static final ArchRule ONE_LAUNCHER_STARTS_THE_PROGRAMS_OF_LEARNERS =
+      noClasses()
+          .that()
+          .resideInAnyPackage("sandstore.lessons..", "sandstore.ownraft..", "sandstore.lab.part..")
+          .should(callMethod(ProcessBuilder.class, "start"));
+
+  @ArchTest
   static final ArchRule ONLY_RAFT_KNOWS_JRAFT =
       noClasses()
           .that()

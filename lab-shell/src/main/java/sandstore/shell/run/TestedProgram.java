@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import sandstore.lab.process.ProcessTable;
-import sandstore.lab.process.Watchdog;
+import sandstore.wire.program.Watchdog;
 
 /**
  * The user's program, and all processes that it starts. Not thread-safe.

@@ -27,6 +27,7 @@ import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.GradingLimits;
 import sandstore.lessons.grade.HandIn;
 import sandstore.lessons.grade.SavedVerdicts;
 import sandstore.lessons.grade.SubmissionFinder;
@@ -122,10 +123,13 @@ record AssigningActions(CommandContext context, boolean force) {
       context.requireRightToRunPrograms();
       if (!options.runPrograms) {
         throw new UsageException(
-            Grader.WARNING + "; nothing was run",
-            "use a container or a spare account, and add --run-programs");
+            GradingLimits.warning() + "; nothing was run", "add --run-programs");
       }
     }
+    List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
+    reports.keySet().forEach(report -> classFiles.add(report.path()));
+    GradingLimits limits =
+        new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
     Gradebook book;
     try (SubmissionFinder finder = new SubmissionFinder()) {
       List<HandIn> found = SubmissionActions.find(finder, context, work);
@@ -135,11 +139,7 @@ record AssigningActions(CommandContext context, boolean force) {
       }
       SavedVerdicts saved = SavedVerdicts.in(context.lab().home(), !options.again);
       book =
-          Gradebook.of(
-              assignment,
-              roster,
-              found,
-              new Grader(context, saved, Optional.of(options.timeLimit)));
+          Gradebook.of(assignment, roster, found, new Grader(context, saved, Optional.of(limits)));
     }
     List<String> text = GradeTable.lines(book);
     for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {

@@ -43,7 +43,7 @@ import sandstore.lab.syntax.UsageException;
       "  grade FILE WORK  grades a submission, or the folder or zip file of a class. The status is 0",
       "                   if all reach the pass mark, 1 if one does not, and 3 if you must decide",
       "  autograder FILE OUT  writes the zip file for Gradescope, or a folder for Classroom 50",
-      "Grading runs students' programs with your permissions, and there is no sandbox.",
+      "A graded program is confined to its own folders. The lab says if this system cannot do that.",
       "",
       "  assignment new week1",
       "  assignment lint week1.md",
@@ -62,7 +62,7 @@ public final class AssignmentCommand implements ImmediateCommand {
     START("week1.md --student ID", 1, 1, "--student"),
     OPEN("2", 0, Integer.MAX_VALUE, ""),
     ANSWER("QUESTION 42", 0, Integer.MAX_VALUE, ""),
-    CHECK("", 0, 0, ""),
+    CHECK("", 0, 0, "--allow"),
     SUBMIT("week1.zip", 0, 1, "--force"),
     NEW("week1", 1, 1, "--force"),
     LINT("week1.md", 1, 1, ""),
@@ -71,7 +71,7 @@ public final class AssignmentCommand implements ImmediateCommand {
         "week1.md downloads",
         2,
         Integer.MAX_VALUE,
-        "--student --roster --report --for --pass-mark --run-programs --time-limit --again --force"),
+        "--student --roster --report --for --pass-mark --run-programs --allow --time-limit --again --force"),
     AUTOGRADER("week1.md autograder.zip", 2, 2, "--for --java --force");
 
     private final String example;
@@ -147,11 +147,11 @@ public final class AssignmentCommand implements ImmediateCommand {
     AssigningActions teacher = new AssigningActions(context, force);
     Optional<String> first = words.stream().findFirst();
     switch (checkedAction(context.typed())) {
-      case STATUS -> student.status(false);
+      case STATUS -> student.status();
       case START -> student.start(words.getFirst(), students.stream().findFirst());
       case OPEN -> student.open(first.map(_ -> String.join(" ", words)));
       case ANSWER -> student.answer(words);
-      case CHECK -> student.status(true);
+      case CHECK -> student.check(grading.allowances);
       case SUBMIT -> student.submit(first, force);
       case NEW -> teacher.create(words.getFirst());
       case LINT -> teacher.lint(words.getFirst());

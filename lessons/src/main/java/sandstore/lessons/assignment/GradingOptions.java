@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.grade.GradingLimits;
 
 /** The options of {@code assignment grade} and {@code assignment autograder}. */
 final class GradingOptions {
@@ -49,10 +50,14 @@ final class GradingOptions {
       description = "grade: such as 60% or 30points (default: as in the assignment)")
   @Nullable String passMark;
 
-  @Option(
-      names = "--run-programs",
-      description = "grade: accept that the submissions run with your permissions")
+  @Option(names = "--run-programs", description = "grade: accept that the students' programs run")
   boolean runPrograms;
+
+  @Option(
+      names = "--allow",
+      paramLabel = "WHAT",
+      description = "grade, check: " + GradingLimits.ALLOW_HELP)
+  List<String> allowances = List.of();
 
   @Option(
       names = "--time-limit",

@@ -30,6 +30,7 @@ import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.engine.machine.LessonState;
 import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.GradingLimits;
 import sandstore.lessons.grade.Item;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
@@ -120,7 +121,7 @@ record StudentActions(CommandContext context) {
             "Work counts from now on. In a lesson, your first answer counts; skip is not an answer."));
     text.add(
         Style.DIM.of("A hint costs nothing. A task whose solution you have seen earns no points."));
-    show(assignment, false, text);
+    show(assignment, Optional.empty(), text);
   }
 
   private void requireNoLesson() {
@@ -130,19 +131,24 @@ record StudentActions(CommandContext context) {
     }
   }
 
-  /** Shows the points. Only a check runs the student's programs. */
-  void status(boolean check) throws IOException, InterruptedException {
-    Assignment assignment = current();
-    if (check) {
-      leaveLesson();
-    }
-    new StudentActions(context.inFront()).show(assignment, check, List.of());
+  /** Shows the points, and runs no program. */
+  void status() throws IOException, InterruptedException {
+    new StudentActions(context.inFront()).show(current(), Optional.empty(), List.of());
   }
 
-  private List<ItemResult> results(Assignment assignment, SubmissionDraft draft, boolean check)
+  /** Tests the student's programs within the limits of grading, and shows the points. */
+  void check(List<String> allowances) throws IOException, InterruptedException {
+    Assignment assignment = current();
+    GradingLimits limits = new GradingLimits(context, Duration.ofHours(1), allowances, List.of());
+    leaveLesson();
+    new StudentActions(context.inFront()).show(assignment, Optional.of(limits), List.of());
+  }
+
+  private List<ItemResult> results(
+      Assignment assignment, SubmissionDraft draft, Optional<GradingLimits> limits)
       throws InterruptedException {
-    Optional<Duration> limit = Optional.of(Duration.ofHours(1)).filter(_ -> check);
-    return new Grader(check ? context : context.silent(), SavedVerdicts.in(home(), !check), limit)
+    boolean check = limits.isPresent();
+    return new Grader(check ? context : context.silent(), SavedVerdicts.in(home(), !check), limits)
         .grade(List.of(draft.asHandIn()), _ -> assignment.items())
         .getFirst();
   }
@@ -155,14 +161,14 @@ record StudentActions(CommandContext context) {
     return result.reasons().contains(Grader.NOT_RUN);
   }
 
-  private void show(Assignment assignment, boolean check, List<String> preface)
+  private void show(Assignment assignment, Optional<GradingLimits> limits, List<String> preface)
       throws IOException, InterruptedException {
     boolean open = hasUnsavedScreen();
     SubmissionDraft draft = SubmissionDraft.of(context, assignment.items());
     List<ItemResult> results =
         Streams.zip(
                 assignment.items().stream(),
-                results(assignment, draft, check).stream(),
+                results(assignment, draft, limits).stream(),
                 Item::forStudent)
             .toList();
     String id = draft.student().id();
@@ -180,7 +186,9 @@ record StudentActions(CommandContext context) {
         GradeTable.items(
             grade.items(),
             item ->
-                Stream.concat(item.reasons().stream(), item.notes().stream().filter(_ -> check))
+                Stream.concat(
+                        item.reasons().stream(),
+                        item.notes().stream().filter(_ -> limits.isPresent()))
                     .toList()));
     text.add(
         "so far %s of %s points%s; %s to pass"
@@ -253,7 +261,7 @@ record StudentActions(CommandContext context) {
     CommandContext own = context.inFront();
     if (chosen.isEmpty()) {
       List<ItemResult> results =
-          results(assignment, SubmissionDraft.of(own, assignment.items()), false);
+          results(assignment, SubmissionDraft.of(own, assignment.items()), Optional.empty());
       chosen =
           IntStream.range(0, results.size())
               .filter(i -> isOwed(results.get(i)))
@@ -304,7 +312,7 @@ record StudentActions(CommandContext context) {
         new LessonOutput(context, force).file(name, file -> isSubmissionOf(student, file));
     leaveLesson();
     StudentActions own = new StudentActions(context.inFront());
-    own.show(assignment, false, List.of());
+    own.show(assignment, Optional.empty(), List.of());
     SubmissionDraft draft = SubmissionDraft.of(own.context(), assignment.items());
     long bytes = zip.write(draft::writeTo);
     List<String> text =

@@ -124,10 +124,15 @@ public final class SubmissionActions {
   /** All submissions in the files, folders and patterns that these arguments name. */
   public static List<HandIn> find(
       SubmissionFinder finder, CommandContext context, List<String> words) throws IOException {
-    for (Path file : words.stream().flatMap(word -> named(context, word).stream()).toList()) {
+    for (Path file : paths(context, words)) {
       finder.search(file);
     }
     return finder.found();
+  }
+
+  /** The files and folders that these words name. */
+  public static List<Path> paths(CommandContext context, List<String> words) {
+    return words.stream().flatMap(word -> named(context, word).stream()).toList();
   }
 
   /** Shows the grades, or writes them to a file. Fails afterwards if a submission has remarks. */

@@ -312,7 +312,8 @@ public final class ExerciseCommand implements ImmediateCommand {
       SaveWatcher saves = new SaveWatcher(List.of(file));
       context.note("compiling " + exercise.fileName());
       Optional<String> problem =
-          new ExerciseRun(context, exercise).judge(TextFile.read(file, MAX_BYTES).text());
+          new ExerciseRun(context, exercise)
+              .judge(context.lab().settings().programs(), TextFile.read(file, MAX_BYTES).text());
       if (problem.isEmpty()) {
         new PracticeProgress(context.lab().home()).finish(exercise.name());
         context.result(

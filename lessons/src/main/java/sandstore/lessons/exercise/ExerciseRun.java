@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -21,6 +20,7 @@ import sandstore.lab.syntax.LinePlayer;
 import sandstore.lab.syntax.MarkedLine;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.output.LessonText;
+import sandstore.wire.program.ProgramLauncher;
 
 /**
  * Plays the scenarios of an exercise with one version of its rule. Each has a cluster and a home of
@@ -28,7 +28,8 @@ import sandstore.lessons.engine.output.LessonText;
  */
 record ExerciseRun(CommandContext context, Exercise exercise) {
   /** Returns why the rule fails; empty if it passes. */
-  Optional<String> judge(String source) throws IOException, InterruptedException {
+  Optional<String> judge(ProgramLauncher programs, String source)
+      throws IOException, InterruptedException {
     LabSettings like = context.lab().settings();
     RuleCompiler compiler = RuleCompiler.beside(like.java());
     try (TrialFolder folder = TrialFolder.create(like, "exercise")) {
@@ -38,15 +39,21 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
             "use another home: lab --home DIR");
       }
       Path classes = Files.createDirectory(folder.path().resolve("classes"));
-      List<String> errors = compiler.compile(exercise, source, classes);
+      ProgramLauncher launcher = programs.withReadable(like.nodeFiles()).withFolder(folder.path());
+      LabSettings settings =
+          like.withFolders(like.home(), folder.path()).withPrograms(launcher).withRule(classes);
+      List<String> errors = compiler.compile(launcher, exercise, source, classes);
       if (!errors.isEmpty()) {
         context.result(new NotCompiled(errors), errors);
         return Optional.of(exercise.fileName() + " does not compile; no cluster was started");
       }
       for (Exercise.Scenario scenario : exercise.scenarios()) {
-        try (Lab lab = folder.startLab(withRule(like.nodeFlags(), classes))) {
+        try (Lab lab = folder.startLab(settings)) {
           Optional<String> problem = play(lab, scenario);
           if (problem.isPresent()) {
+            if (lab.cluster().isEmpty()) {
+              launcher.reportObstacle("its cluster did not start");
+            }
             return problem;
           }
         }
@@ -62,17 +69,6 @@ record ExerciseRun(CommandContext context, Exercise exercise) {
   /** {@code exercise run} begins a scenario. */
   @ResultKind("scenario")
   record Begun(String title) {}
-
-  /**
-   * Puts the classes before the product's. The archive of classes must go, because it has the
-   * product's rule.
-   */
-  private static List<String> withRule(List<String> flags, Path classes) {
-    return Stream.concat(
-            Stream.of("-Xbootclasspath/a:" + classes),
-            flags.stream().filter(flag -> !flag.startsWith("-XX:AOTCache")))
-        .toList();
-  }
 
   private Optional<String> play(Lab lab, Exercise.Scenario scenario) throws InterruptedException {
     context.result(

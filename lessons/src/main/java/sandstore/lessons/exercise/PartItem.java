@@ -10,11 +10,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
-import sandstore.lab.TrialFolder;
 import sandstore.lab.part.PartScore;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.lessons.grade.GradingFolder;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ProgramFiles;
@@ -45,7 +45,7 @@ public final class PartItem extends ProgramItem {
 
   @Override
   protected ItemResult judge(
-      CommandContext context, TrialFolder folder, ProgramFiles program, String main)
+      CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException {
     List<Reply> replies = new CopyOnWriteArrayList<>();
     CommandResult end;

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.program.LaunchedProgram;
+import sandstore.wire.program.ProgramLauncher;
 
 /** Compiles a learner's rule with the {@code javac} beside the Java of the nodes. */
 record RuleCompiler(Path javac) {
@@ -34,11 +36,11 @@ record RuleCompiler(Path javac) {
    * Writes the classes into an empty folder. Returns the errors; none if the nodes can load the
    * rule.
    */
-  List<String> compile(Exercise exercise, String source, Path folder)
+  List<String> compile(ProgramLauncher launcher, Exercise exercise, String source, Path folder)
       throws IOException, InterruptedException {
     Files.writeString(folder.resolve(exercise.fileName()), source);
     Path log = folder.resolve("javac.log");
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(
                 javac.toString(),
                 "-J-XX:TieredStopAtLevel=1",
@@ -52,10 +54,9 @@ record RuleCompiler(Path javac) {
                 exercise.fileName())
             .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      if (process.waitFor() != 0) {
+            .redirectOutput(log.toFile());
+    try (LaunchedProgram compiler = launcher.start(builder)) {
+      if (compiler.process().waitFor() != 0) {
         Stream<String> errors =
             new String(Files.readAllBytes(log), UTF_8)
                 .lines()
@@ -63,8 +64,6 @@ record RuleCompiler(Path javac) {
                 .map(Style::sanitize);
         return Stream.concat(Stream.of("javac reports:"), errors).toList();
       }
-    } finally {
-      process.destroyForcibly();
     }
     // Without this class, the nodes would run the product's rule, and pass.
     return Files.exists(folder.resolve(exercise.className().replace('.', '/') + ".class"))

@@ -4,7 +4,7 @@ package sandstore.lessons.exercise;
 import java.io.IOException;
 import java.util.List;
 import sandstore.lab.CommandContext;
-import sandstore.lab.TrialFolder;
+import sandstore.lessons.grade.GradingFolder;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ProgramFiles;
@@ -21,10 +21,10 @@ public final class RuleItem extends ProgramItem {
 
   @Override
   protected ItemResult judge(
-      CommandContext context, TrialFolder folder, ProgramFiles program, String main)
+      CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException {
     return new ExerciseRun(context, exercise)
-        .judge(program.files().getOrDefault(main, ""))
+        .judge(folder.launcher(), program.files().getOrDefault(main, ""))
         .map(problem -> ItemResult.of(Outcome.OWED, problem))
         .orElse(ItemResult.of(Outcome.EARNED, ""));
   }

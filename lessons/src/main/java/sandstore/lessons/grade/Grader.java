@@ -5,7 +5,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Futures;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -34,13 +33,9 @@ import sandstore.wire.transport.DaemonThreads;
  * program once. A failure, of whatever kind, concerns only one item of one submission.
  *
  * @param saved the results of earlier runs of programs
- * @param timeLimit for one program; without it, no program runs, and its result is unknown
+ * @param limits without them, no program runs, and its result is unknown
  */
-public record Grader(CommandContext context, SavedVerdicts saved, Optional<Duration> timeLimit) {
-  /** What a user must know before programs run. */
-  public static final String WARNING =
-      "grading runs each submission with your permissions, so a submission can read, change or send your files";
-
+public record Grader(CommandContext context, SavedVerdicts saved, Optional<GradingLimits> limits) {
   /** The reason of a program that has not run. */
   public static final String NOT_RUN = "this version of the program has not been tested";
 
@@ -114,20 +109,26 @@ public record Grader(CommandContext context, SavedVerdicts saved, Optional<Durat
   }
 
   private ItemResult judge(ProgramRun run, ExecutorService limited) throws InterruptedException {
-    Optional<ItemResult> known = saved.find(run.digest());
-    if (known.isPresent() || timeLimit.isEmpty()) {
+    Optional<ItemResult> known =
+        saved
+            .find(run.digest())
+            .filter(result ->
+                result.part(Outcome.EARNED) == 1
+                    || limits.filter(GradingLimits::areWidened).isEmpty());
+    if (known.isPresent() || limits.isEmpty()) {
       return known.orElse(ItemResult.of(Outcome.UNKNOWN, NOT_RUN));
     }
-    Future<ItemResult> running = limited.submit(() -> run.judge().judge(context.silent()));
+    Future<ItemResult> running =
+        limited.submit(() -> run.judge().judge(context.silent(), limits.get()));
+    long seconds = limits.get().time().toSeconds();
     try {
-      ItemResult result = running.get(timeLimit.get().toSeconds(), TimeUnit.SECONDS);
+      ItemResult result = running.get(seconds, TimeUnit.SECONDS);
       saved.save(run.digest(), result);
       return result;
     } catch (TimeoutException e) {
       return ItemResult.of(
           Outcome.UNKNOWN,
-          "its test took more than %s s; --time-limit allows more"
-              .formatted(timeLimit.get().toSeconds()));
+          "its test took more than %s s; --time-limit allows more".formatted(seconds));
     } catch (ExecutionException e) {
       return unknown(Objects.requireNonNullElse(e.getCause(), e));
     } finally {

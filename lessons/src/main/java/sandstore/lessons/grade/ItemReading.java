@@ -17,6 +17,7 @@ public sealed interface ItemReading permits ItemResult, ItemReading.ProgramRun {
   /** Runs a program. An interrupt must end the program. */
   interface Judge {
     /** Returns a result also if the program does not start. */
-    ItemResult judge(CommandContext context) throws IOException, InterruptedException;
+    ItemResult judge(CommandContext context, GradingLimits limits)
+        throws IOException, InterruptedException;
   }
 }

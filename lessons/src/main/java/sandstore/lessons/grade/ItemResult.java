@@ -83,6 +83,18 @@ public record ItemResult(
     return new ItemResult(shares, remarks, notes, line, fingerprints, screens);
   }
 
+  /** The same result, but each share that is not earned is unknown, for this further reason. */
+  ItemResult undecided(String doubt) {
+    List<Share> unknown =
+        shares.stream()
+            .map(share ->
+                share.outcome() == Outcome.EARNED
+                    ? share
+                    : new Share(share.name(), Outcome.UNKNOWN, share.reason() + "; " + doubt))
+            .toList();
+    return new ItemResult(unknown, remarks, notes, command, fingerprints, screens);
+  }
+
   /** The same result for this work. */
   public ItemResult with(Fingerprint fingerprint) {
     return new ItemResult(shares, remarks, notes, command, List.of(fingerprint), screens);

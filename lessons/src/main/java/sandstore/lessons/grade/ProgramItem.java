@@ -3,9 +3,6 @@ package sandstore.lessons.grade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Splitter;
-import com.google.common.base.Strings;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +14,6 @@ import sandstore.lab.TrialFolder;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.work.UngradableException;
 import sandstore.lessons.work.WorkNotes;
-import sandstore.wire.part.Interpreter;
 import sandstore.wire.text.English;
 
 /** An exercise whose work is a program in the student's working folder. */
@@ -42,7 +38,7 @@ public abstract class ProgramItem extends ExerciseItem {
    * @param main the name of its main file
    */
   protected abstract ItemResult judge(
-      CommandContext context, TrialFolder folder, ProgramFiles program, String main)
+      CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException;
 
   /** The line of the lab that tests this main file in the working folder. */
@@ -102,31 +98,29 @@ public abstract class ProgramItem extends ExerciseItem {
       return ItemResult.of(Outcome.OWED, "there is no file " + English.or(mainFiles));
     }
     return new ItemReading.ProgramRun(
-        program.digest(title()), needsCluster, context -> run(context, program, found.get()));
+        program.digest(title()),
+        needsCluster,
+        (context, limits) -> run(context, limits, program, found.get()));
   }
 
-  private ItemResult run(CommandContext context, ProgramFiles program, String main)
+  private ItemResult run(
+      CommandContext context, GradingLimits limits, ProgramFiles program, String main)
       throws IOException, InterruptedException {
     context.requireRightToRunPrograms();
-    Optional<String> missing = missingInterpreter(main);
-    if (missing.isPresent()) {
-      return ItemResult.of(Outcome.UNKNOWN, "this machine has no " + missing.get());
-    }
-    try (TrialFolder folder = TrialFolder.create(context.lab().settings(), "grade")) {
-      program.writeTo(folder.path());
+    try (TrialFolder trial = TrialFolder.create(context.lab().settings(), "grade")) {
+      GradingFolder folder = GradingFolder.prepare(trial, limits, program, main);
       ItemResult result = judge(context, folder, program, main);
-      String line = "cd %s && lab -c \"%s\"".formatted(folder(), testLine(main));
-      return result.shownBy(result.part(Outcome.EARNED) < 1 ? line : "");
+      if (result.part(Outcome.EARNED) == 1) {
+        return result;
+      }
+      return folder
+          .launcher()
+          .obstacle()
+          .map(obstacle -> result.undecided("the limits of grading may be the cause: " + obstacle))
+          .orElse(result)
+          .shownBy("cd %s && lab -c \"%s\"".formatted(folder(), testLine(main)));
+    } catch (Toolchain.UnusableException e) {
+      return ItemResult.of(Outcome.UNKNOWN, String.valueOf(e.getMessage()));
     }
-  }
-
-  private static Optional<String> missingInterpreter(String main) {
-    String path = Strings.nullToEmpty(System.getenv("PATH"));
-    return Interpreter.ofFile(main)
-        .map(language -> language.command().replaceFirst(" .*", ""))
-        .filter(program ->
-            Splitter.on(File.pathSeparator)
-                .splitToStream(path)
-                .noneMatch(folder -> Files.isExecutable(Path.of(folder, program))));
   }
 }

@@ -2,6 +2,7 @@
 package sandstore.lessons.ownraft;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.command.SubmissionActions;
 import sandstore.lessons.grade.ClassReport;
 import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.GradingLimits;
 import sandstore.lessons.grade.HandIn;
 import sandstore.lessons.grade.ProgramSubmissions;
 import sandstore.lessons.grade.SavedVerdicts;
@@ -30,15 +32,20 @@ record RaftGrader(CommandContext context, RaftOptions options) {
           "exercise grade downloads --report grades.csv");
     }
     if (!options.runPrograms) {
-      throw new UsageException(
-          Grader.WARNING + "; nothing was run",
-          "use a container or a spare account, and add --run-programs");
+      throw new UsageException(GradingLimits.warning() + "; nothing was run", "add --run-programs");
     }
     OutputFile report = new LessonOutput(context, options.force).grades(options.report);
     RaftItem item = new RaftItem(options.stages(), options);
-    List<HandIn> handIns = ProgramSubmissions.in(context.local(submissions)).handIns(item);
-    context.note(Grader.WARNING);
-    Grader grader = new Grader(context, SavedVerdicts.NONE, Optional.of(Duration.ofDays(1)));
+    Path downloads = context.local(submissions);
+    GradingLimits limits =
+        new GradingLimits(
+            context,
+            Duration.ofDays(1),
+            options.allowances,
+            report == null ? List.of(downloads) : List.of(downloads, report.path()));
+    List<HandIn> handIns = ProgramSubmissions.in(downloads).handIns(item);
+    context.note(GradingLimits.warning());
+    Grader grader = new Grader(context, SavedVerdicts.NONE, Optional.of(limits));
     SubmissionActions.report(
         context, ClassReport.ofPrograms(grader, handIns, item, options.stages().size()), report);
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
-import sandstore.lab.TrialFolder;
+import sandstore.lessons.grade.GradingFolder;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ItemResult.Share;
@@ -28,10 +28,6 @@ import sandstore.wire.part.ProgramException;
 public final class RaftItem extends ProgramItem {
   private static final String SCRIPT = "raft.sh";
   private static final int MAX_LEADS = 3;
-
-  /** If memory runs out, Linux ends the program first, and not the grader. */
-  private static final String FIRST_TO_END =
-      "{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; ";
 
   private final List<RaftStage> stages;
   private final RaftOptions options;
@@ -69,7 +65,7 @@ public final class RaftItem extends ProgramItem {
   private static String command(ProgramFiles program, String main) {
     if (main.equals(SCRIPT)) {
       String script = program.files().getOrDefault(SCRIPT, "");
-      return script.startsWith("#!") ? "./" + SCRIPT : script;
+      return script.startsWith("#!") ? "./" + SCRIPT : "sh " + SCRIPT;
     }
     ProgramLanguage language = ProgramLanguage.ofFile(main).orElseThrow();
     return program.files().size() > 1 ? language.commandForSeveralFiles() : language.command();
@@ -77,12 +73,13 @@ public final class RaftItem extends ProgramItem {
 
   @Override
   protected ItemResult judge(
-      CommandContext context, TrialFolder folder, ProgramFiles program, String main)
+      CommandContext context, GradingFolder folder, ProgramFiles program, String main)
       throws IOException, InterruptedException {
-    String command = FIRST_TO_END + command(program, main);
+    String command = command(program, main);
     List<Share> shares = new ArrayList<>();
     Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
-    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder.path()))) {
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess(folder.launcher(), command, folder.work()))) {
       for (RaftStage stage : stages) {
         RaftSearch.Outcome outcome = options.search(search, stage, _ -> {});
         for (RaftSearch.Warning warning : outcome.warnings()) {

@@ -17,6 +17,7 @@ import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.grade.GradingLimits;
 import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
@@ -84,10 +85,14 @@ public final class RaftOptions {
       description = "grade: write the results to this .md or .csv file")
   @Nullable String report;
 
-  @Option(
-      names = "--run-programs",
-      description = "grade: accept that the submissions run with your permissions")
+  @Option(names = "--run-programs", description = "grade: accept that the students' programs run")
   boolean runPrograms;
+
+  @Option(
+      names = "--allow",
+      paramLabel = "WHAT",
+      description = "grade: " + GradingLimits.ALLOW_HELP)
+  List<String> allowances = List.of();
 
   @Option(
       names = "--force",
@@ -107,6 +112,7 @@ public final class RaftOptions {
   /** Whether the line has one of these options. */
   public boolean isUsed() {
     return runPrograms
+        || !allowances.isEmpty()
         || Stream.of(language, rules, stage, steps, seed, moves, report).anyMatch(Objects::nonNull);
   }
 

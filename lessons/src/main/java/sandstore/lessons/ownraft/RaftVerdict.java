@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
+import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
+
 import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,7 +48,8 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     Optional<RunScript> saved =
         folder.savedFailure().filter(script -> stages.contains(script.stage()));
     context.note("a search in memory, with " + Style.sanitize(command));
-    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder.path()))) {
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess(UNCONFINED, command, folder.path()))) {
       Optional<FailedRun> failure =
           saved.isPresent() ? replay(search, saved.get()) : Optional.empty();
       if (saved.isPresent()) {

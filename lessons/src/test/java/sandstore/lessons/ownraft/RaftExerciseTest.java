@@ -141,7 +141,8 @@ class RaftExerciseTest {
     Files.writeString(in.resolve("f/notes.txt"), "");
     Files.writeString(in.resolve("=c; $(d).py"), "raise ValueError('unfinished')");
     Files.writeString(Files.createDirectory(in.resolve("e")).resolve("notes.txt"), "");
-    assertThat(lab.run(2, "exercise grade in")).contains("your permissions", "nothing was run");
+    assertThat(lab.run(2, "exercise grade in"))
+        .contains("the students' programs", "nothing was run");
     lab.run(1, "exercise grade in --run-programs --steps 1 --report grades.csv");
     assertThat(Files.readString(folder.resolve("grades.csv")).replace("\"", ""))
         .contains(

@@ -2,6 +2,7 @@
 package sandstore.lessons.ownraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,8 @@ class RaftMistakesTest {
 
   private Optional<FailedRun> search(String command, long stepsPerStage) throws Exception {
     ExerciseLab.copyProgram(command.split(" ", 3)[1], folder);
-    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess(command, folder))) {
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess(UNCONFINED, command, folder))) {
       for (RaftStage stage : RaftStage.values()) {
         RaftSearch.Outcome outcome = search.search(stage, stepsPerStage, 1, steps -> {});
         outcome.warnings().forEach(warning -> warnings.add(warning.difference().toString()));
@@ -89,7 +91,7 @@ accepts-old-reply | counted a reply of term 1
             .replace("{peer: 0 for", "{peer: 1 for")
             .replace("matchIndex", "acked"));
     try (RaftSearch search =
-        new RaftSearch(() -> new ProgramProcess("python3 mistakes.py", folder))) {
+        new RaftSearch(() -> new ProgramProcess(UNCONFINED, "python3 mistakes.py", folder))) {
       FailedRun failure =
           search.search(RaftStage.COMMIT, 2_000, 1, steps -> {}).failure().orElseThrow();
       assertThat(new FailureText(failure).leads().get(0)).contains("became leader with acked.node");
@@ -99,7 +101,8 @@ accepts-old-reply | counted a reply of term 1
   @Test
   void theReferenceForTrafficIsThatOfTheLabsOwnProgram() throws Exception {
     ExerciseLab.copyProgram("raft.py", folder);
-    try (RaftSearch search = new RaftSearch(() -> new ProgramProcess("python3 raft.py", folder))) {
+    try (RaftSearch search =
+        new RaftSearch(() -> new ProgramProcess(UNCONFINED, "python3 raft.py", folder))) {
       assertThat(search.traffic()).contains(WriteTraffic.REFERENCE);
     }
   }

@@ -164,7 +164,14 @@ public final class ClusterLifecycle {
       }
       return start(
           new Cluster.Config(
-              home, stored, before.isEmpty(), endpoints, command, mode, settings.elections()),
+              home,
+              stored,
+              before.isEmpty(),
+              endpoints,
+              command,
+              Optional.of(settings.programs()).filter(_ -> settings.nodesRunRule()),
+              mode,
+              settings.elections()),
           progress);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

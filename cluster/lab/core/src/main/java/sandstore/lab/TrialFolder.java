@@ -4,10 +4,12 @@ package sandstore.lab;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import sandstore.lab.process.LabHome;
 
 /**
@@ -25,17 +27,26 @@ public record TrialFolder(LabSettings like, Path path) implements Closeable {
 
   /** Starts a lab that works in this folder, with a new home in it. Close the lab first. */
   public Lab startLab() throws IOException {
-    return startLab(like.nodeFlags());
+    return startLab(like.withFolders(like.home(), path));
   }
 
-  /** The same with other flags for the JVMs of its nodes. */
-  public Lab startLab(List<String> nodeFlags) throws IOException {
+  /** Starts a lab with these settings, but with a new home in this folder. */
+  public Lab startLab(LabSettings settings) throws IOException {
     Path home = Files.createTempDirectory(path, "home");
-    return new LocalLab(like.withFolders(home, path).withNodeFlags(nodeFlags));
+    return new LocalLab(settings.withFolders(home, settings.workingFolder()));
   }
 
   @Override
   public void close() throws IOException {
+    regainAccess(path.toFile());
     MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+
+  /** A program can leave folders that their owner may not change, as Go does in its cache. */
+  private static void regainAccess(File folder) {
+    if (Files.isDirectory(folder.toPath(), LinkOption.NOFOLLOW_LINKS)) {
+      var _ = folder.setReadable(true) && folder.setWritable(true) && folder.setExecutable(true);
+      Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).forEach(TrialFolder::regainAccess);
+    }
   }
 }

@@ -5,22 +5,17 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import sandstore.lab.process.Watchdog;
 import sandstore.lab.reply.Style;
 import sandstore.proto.PartAnswer;
 import sandstore.wire.part.LineProgram;
 
-/**
- * The program of a part, as a process that neither Ctrl-C reaches nor the lab's death leaves
- * behind.
- */
+/** The program of a part, with its time limits and its error messages. */
 final class PartProcess implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -32,13 +27,11 @@ final class PartProcess implements AutoCloseable {
       Pattern.compile("(?i)\\S.*(error|exception|not found).*|(error|exception).*");
 
   private final PartSource source;
-  private final Watchdog watchdog = Watchdog.start();
   private final LineProgram program;
 
   PartProcess(PartSource source) throws IOException {
     this.source = source;
-    program = source.launcher().orElseThrow().start(TIMEOUT, START_TIMEOUT);
-    watchdog.addGroup(program.pid());
+    program = source.program().orElseThrow().start(TIMEOUT, START_TIMEOUT);
   }
 
   /** See {@link LineProgram#exchange}. */
@@ -81,14 +74,8 @@ final class PartProcess implements AutoCloseable {
     return Stream.concat(error.stream(), place.stream()).map(String::strip).distinct().toList();
   }
 
-  /** The watchdog also kills the children that a crashed program has left. */
   @Override
   public void close() {
     program.close();
-    try {
-      watchdog.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

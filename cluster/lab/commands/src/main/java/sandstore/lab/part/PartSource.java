@@ -10,6 +10,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,18 +21,26 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.part.Interpreter;
+import sandstore.wire.part.LineProgram;
 import sandstore.wire.part.PartKind;
+import sandstore.wire.program.ProgramLauncher;
 
 /**
  * What decides a part: an example, or a program of the user.
  *
  * @param name for messages
  * @param file its program, which is loaded again when it changes
- * @param launcher empty for an example
+ * @param program empty for an example
  */
-record PartSource(
-    PartKind kind, String name, Optional<Path> file, Optional<PartLauncher> launcher) {
+record PartSource(PartKind kind, String name, Optional<Path> file, Optional<Program> program) {
   private static final int MARK_BYTES = 4096;
+
+  /** Only a caller with the right to run programs gets one. */
+  record Program(ProgramLauncher launcher, List<String> command, Path folder) {
+    LineProgram start(Duration timeout, Duration startTimeout) throws IOException {
+      return new LineProgram(launcher, command, folder, timeout, startTimeout);
+    }
+  }
 
   /**
    * Finds what the user has named.
@@ -67,7 +76,8 @@ record PartSource(
         Style.sanitize(name),
         Optional.of(file),
         Optional.of(
-            new PartLauncher(
+            new Program(
+                context.lab().settings().programs(),
                 command == null ? commandOf(file, name) : List.of("sh", "-c", command),
                 file.resolveSibling(""))));
   }

@@ -1,7 +1,6 @@
 package sandstore.lab.cluster;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,6 @@ import sandstore.lab.history.HistoryRecorder;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
-import sandstore.lab.process.Watchdog;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.HeldMessagesView;
@@ -72,6 +70,8 @@ import sandstore.wire.StoreException;
 import sandstore.wire.Token;
 import sandstore.wire.clock.ClusterClock;
 import sandstore.wire.part.PartAdvisor;
+import sandstore.wire.program.ProgramLauncher;
+import sandstore.wire.program.Watchdog;
 import sandstore.wire.settings.ElectionMode;
 import sandstore.wire.settings.TopologyFeature;
 import sandstore.wire.standalone.ClusterFile;
@@ -98,6 +98,7 @@ public final class Cluster implements AutoCloseable {
    *
    * @param fresh whether the home has no data yet
    * @param nodeCommand the program and arguments that start a node
+   * @param ruleLauncher starts the nodes if they run a learner's rule
    */
   public record Config(
       LabHome home,
@@ -105,6 +106,7 @@ public final class Cluster implements AutoCloseable {
       boolean fresh,
       NodeEndpoints endpoints,
       List<String> nodeCommand,
+      Optional<ProgramLauncher> ruleLauncher,
       StartMode start,
       ElectionMode elections) {}
 
@@ -215,7 +217,9 @@ public final class Cluster implements AutoCloseable {
     var stateFile = new ClusterStateFile(home::clusterFile, config.stored());
     Function<ClusterParts, ClusterMode> local =
         parts -> {
-          var spawner = new NodeSpawner(home, config.nodeCommand(), parts.watchdog(), reaper);
+          var spawner =
+              new NodeSpawner(
+                  home, config.nodeCommand(), config.ruleLauncher(), parts.watchdog(), reaper);
           return new LocalMode(
               home, config.endpoints(), spawner, config.start(), config.elections(), parts);
         };
@@ -250,6 +254,7 @@ public final class Cluster implements AutoCloseable {
             false,
             endpoints,
             List.of(),
+            Optional.empty(),
             StartMode.SERVING,
             ElectionMode.AUTOMATIC);
     new OrphanReaper(home).reap();
@@ -594,8 +599,6 @@ public final class Cluster implements AutoCloseable {
     try {
       watchdog.close();
       feed.finish();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -8,15 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.Executor;
 import sandstore.wire.NodeId;
+import sandstore.wire.program.DetachedCommand;
+import sandstore.wire.program.LaunchedProgram;
+import sandstore.wire.program.ProgramLauncher;
+import sandstore.wire.program.Watchdog;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Starts node processes.
  *
  * @param command the program with its arguments, to which the settings file is added
+ * @param ruleLauncher starts the nodes if they run a learner's rule
  */
 public record NodeSpawner(
-    LabHome home, List<String> command, Watchdog watchdog, OrphanReaper reaper) {
+    LabHome home,
+    List<String> command,
+    Optional<ProgramLauncher> ruleLauncher,
+    Watchdog watchdog,
+    OrphanReaper reaper) {
   static final String MAIN = "sandstore.node.NodeMain";
   private static final Optional<NodeLauncher> LAUNCHER =
       ServiceLoader.load(NodeLauncher.class, NodeLauncher.class.getClassLoader()).findFirst();
@@ -34,20 +45,34 @@ public record NodeSpawner(
     return command;
   }
 
-  /** Starts and records the process, without waiting for it. The settings file must exist. */
-  public NodeProcess start(NodeId node) throws IOException {
+  /**
+   * Starts and records the process, without waiting for it. The settings file must exist.
+   *
+   * @param ports those of the cluster's nodes
+   */
+  public NodeProcess start(NodeId node, List<Integer> ports) throws IOException {
     Path errors = home.errorFile(node);
     Files.createDirectories(errors.getParent());
     Optional<Process> other =
         LAUNCHER.flatMap(launcher -> launcher.start(command, home.settingsFile(node)));
     NodeProcess started =
-        new NodeProcess(node, other.isPresent() ? other.get() : startChild(node, errors), errors);
+        new NodeProcess(
+            node, other.isPresent() ? other.get() : startChild(node, ports, errors), errors);
     started.listen();
+    var _ =
+        started
+            .listening()
+            .thenAccept(listening -> {
+              if (!ports.contains(listening.port())) { // its confined peers cannot reach it
+                ruleLauncher.ifPresent(
+                    own -> own.reportObstacle("a port of its cluster was in use"));
+              }
+            });
     return started;
   }
 
-  private Process startChild(NodeId node, Path errors) throws IOException {
-    List<String> whole = DetachedCommand.of(ClassArchive.omitIfMissing(command));
+  private Process startChild(NodeId node, List<Integer> ports, Path errors) throws IOException {
+    List<String> whole = new ArrayList<>(ClassArchive.omitIfMissing(command));
     whole.add(home.settingsFile(node).toString());
     ProcessBuilder builder = new ProcessBuilder(whole);
     builder.directory(home.folder(node).toFile());
@@ -55,7 +80,10 @@ public record NodeSpawner(
     useEnglishMessages(builder.environment());
     useHugePages(builder.environment());
     JavaOptions.removeIgnored(builder.environment());
-    Process process = builder.start();
+    Process process =
+        ruleLauncher.isPresent()
+            ? startWithRule(ruleLauncher.get().withPorts(ports), builder)
+            : builder.command(DetachedCommand.of(whole)).start();
     try {
       watchdog.add(process.pid());
       reaper.started(process.toHandle());
@@ -64,6 +92,15 @@ public record NodeSpawner(
       throw e;
     }
     return process;
+  }
+
+  private static Process startWithRule(ProgramLauncher launcher, ProcessBuilder builder)
+      throws IOException {
+    // With port 0, the system chooses one if the node's own is in use.
+    LaunchedProgram program = launcher.withPorts(List.of(0)).start(builder);
+    Executor ownThread = task -> new DaemonThreads("rule-exit").newThread(task).start();
+    var _ = program.process().onExit().thenRunAsync(program::close, ownThread);
+    return program.process();
   }
 
   /**

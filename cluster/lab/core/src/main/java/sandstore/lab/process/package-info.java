@@ -7,7 +7,7 @@
  *   <li>The lab stops it: SIGTERM, and SIGKILL after a while.
  *   <li>The node's standard input is a pipe that only the lab holds. When the lab dies, by kill -9
  *       even, the system closes the pipe; the node reads the end of its input and ends itself.
- *   <li>A paused node reads nothing. {@link sandstore.lab.process.Watchdog} is a shell that waits
+ *   <li>A paused node reads nothing. {@link sandstore.wire.program.Watchdog} is a shell that waits
  *       at a pipe of its own, and then kills whatever is recorded, paused or not.
  *   <li>If the watchdog was killed as well, the next lab on the same home reads the file {@code
  *       pids} ({@link sandstore.lab.process.OrphanReaper}).

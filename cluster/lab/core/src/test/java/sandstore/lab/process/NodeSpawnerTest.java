@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.NodeId;
 import sandstore.wire.ProcFiles;
+import sandstore.wire.program.Watchdog;
 
 /** Real processes: a small Java program stands where a node would. */
 @Tag("slow")
@@ -50,7 +51,7 @@ class NodeSpawnerTest {
 
   static NodeProcess start(NodeSpawner spawner, NodeId node) throws IOException {
     Files.createDirectories(spawner.home().folder(node));
-    return spawner.start(node);
+    return spawner.start(node, List.of());
   }
 
   @BeforeEach
@@ -58,7 +59,7 @@ class NodeSpawnerTest {
     labHome = LabHome.open(folder);
     watchdog = Watchdog.start();
     reaper = new OrphanReaper(labHome);
-    spawner = new NodeSpawner(labHome, child(), watchdog, reaper);
+    spawner = new NodeSpawner(labHome, child(), Optional.empty(), watchdog, reaper);
   }
 
   @AfterEach
@@ -146,8 +147,9 @@ class NodeSpawnerTest {
   void aNodeThatEndsOfItselfSaysWhy() throws Exception {
     Files.createDirectories(labHome.folder(NodeId.of(1)));
     String script = "echo 'the folder is of another cluster' >&2; exit 2";
-    NodeSpawner refusing = new NodeSpawner(labHome, List.of("sh", "-c", script), watchdog, reaper);
-    NodeProcess node = refusing.start(NodeId.of(1));
+    NodeSpawner refusing =
+        new NodeSpawner(labHome, List.of("sh", "-c", script), Optional.empty(), watchdog, reaper);
+    NodeProcess node = refusing.start(NodeId.of(1), List.of());
     node.onExit().join();
     assertThat(node.cause()).isEqualTo("exit status 2: the folder is of another cluster");
     await().until(() -> node.listening().isCompletedExceptionally());

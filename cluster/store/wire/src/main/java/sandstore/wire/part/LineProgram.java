@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import sandstore.wire.program.ProgramLauncher;
 
 /**
  * A learner's program as a child process that answers each line with one line, with limits on its
@@ -33,19 +34,21 @@ public final class LineProgram implements AutoCloseable {
   private boolean hasAnswered;
 
   /**
-   * Starts the program in a folder. It has the user's permissions.
+   * Starts the program in a folder.
    *
    * @param startTimeout for the first answer, because the program may have to be compiled
    */
-  public LineProgram(List<String> command, Path folder, Duration timeout, Duration startTimeout)
+  public LineProgram(
+      ProgramLauncher launcher,
+      List<String> command,
+      Path folder,
+      Duration timeout,
+      Duration startTimeout)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder
-        .environment()
-        .put("PYTHONHASHSEED", "0"); // the order of a set is then equal in all processes
     this.timeout = timeout;
     this.startTimeout = startTimeout;
-    pipes = ProgramPipes.start(builder);
+    pipes = ProgramPipes.start(launcher, builder);
     errors = new StandardErrorBuffer(pipes.process().getErrorStream());
     timer = new ExchangeTimer(this::attend, pipes::close);
   }
@@ -155,11 +158,6 @@ public final class LineProgram implements AutoCloseable {
   /** The first and last lines that the program wrote to its standard error in the last exchange. */
   public List<String> standardError() {
     return errors.lines();
-  }
-
-  /** The id of its process. */
-  public long pid() {
-    return pipes.process().pid();
   }
 
   /** Kills the program and its children. */

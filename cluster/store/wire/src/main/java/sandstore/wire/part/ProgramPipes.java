@@ -18,7 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import sandstore.wire.ProcFiles;
-import sandstore.wire.ProcessTree;
+import sandstore.wire.program.LaunchedProgram;
+import sandstore.wire.program.ProgramLauncher;
 
 /**
  * A child process with its standard input and output. A read or write blocks the calling thread
@@ -29,33 +30,35 @@ import sandstore.wire.ProcessTree;
  * also end a read when they are closed or their thread is interrupted.
  */
 final class ProgramPipes implements AutoCloseable {
-  private final Process process;
+  private final LaunchedProgram program;
   private final OutputStream inputStream;
   private final InputStream outputStream;
   private final WritableByteChannel input;
   private final ReadableByteChannel output;
 
-  private ProgramPipes(Process process, OutputStream inputStream, InputStream outputStream) {
-    this.process = process;
+  private ProgramPipes(
+      LaunchedProgram program, OutputStream inputStream, InputStream outputStream) {
+    this.program = program;
     this.inputStream = inputStream;
     this.outputStream = outputStream;
     input = Channels.newChannel(inputStream);
     output = Channels.newChannel(outputStream);
   }
 
-  static ProgramPipes start(ProcessBuilder builder) throws IOException {
+  static ProgramPipes start(ProgramLauncher launcher, ProcessBuilder builder) throws IOException {
     Optional<Path> folder = ProcFiles.available() ? makeNamedPipes() : Optional.empty();
     if (folder.isEmpty()) {
-      Process process = builder.start();
-      return new ProgramPipes(process, process.getOutputStream(), process.getInputStream());
+      LaunchedProgram program = launcher.start(builder);
+      Process process = program.process();
+      return new ProgramPipes(program, process.getOutputStream(), process.getInputStream());
     }
     File in = folder.get().resolve("in").toFile();
     File out = folder.get().resolve("out").toFile();
     // To open one end of a named pipe blocks, unless the other end is open.
     try (var _ = new RandomAccessFile(in, "rw");
         var _ = new RandomAccessFile(out, "rw")) {
-      Process process = builder.redirectInput(in).redirectOutput(out).start();
-      return new ProgramPipes(process, new FileOutputStream(in), new FileInputStream(out));
+      LaunchedProgram program = launcher.start(builder.redirectInput(in).redirectOutput(out));
+      return new ProgramPipes(program, new FileOutputStream(in), new FileInputStream(out));
     } finally {
       delete(folder.get());
     }
@@ -86,7 +89,7 @@ final class ProgramPipes implements AutoCloseable {
   }
 
   Process process() {
-    return process;
+    return program.process();
   }
 
   void write(byte[] bytes) throws IOException {
@@ -115,9 +118,7 @@ final class ProgramPipes implements AutoCloseable {
   /** Kills the program and its children. */
   @Override
   public void close() {
-    List<ProcessHandle> children = ProcessTree.descendants(process);
-    process.toHandle().destroyForcibly();
-    children.forEach(ProcessHandle::destroyForcibly);
+    program.close();
     for (Channel channel : List.of(output, input)) {
       try {
         channel.close();

@@ -8,7 +8,7 @@
  * which checks each answer. A node never starts it, and no decision is part of the state machine:
  * the choices enter the log as data.
  *
- * <p>{@link LineProgram} runs such a program, and also a learner's Raft.
+ * <p>{@link LineProgram} exchanges lines with such a program, and also with a learner's Raft.
  */
 @NullMarked
 package sandstore.wire.part;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import sandstore.wire.part.LineProgram;
+import sandstore.wire.program.ProgramLauncher;
 
 /**
  * A learner's program as a child process, with limits on its time and output. One thread at a time
@@ -24,15 +25,16 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
 
   private final LineProgram program;
 
-  /** Starts a command line of {@code sh} in a folder. The program has the user's permissions. */
-  public ProgramProcess(String command, Path folder) throws IOException {
-    this(command, folder, STEP_TIMEOUT);
+  /** Starts a command line of {@code sh} in a folder. */
+  public ProgramProcess(ProgramLauncher launcher, String command, Path folder) throws IOException {
+    this(launcher, command, folder, STEP_TIMEOUT);
   }
 
-  ProgramProcess(String command, Path folder, Duration timeout) throws IOException {
+  ProgramProcess(ProgramLauncher launcher, String command, Path folder, Duration timeout)
+      throws IOException {
     Duration start =
         timeout.multipliedBy(command.contains("go run") ? GO_START_FACTOR : START_FACTOR);
-    program = new LineProgram(List.of("sh", "-c", command), folder, timeout, start);
+    program = new LineProgram(launcher, List.of("sh", "-c", command), folder, timeout, start);
   }
 
   @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.ownraft.puzzle;
 
+import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +68,7 @@ public final class ProgramGame implements AutoCloseable {
       throw new IOException("the game has ended");
     }
     if (process == null) {
-      process = new ProgramProcess(command, folder);
+      process = new ProgramProcess(UNCONFINED, command, folder);
     }
     return process;
   }

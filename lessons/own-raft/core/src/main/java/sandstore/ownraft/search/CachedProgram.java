@@ -28,7 +28,7 @@ final class CachedProgram implements RaftProgram {
   private static final Duration TIME_PER_CALL = Duration.ofMillis(10);
   private static final Duration TIME_FOR_CRASHES = Duration.ofSeconds(10);
 
-  private final ProgramLauncher launcher;
+  private final RaftProgramFactory launcher;
   private final Map<Request, Answer> answers = new HashMap<>();
   private final Map<Request, ProgramException> crashes = new HashMap<>();
   private @Nullable RaftProgram program;
@@ -38,7 +38,7 @@ final class CachedProgram implements RaftProgram {
   private long nanosLeft = SPARE_TIME.toNanos();
   private long crashNanos;
 
-  CachedProgram(ProgramLauncher launcher) {
+  CachedProgram(RaftProgramFactory launcher) {
     this.launcher = launcher;
   }
 

@@ -25,7 +25,7 @@ final class HiddenState {
    * @return the new run, with what the program printed in each step
    * @throws ProgramException if the program behaves differently
    */
-  static FailedRun confirm(FailedRun failure, ProgramLauncher launcher)
+  static FailedRun confirm(FailedRun failure, RaftProgramFactory launcher)
       throws IOException, InterruptedException {
     RaftProgram fresh = launcher.start();
     try {

@@ -27,7 +27,7 @@ public final class RaftSearch implements AutoCloseable {
   /** The seeded runs leave one step of so many for the large runs. */
   private static final int SHARE_OF_LARGE_RUNS = 7;
 
-  private final ProgramLauncher launcher;
+  private final RaftProgramFactory launcher;
   private final CachedProgram program;
 
   /** A failure that the first stage has found for the second. */
@@ -37,7 +37,7 @@ public final class RaftSearch implements AutoCloseable {
   private @Nullable ProgramTraits traitsWithBatch;
 
   /** Starts the program when it is first needed, after each crash, and to confirm a failure. */
-  public RaftSearch(ProgramLauncher launcher) {
+  public RaftSearch(RaftProgramFactory launcher) {
     this.launcher = launcher;
     program = new CachedProgram(launcher);
   }

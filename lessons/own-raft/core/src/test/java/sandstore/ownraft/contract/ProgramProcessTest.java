@@ -4,6 +4,7 @@ package sandstore.ownraft.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ class ProgramProcessTest {
   @TempDir Path folder;
 
   private RaftProgram.Answer ask(String script) throws Exception {
-    try (ProgramProcess program = new ProgramProcess("read -r line; " + script, folder)) {
+    try (ProgramProcess program =
+        new ProgramProcess(UNCONFINED, "read -r line; " + script, folder)) {
       return program.step(REQUEST);
     }
   }
@@ -69,7 +71,8 @@ seq 300000 >&2 | ended with exit status 0
 
   @Test
   void aProgramThatHangsIsStopped() throws Exception {
-    try (ProgramProcess program = new ProgramProcess("sleep 600", folder, Duration.ofMillis(20))) {
+    try (ProgramProcess program =
+        new ProgramProcess(UNCONFINED, "sleep 600", folder, Duration.ofMillis(20))) {
       assertThatThrownBy(() -> program.step(REQUEST))
           .hasMessageContaining("did not answer")
           .hasMessageContaining("flush");
@@ -81,7 +84,8 @@ seq 300000 >&2 | ended with exit status 0
   @EnabledIf("sandstore.wire.ProcFiles#available")
   void anOrphanCannotBlockTheCaller() throws Exception {
     String script = "exec 3<&0; (cat <&3 4>&1 >/dev/null &); exit 0";
-    try (ProgramProcess program = new ProgramProcess(script, folder, Duration.ofMillis(20))) {
+    try (ProgramProcess program =
+        new ProgramProcess(UNCONFINED, script, folder, Duration.ofMillis(20))) {
       assertThatThrownBy(() -> program.step(REQUEST)).hasMessageContaining("did not answer");
     }
   }
@@ -89,7 +93,8 @@ seq 300000 >&2 | ended with exit status 0
   @Test
   void anInterruptEndsTheWaitForAnAnswer() throws Exception {
     try (ProgramProcess program =
-        new ProgramProcess("read -r line; touch asked; sleep 600", folder, Duration.ofHours(1))) {
+        new ProgramProcess(
+            UNCONFINED, "read -r line; touch asked; sleep 600", folder, Duration.ofHours(1))) {
       FutureTask<RaftProgram.Answer> step = new FutureTask<>(() -> program.step(REQUEST));
       Thread caller = Thread.ofPlatform().start(step);
       await().until(() -> Files.exists(folder.resolve("asked")));

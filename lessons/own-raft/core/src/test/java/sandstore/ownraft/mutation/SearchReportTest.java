@@ -16,7 +16,7 @@ import sandstore.ownraft.report.FailureCause;
 import sandstore.ownraft.report.FailureText;
 import sandstore.ownraft.report.RepeatedSteps;
 import sandstore.ownraft.search.FailedRun;
-import sandstore.ownraft.search.ProgramLauncher;
+import sandstore.ownraft.search.RaftProgramFactory;
 import sandstore.ownraft.search.RaftSearch;
 import sandstore.ownraft.search.RaftStage;
 import sandstore.ownraft.search.RunScript;
@@ -115,7 +115,7 @@ class SearchReportTest {
     return SearchVerdict.of(RaftSkeleton.program(instances), 1, 1).failure().orElseThrow();
   }
 
-  private static RaftSearch.Outcome search(RaftStage stage, ProgramLauncher launcher)
+  private static RaftSearch.Outcome search(RaftStage stage, RaftProgramFactory launcher)
       throws Exception {
     try (RaftSearch search = new RaftSearch(launcher)) {
       return search.search(stage, 2_000, 1, steps -> {});

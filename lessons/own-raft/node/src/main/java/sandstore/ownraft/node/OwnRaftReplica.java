@@ -2,6 +2,7 @@
 package sandstore.ownraft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class OwnRaftReplica implements Closeable {
     node =
         HostedNode.started(settings.node().name(), NodeId.names(settings.nodes()), storage.load());
     events = new StepEvents(entry -> LogItemFormat.summary(storage.item(0, entry)));
-    program = new ProgramProcess(own.command(), own.folder());
+    program = new ProgramProcess(UNCONFINED, own.command(), own.folder());
     try {
       var unused = node.step(program, ProgramInput.TIMEOUT);
     } catch (ProgramException e) {

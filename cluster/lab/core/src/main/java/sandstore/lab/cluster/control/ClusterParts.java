@@ -5,8 +5,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
-import sandstore.lab.process.Watchdog;
 import sandstore.wire.Channels;
+import sandstore.wire.program.Watchdog;
 
 /** The parts of the lab that each {@code ClusterMode} uses. The cluster closes them. */
 public record ClusterParts(

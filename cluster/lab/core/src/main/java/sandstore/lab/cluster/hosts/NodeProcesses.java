@@ -131,7 +131,7 @@ public final class NodeProcesses implements NodeHosts {
     Orders config = faults.config();
     LabHome.replaceTransient(home.faultConfigFile(node), config.toByteArray());
     expiries.load(node);
-    NodeProcess process = spawner.start(node);
+    NodeProcess process = spawner.start(node, List.copyOf(ports.values()));
     Child child =
         new Child(
             process, config.getVersion(), new CompletableFuture<>(), new CompletableFuture<>());

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.process.DetachedCommand;
 import sandstore.wire.ProcessTree;
+import sandstore.wire.program.DetachedCommand;
 import sandstore.wire.transport.DaemonThreads;
 
 /**

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.process.DetachedCommand;
-import sandstore.lab.process.Watchdog;
 import sandstore.lab.reply.Style;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.program.DetachedCommand;
+import sandstore.wire.program.Watchdog;
 import sandstore.wire.transport.DaemonThreads;
 
 /**

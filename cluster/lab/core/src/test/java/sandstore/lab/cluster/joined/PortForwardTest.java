@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sandstore.lab.process.Watchdog;
+import sandstore.wire.program.Watchdog;
 
 final class PortForwardTest {
   @TempDir Path folder;

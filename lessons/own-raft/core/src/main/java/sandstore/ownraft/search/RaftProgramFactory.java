@@ -6,7 +6,7 @@ import sandstore.ownraft.contract.RaftProgram;
 
 /** Starts a learner's program. */
 @FunctionalInterface
-public interface ProgramLauncher {
+public interface RaftProgramFactory {
   /** Returns an instance that has computed no step yet. The caller closes it. */
   RaftProgram start() throws IOException;
 }

@@ -1,9 +1,8 @@
-# Ends the nodes of a lab that has died. Read by `sh -c`.
+# Ends the processes of a lab that has died, or of a learner's program. Read by `sh -c`.
 #
-# Standard input is a pipe that only the lab holds; on it come lines `add PID`, `group PID` and
-# `gone PID`. When
-# the lab is gone, however it went, the pipe ends; then whatever is recorded and has not ended is
-# killed. SIGKILL ends stopped processes too.
+# Standard input is a pipe that only the lab holds; on it come lines `add PID`, `group PID`,
+# `marked NUMBER` and `gone PID`. When the lab closes the pipe, or dies, whatever is recorded
+# and has not ended is killed. SIGKILL ends stopped processes too.
 
 trap '' INT QUIT HUP TERM TSTP
 proc=/proc${LAB_PORTABLE:+/none} # LAB_PORTABLE forces the fallbacks for macOS
@@ -22,6 +21,7 @@ started() {
 
 recorded=""
 groups=""
+marks=""
 while read -r verb pid; do
   case $verb in
     add)
@@ -29,6 +29,7 @@ while read -r verb pid; do
       [ -z "$start" ] || recorded="$recorded $pid/$start"
       ;;
     group) groups="$groups $pid/$(started "$pid")" ;;
+    marked) marks="$marks $pid" ;;
     gone)
       kept=""
       for one in $recorded; do
@@ -47,5 +48,18 @@ done
 for one in $recorded $groups; do
   pid=${one%%/*}
   [ -z "${one#*/}" ] || [ "$(started "$pid")" != "${one#*/}" ] || kill -9 "$pid" 2>/dev/null
+done
+# A process can start another one before it dies, so the search repeats until it finds no new one.
+for mark in $marks; do
+  killed=""
+  while
+    before=$killed
+    for one in $(grep -l -s "^Max file locks *$mark " "$proc"/[0-9]*/limits); do
+      one=${one%/limits}
+      pid=${one##*/}
+      case "$killed " in *" $pid "*) ;; *) kill -9 "$pid" 2>/dev/null; killed="$killed $pid" ;; esac
+    done
+    [ "$killed" != "$before" ]
+  do :; done
 done
 exit 0

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package sandstore.lab.process;
+package sandstore.wire.program;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the signals of the lab's terminal from a child process. The package comment says why. */
+/**
+ * Keeps the signals of the lab's terminal from a child process, and gives it a process group of its
+ * own.
+ */
 public final class DetachedCommand {
   /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
   private static final String SCRIPT =
