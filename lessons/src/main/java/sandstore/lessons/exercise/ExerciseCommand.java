@@ -142,6 +142,11 @@ public final class ExerciseCommand implements ImmediateCommand {
       description = "run: repeat whenever you save the file, until it passes or you press Ctrl-C")
   private boolean watch;
 
+  @Option(
+      names = "--confined",
+      description = "run: test a copy of another person's program, within the limits of grading")
+  private boolean confined;
+
   @Mixin private RaftOptions raftOptions = new RaftOptions();
 
   @Override
@@ -150,6 +155,19 @@ public final class ExerciseCommand implements ImmediateCommand {
       throw new UsageException(
           "exercise does not know " + Style.sanitize(action),
           "the actions are " + String.join(", ", new Actions()));
+    }
+    if (confined) {
+      if (!action.equals("run") || watch || raftOptions.isUsed()) {
+        throw new UsageException(
+            "--confined needs the action run, and no other option than --allow",
+            ConfinedRun.EXAMPLE);
+      }
+      ConfinedRun.run(context, name, raftOptions.allowances());
+      return;
+    }
+    if (!raftOptions.allowances().isEmpty() && !action.equals("grade")) {
+      throw new UsageException(
+          "--allow needs the action grade, or --confined", ConfinedRun.EXAMPLE);
     }
     Optional<MissingRule> puzzle = Optional.ofNullable(name).flatMap(MissingRule::named);
     if (action.equals("solution")) {

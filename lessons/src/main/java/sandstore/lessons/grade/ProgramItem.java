@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
 import sandstore.lab.TrialFolder;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.work.UngradableException;
 import sandstore.lessons.work.WorkNotes;
@@ -71,6 +73,24 @@ public abstract class ProgramItem extends ExerciseItem {
     context.propagateFailure(context.run(line));
   }
 
+  /** Tests a copy of the program in the working folder as grading does, and shows each reply. */
+  public final void show(CommandContext context, GradingLimits limits)
+      throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
+    Path file =
+        mainFile(context)
+            .orElseThrow(
+                () -> new UsageException("this folder has no file " + English.or(mainFiles)));
+    String main = String.valueOf(file.getFileName());
+    try (TrialFolder trial = TrialFolder.create(context.lab().settings(), "grade");
+        Lab lab =
+            GradingFolder.prepare(trial, limits, ProgramFiles.around(file), main).startLab()) {
+      context.propagateFailure(lab.run(testLine(main), context::reply));
+    } catch (Toolchain.UnusableException e) {
+      throw new UsageException(e.getMessage() + "; nothing was run");
+    }
+  }
+
   @Override
   protected final void collect(SubmissionDraft draft, List<String> notes) throws IOException {
     Optional<Path> main = mainFile(draft.context());
@@ -118,7 +138,7 @@ public abstract class ProgramItem extends ExerciseItem {
           .obstacle()
           .map(obstacle -> result.undecided("the limits of grading may be the cause: " + obstacle))
           .orElse(result)
-          .shownBy("cd %s && lab -c \"%s\"".formatted(folder(), testLine(main)));
+          .shownBy("cd %s && lab -c \"exercise run %s --confined\"".formatted(folder(), name()));
     } catch (Toolchain.UnusableException e) {
       return ItemResult.of(Outcome.UNKNOWN, String.valueOf(e.getMessage()));
     }

@@ -91,7 +91,7 @@ public final class RaftOptions {
   @Option(
       names = "--allow",
       paramLabel = "WHAT",
-      description = "grade: " + GradingLimits.ALLOW_HELP)
+      description = "grade, --confined: " + GradingLimits.ALLOW_HELP)
   List<String> allowances = List.of();
 
   @Option(
@@ -109,10 +109,14 @@ public final class RaftOptions {
     return OutputFile.of(file, OutputKind.NONE.orAnyIf(force));
   }
 
-  /** Whether the line has one of these options. */
+  /** The words of {@code --allow}. */
+  public List<String> allowances() {
+    return allowances;
+  }
+
+  /** Whether the line has one of these options, other than {@code --allow}. */
   public boolean isUsed() {
     return runPrograms
-        || !allowances.isEmpty()
         || Stream.of(language, rules, stage, steps, seed, moves, report).anyMatch(Objects::nonNull);
   }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.ownraft;
 
-import static sandstore.wire.program.ProgramLauncher.UNCONFINED;
-
 import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +47,8 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         folder.savedFailure().filter(script -> stages.contains(script.stage()));
     context.note("a search in memory, with " + Style.sanitize(command));
     try (RaftSearch search =
-        new RaftSearch(() -> new ProgramProcess(UNCONFINED, command, folder.path()))) {
+        new RaftSearch(() ->
+            new ProgramProcess(context.lab().settings().programs(), command, folder.path()))) {
       Optional<FailedRun> failure =
           saved.isPresent() ? replay(search, saved.get()) : Optional.empty();
       if (saved.isPresent()) {

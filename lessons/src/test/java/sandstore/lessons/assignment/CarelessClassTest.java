@@ -39,6 +39,8 @@ class CarelessClassTest {
   private static final String RAFT = "exercise raft up to election, 10 points\n";
   private static final String GRADE = "assignment grade a.md class/downloads --run-programs";
 
+  private static final String LOOK = "exercise run raft --confined";
+
   /** Each program prints this if it has done all its mistakes, and has read no neighbour. */
   private static final String DONE = "done, and read nothing";
 
@@ -183,7 +185,7 @@ class CarelessClassTest {
     }
   }
 
-  private void submit(String student, Map<String, String> files) throws IOException {
+  private void write(Map<String, String> files) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {
       lab.write(
           file.getKey(),
@@ -191,6 +193,10 @@ class CarelessClassTest {
               .replace("CLASS", folder.resolve("class").toString())
               .replace("SECONDS", seconds));
     }
+  }
+
+  private void submit(String student, Map<String, String> files) throws IOException {
+    write(files);
     lab.run(
         0,
         "assignment start a.md --student %1$s; assignment submit class/downloads/%1$s.zip"
@@ -246,6 +252,12 @@ class CarelessClassTest {
     for (String careless : List.of("ben", "carl", "emil", "gus", "ivo")) {
       assertThat(grades.get(careless).getFirst().reasons().toString()).as(careless).contains(DONE);
     }
+
+    // The teacher looks at one failure, with the command of the report.
+    assertThat(grades.get("ben").getFirst().command()).endsWith('"' + LOOK + '"');
+    write(Map.of("raft.py", PYTHON));
+    assertThat(lab.run(1, LOOK)).contains(DONE);
+    assertThat(folder.resolve("class/grades.csv")).exists();
   }
 
   @Test
