@@ -30,9 +30,10 @@ import sandstore.shell.run.SeedSearch;
     footer = {
       "",
       "The program gets the server's address and keys in environment variables, such as",
-      "AWS_ENDPOINT_URL. The exit status is that of the program if it fails, and",
-      "otherwise that of a failed line of the script. It is 127 if the program cannot",
-      "be started, and 2 if the options or the script are invalid."
+      "AWS_ENDPOINT_URL, and none of your own AWS keys or profiles. The exit status is",
+      "that of the program if it fails, and otherwise that of a failed line of the",
+      "script. It is 127 if the program cannot be started, and 2 if the options or the",
+      "script are invalid."
     })
 final class RunMode {
   private static final int MAX_SCRIPT_BYTES = 1 << 20;

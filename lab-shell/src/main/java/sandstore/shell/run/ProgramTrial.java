@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import sandstore.lab.attach.AttachServer;
@@ -22,16 +21,6 @@ import sandstore.wire.error.ErrorText;
 /** One run of the program, on a new cluster. */
 final class ProgramTrial {
   static final int CANNOT_START = 127;
-
-  /** They would send the program to another store, or add other keys. */
-  private static final Set<String> REMOVED =
-      Set.of(
-          "AWS_PROFILE",
-          "AWS_DEFAULT_PROFILE",
-          "AWS_SESSION_TOKEN",
-          "AWS_SECURITY_TOKEN",
-          "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS",
-          "RESTIC_REPOSITORY_FILE");
 
   private final RunSetup setup;
   private final CallerEnvironment environment;
@@ -60,7 +49,11 @@ final class ProgramTrial {
         if (script.prepare()) {
           S3Endpoint endpoint = lab.serve();
           new AttachServer(lab.lab()).open();
-          return test(lab, script, command(endpoint, lab.lab().home()), seed);
+          try {
+            return test(lab, script, command(endpoint, lab.lab().home()), seed);
+          } finally {
+            removeProgramHome(endpoint);
+          }
         }
       }
       return new TrialOutcome(OptionalInt.empty(), script.finish(), Optional.empty());
@@ -70,12 +63,20 @@ final class ProgramTrial {
   private ProcessBuilder command(S3Endpoint endpoint, Path home) {
     ProcessBuilder builder = new ProcessBuilder(setup.command());
     environment.restore(builder.environment());
-    builder.environment().keySet().removeAll(REMOVED);
-    builder.environment().putAll(endpoint.environment());
+    endpoint.applyTo(builder.environment());
     builder.environment().put("SANDSTORE_LAB_HOME", home.toString());
     return quiet
         ? builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD)
         : builder.inheritIO();
+  }
+
+  /** A failure here must not replace the exit status. */
+  private void removeProgramHome(S3Endpoint endpoint) {
+    try {
+      endpoint.removeProgramHome();
+    } catch (IOException e) {
+      setup.report().accept(Style.sanitize(String.valueOf(e.getMessage())));
+    }
   }
 
   private TrialOutcome test(TemporaryLab lab, FaultScript script, ProcessBuilder command, long seed)

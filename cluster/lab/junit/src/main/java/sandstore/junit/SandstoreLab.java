@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.junit;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,6 +91,9 @@ public final class SandstoreLab {
       if (client != null) {
         client.close();
       }
+      s3.removeProgramHome();
+    } catch (IOException e) {
+      System.err.println("sandstore: " + e.getMessage()); // the test itself has not failed
     }
   }
 }

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.RequestServed;
 
 /** The S3 server of a lab, for a program that the same user tests against it. */
@@ -30,6 +34,7 @@ public final class S3Endpoint {
   private final String accessKey;
   private final String secretKey;
   private final Requests requests;
+  private @Nullable ProgramEnvironment programs; // guarded by this
 
   /** Describes a running server. A test gets its endpoint from {@code SandstoreLab.s3()}. */
   public S3Endpoint(URI uri, String accessKey, String secretKey, Requests requests) {
@@ -70,24 +75,53 @@ public final class S3Endpoint {
   }
 
   /**
-   * The variables by which the AWS tools, rclone (as {@code sandstore:}) and restic find the
-   * server.
+   * Changes the variables of a program, such as {@link ProcessBuilder#environment()}. The AWS
+   * tools, s3cmd, rclone (as {@code sandstore:}) and restic then find this server, and no other
+   * account. The program gets a temporary home directory, which has links to the other entries of
+   * the real one.
+   *
+   * @throws UncheckedIOException if that directory cannot be made
+   */
+  public synchronized void applyTo(Map<String, String> environment) {
+    if (programs == null) {
+      try {
+        programs = new ProgramEnvironment(this);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    programs.applyTo(environment);
+  }
+
+  /**
+   * The changes of {@link #applyTo}, as variables to add to those of this process. A variable that
+   * it would remove is empty, or names the default profile.
    */
   public Map<String, String> environment() {
-    String url = uri.toString();
-    return Map.ofEntries(
-        Map.entry("AWS_ENDPOINT_URL", url),
-        Map.entry("AWS_ENDPOINT_URL_S3", url),
-        Map.entry("AWS_ACCESS_KEY_ID", accessKey()),
-        Map.entry("AWS_SECRET_ACCESS_KEY", secretKey()),
-        Map.entry("AWS_REGION", REGION),
-        Map.entry("AWS_DEFAULT_REGION", REGION),
-        Map.entry("AWS_EC2_METADATA_DISABLED", "true"),
-        Map.entry("RCLONE_CONFIG_SANDSTORE_TYPE", "s3"),
-        Map.entry("RCLONE_CONFIG_SANDSTORE_PROVIDER", "Other"),
-        Map.entry("RCLONE_CONFIG_SANDSTORE_ENDPOINT", url),
-        Map.entry("RCLONE_CONFIG_SANDSTORE_ENV_AUTH", "true"),
-        Map.entry("RESTIC_REPOSITORY", "s3:" + url + "/restic"));
+    Map<String, String> changed = new HashMap<>(System.getenv());
+    applyTo(changed);
+    System.getenv()
+        .forEach((name, inherited) -> {
+          changed.putIfAbsent(name, name.matches("AWS_(DEFAULT_)?PROFILE") ? "default" : "");
+          if (!name.startsWith("AWS_")) {
+            changed.remove(name, inherited);
+          }
+        });
+    return Map.copyOf(changed);
+  }
+
+  /**
+   * Moves the files that programs have added to their home directory into the real one, and deletes
+   * the temporary one. {@code lab run} and the JUnit extension call it at the end.
+   *
+   * @throws IOException if files remain; the message says where
+   */
+  public synchronized void removeProgramHome() throws IOException {
+    ProgramEnvironment used = programs;
+    programs = null;
+    if (used != null) {
+      used.close();
+    }
   }
 
   /** Calls the listener on another thread, at the end of each request. */
