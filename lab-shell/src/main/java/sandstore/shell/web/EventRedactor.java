@@ -15,14 +15,15 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.ContentPolicy;
 import sandstore.lab.output.PathRedactor;
 import sandstore.proto.ClockChanged;
 import sandstore.proto.FileRenamed;
 import sandstore.wire.ProcFiles;
 
 /**
- * Removes from events what must not leave this machine, besides local paths: keys, addresses, and
- * the names of user and host.
+ * Removes from events what must not leave this machine, besides local paths and private contents:
+ * keys, addresses, and the names of user and host.
  */
 public final class EventRedactor {
 
@@ -37,7 +38,6 @@ public final class EventRedactor {
 
   private final PathRedactor paths;
   private final Pattern secrets;
-  private final boolean contents;
 
   /** Two files must keep two names, or one would seem to replace the other. */
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -46,14 +46,14 @@ public final class EventRedactor {
   private final Map<String, String> redacted = new HashMap<>();
 
   /**
-   * @param contents whether the contents of short files stay
+   * @param contents whether the short texts that were typed with {@code --text} stay
    */
   public EventRedactor(PathRedactor paths, boolean contents) {
     this(paths, List.of(System.getProperty("user.name"), hostName()), contents);
   }
 
   EventRedactor(PathRedactor paths, List<String> names, boolean contents) {
-    this.paths = paths;
+    this.paths = contents ? paths : paths.keeping(ContentPolicy.NONE);
     StringJoiner all = new StringJoiner("|").add(KEY).add("(?<![\\w.-])" + ADDRESS);
 
     // These words are in each replay, so they show nothing about this machine.
@@ -62,7 +62,6 @@ public final class EventRedactor {
         .forEach(
             name -> all.add("(?<![\\p{L}\\d])(?i:" + Pattern.quote(name) + ")(?![\\p{L}\\d])"));
     secrets = Pattern.compile(all.toString());
-    this.contents = contents;
   }
 
   private static String hostName() {
@@ -89,11 +88,7 @@ public final class EventRedactor {
   private String redact(FieldDescriptor field, String text, String stored) {
     String name = field.getName();
     if (field.getFile().equals(ClockChanged.getDescriptor().getFile())) {
-      // A step names files of the store, but only a condition can quote their contents.
-      return !contents && text.matches("(?s).*(?<!\\w)['\"].*") ? REMOVED : withoutSecrets(text);
-    }
-    if (!contents && (name.equals("shown") || name.equals("sentence"))) {
-      return name.equals("shown") ? "" : REMOVED; // a verdict can quote contents
+      return withoutSecrets(text); // a step names files of the store
     }
     if (PathRedactor.isDiagnostic(field)) {
       return secrets.matcher(PathRedactor.beforeLocalPath(text, stored)).replaceAll(REMOVED);

@@ -22,6 +22,7 @@ import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.catalog.LearnerProgress;
+import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.driver.LessonSession;
 import sandstore.lessons.grade.ItemResult.Fingerprint;
 import sandstore.lessons.grade.ItemResult.Outcome;
@@ -83,6 +84,8 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
   @Override
   public void collect(SubmissionDraft draft) throws IOException {
     PathRedactor paths = CallerPaths.of(draft.context());
+    GradedContents graded =
+        GradedContents.of(lesson.or(this::shipped).map(Lesson::source).orElse(""));
     StoredPasses stored = StoredPasses.in(draft.context().lab().home());
     for (Path folder : stored.passFile(id)) {
       ScreenPass pass = StoredPasses.read(folder).orElse(null);
@@ -93,13 +96,18 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
       draft.describe("lesson " + id + " " + pass.edition());
       for (int number = 1; number <= pass.recordings().size(); number++) {
         draft.add(
-            place + ScreenPass.recording(number), pass.recordings().get(number - 1).without(paths));
+            place + ScreenPass.recording(number),
+            pass.recordings().get(number - 1).without(paths.keeping(graded)));
       }
       if (pass.help().isEmpty()) {
         String marks = Files.readString(folder.resolve(ScreenPass.MARKS));
         draft.add(place + ScreenPass.MARKS, paths.removeFrom(marks).getBytes(UTF_8));
       }
     }
+  }
+
+  private Optional<Lesson> shipped() {
+    return LessonCatalog.graded().stream().filter(known -> known.id().equals(id)).findFirst();
   }
 
   @Override

@@ -144,6 +144,34 @@ class SubmissionActionsTest {
     mistakesChangeNothing();
   }
 
+  @Test
+  void aSubmissionHasNoBytesOfALocalFile() throws IOException {
+    String check = "'OperationOk', event.shown == 'dark red'";
+    Files.writeString(
+        home.resolve("class/10-deeds.md"),
+        LESSON.replace("'FileCommitted', event.path == '/y'", check));
+    Files.writeString(home.resolve("pin.txt"), "pin-4711");
+    types("lesson start deeds --lessons class");
+    types("a");
+    types("put pin.txt /pin");
+    does("put --text by-hand /x", new Card.Tick(Card.TickState.TICKED, "stored"));
+    types("next");
+    assertThat(types("cat /pin")).contains("pin-4711");
+    does("put --text 'dark red' /y", new Card.Tick(Card.TickState.TICKED, "made"));
+    types("next");
+    types("lesson submit anna.zip");
+
+    StringBuilder all = new StringBuilder();
+    try (ZipFile zip = new ZipFile(home.resolve("anna.zip").toFile())) {
+      for (ZipEntry entry : Collections.list(zip.entries())) {
+        byte[] bytes = zip.getInputStream(entry).readAllBytes();
+        all.append(new String(bytes, StandardCharsets.ISO_8859_1));
+      }
+    }
+    assertThat(all).contains("by-hand", "/pin").doesNotContain("pin-4711");
+    assertThat(types("lesson grade anna.zip --lessons class")).contains("2 of 2");
+  }
+
   /** Knowing the answer, and leaving before the end: the first time counts. */
   private void onceMoreAndWorse() {
     types("lesson start deeds --again --lessons class");

@@ -31,7 +31,7 @@ final class FileOperations {
   private final TreeSet<String> paths = new TreeSet<>();
   private final Map<Long, String> contents = new HashMap<>();
   private final Set<Long> ambiguous = new HashSet<>();
-  private final Map<String, String> labels = new HashMap<>();
+  private final Map<String, HistoryValue> labelled = new HashMap<>();
   private final List<Long> lanes = new ArrayList<>();
   private int leftOut;
 
@@ -69,26 +69,27 @@ final class FileOperations {
       if (before != null && !before.equals(ok.getValue())) {
         ambiguous.add(ok.getEtag()); // in a split brain, two contents can get the same etag
       }
-      label(ok.getValue(), ok.getShown());
+      label(ok.getValue(), ok.getShown(), ok.getTyped());
     } else if (e.hasOperationUnknown()) {
       OperationUnknown unknown = e.getOperationUnknown();
       if (unknown.getKind().equals("rename")) {
         paths.add(unknown.getValue());
       } else {
-        label(unknown.getValue(), unknown.getShown());
+        label(unknown.getValue(), unknown.getShown(), unknown.getTyped());
       }
     }
   }
 
-  private void label(String sha256, String shown) {
+  private void label(String sha256, String shown, boolean typed) {
     if (!sha256.isEmpty() && !shown.isEmpty()) {
-      labels.put(sha256, "\"" + shown + "\"");
+      HistoryValue content = HistoryValue.content(sha256);
+      String label = "\"" + shown + "\"";
+      labelled.put(sha256, typed ? content.shownAs(label) : content.privatelyShownAs(label));
     }
   }
 
   private HistoryValue content(String sha256) {
-    HistoryValue content = HistoryValue.content(sha256);
-    return content.shownAs(labels.getOrDefault(sha256, content.label()));
+    return labelled.computeIfAbsent(sha256, HistoryValue::content);
   }
 
   private void add(EventPair pair) {

@@ -9,8 +9,9 @@ import sandstore.lab.reply.Style;
  *
  * @param text the digits of a number, the name of a word, or the text itself; empty for nil
  * @param label replaces the text in pictures, unless it is empty
+ * @param isPrivate whether it is the content of a user's file; see {@link PrivateContents}
  */
-public record HistoryValue(Kind kind, String text, String label) {
+public record HistoryValue(Kind kind, String text, String label, boolean isPrivate) {
   /** The type of a value: the number 1 differs from the text "1". */
   public enum Kind {
     NIL,
@@ -21,30 +22,36 @@ public record HistoryValue(Kind kind, String text, String label) {
   }
 
   /** The value of a register that was never written, or of a file that does not exist. */
-  public static final HistoryValue NIL = new HistoryValue(Kind.NIL, "", "");
+  public static final HistoryValue NIL = new HistoryValue(Kind.NIL, "", "", false);
 
   private static final int MAX_SHOWN_LENGTH = 28;
 
   public static HistoryValue number(String digits) {
-    return new HistoryValue(Kind.NUMBER, digits, "");
+    return new HistoryValue(Kind.NUMBER, digits, "", false);
   }
 
   public static HistoryValue text(String text) {
-    return new HistoryValue(Kind.TEXT, text, "");
+    return new HistoryValue(Kind.TEXT, text, "", false);
   }
 
   public static HistoryValue word(String name) {
-    return new HistoryValue(Kind.WORD, name, "");
+    return new HistoryValue(Kind.WORD, name, "", false);
   }
 
-  /** The content of a file, identified by its SHA-256 in hexadecimal. */
+  /** The content of a file, identified by its SHA-256 in hexadecimal. It is private. */
   public static HistoryValue content(String sha256) {
-    return text(sha256).shownAs("content " + sha256.substring(0, Math.min(8, sha256.length())));
+    return text(sha256)
+        .privatelyShownAs("content " + sha256.substring(0, Math.min(8, sha256.length())));
   }
 
-  /** The same value with a label. */
+  /** The same value with a label. Both may be handed on. */
   public HistoryValue shownAs(String words) {
-    return new HistoryValue(kind, text, words);
+    return new HistoryValue(kind, text, words, false);
+  }
+
+  /** The same value with a label that only screens show. */
+  HistoryValue privatelyShownAs(String words) {
+    return new HistoryValue(kind, text, words, true);
   }
 
   /**

@@ -20,14 +20,15 @@ public final class HistoryWriter {
   private HistoryWriter() {}
 
   /**
-   * Writes a history in a format.
+   * Writes a history in a format, without its {@link PrivateContents}.
    *
    * @param start the initial value of each key
    * @throws IllegalArgumentException if the format cannot express the history
    */
   public static void write(
-      HistoryFormat format, History history, HistoryValue start, Appendable out)
+      HistoryFormat format, History recorded, HistoryValue start, Appendable out)
       throws IOException {
+    History history = PrivateContents.removeFrom(recorded);
     switch (format) {
       case EDN -> edn(history, start, out);
       case JSON_LINES -> jsonLines(history, start, out);
@@ -38,7 +39,7 @@ public final class HistoryWriter {
 
   /** Writes JSON lines, with nil as the initial value. */
   public static void jsonLines(History history, Appendable out) throws IOException {
-    jsonLines(history, HistoryValue.NIL, out);
+    write(HistoryFormat.JSON_LINES, history, HistoryValue.NIL, out);
   }
 
   private static void jsonLines(History history, HistoryValue start, Appendable out)

@@ -16,17 +16,20 @@ import sandstore.proto.Event;
 final class ClientLogTest {
   private final HistoryRecorder historyRecorder = new HistoryRecorder();
 
+  /** A workload gives each of its contents a label. */
+  private static HistoryValue content(String digits) {
+    return HistoryValue.content(digits.repeat(32)).shownAs("content " + digits.repeat(4));
+  }
+
   private void recordOperations() {
     ClientLog.ClientRecorder one = historyRecorder.clientLog().recorder("registers-1");
     ClientLog.ClientRecorder two = historyRecorder.clientLog().recorder("registers-2");
-    ClientLog.RecordedCall write =
-        one.invoke(OperationType.WRITE, "/a", HistoryValue.content("aa".repeat(32)));
+    ClientLog.RecordedCall write = one.invoke(OperationType.WRITE, "/a", content("aa"));
     ClientLog.RecordedCall read = two.invoke(OperationType.READ, "/a");
     write.ok();
     read.ok(HistoryValue.NIL);
-    one.invoke(OperationType.WRITE, "/a", HistoryValue.content("bb".repeat(32))).unknown();
-    one.invoke(OperationType.CAS, "/a", HistoryValue.NIL, HistoryValue.content("cc".repeat(32)))
-        .mismatch();
+    one.invoke(OperationType.WRITE, "/a", content("bb")).unknown();
+    one.invoke(OperationType.CAS, "/a", HistoryValue.NIL, content("cc")).mismatch();
     two.invoke(OperationType.RENAME, "/b", HistoryValue.text("/c"))
         .completeAsRead(HistoryValue.NIL);
     two.invoke(OperationType.WRITE, "/b", HistoryValue.NIL).fail();
@@ -72,7 +75,7 @@ final class ClientLogTest {
     historyRecorder.accept(put.build());
     var reader = historyRecorder.clientLog().recorder("reader");
     reader.invoke(OperationType.READ, "/a").ok(HistoryValue.NIL);
-    reader.invoke(OperationType.READ, "/a").ok(HistoryValue.content("aa".repeat(32)));
+    reader.invoke(OperationType.READ, "/a").ok(content("aa"));
 
     assertThat(historyRecorder.history().operations())
         .extracting(Operation::shown)
@@ -82,7 +85,7 @@ final class ClientLogTest {
   @Test
   void anEtagIsNotComparedWithTheHashThatAWorkloadWrote() throws InterruptedException {
     var writer = historyRecorder.clientLog().recorder("appends");
-    writer.invoke(OperationType.WRITE, "/a", HistoryValue.content("aa".repeat(32))).ok();
+    writer.invoke(OperationType.WRITE, "/a", content("aa")).ok();
     succeed("manifest", 7, "");
     assertThat(verdict()).isEqualTo(Verdict.LINEARIZABLE);
     assertThat(historyRecorder.history().remarks()).singleElement().asString().contains("etag");

@@ -35,6 +35,7 @@ import sandstore.lab.reply.ResultKind;
     footer = {
       "The recording contains the events that the lab still has in memory. With --follow, the",
       "command also appends new events until you press Ctrl-C.",
+      "It has no local path. Its only contents of files are short texts from --text.",
       "",
       "  record /tmp/election.rec",
       "  record --follow /tmp/session.rec &"

@@ -134,6 +134,7 @@ public final class Cluster implements AutoCloseable {
   private final AdminStateReporter adminState;
   private final ContentsSurvey survey;
   private final HistoryRecorder recorder = new HistoryRecorder();
+  private final TypedTexts typedTexts;
   private final ClusterResources resources = new ClusterResources();
 
   private final boolean fresh;
@@ -153,8 +154,9 @@ public final class Cluster implements AutoCloseable {
     NodeEndpoints endpoints = config.endpoints();
     fresh = config.fresh();
     this.stateFile = stateFile;
+    typedTexts = new TypedTexts(LabHome.privateFile(home.root(), "typed-texts"), fresh);
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
-    feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
+    feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners, typedTexts::contains);
     labEvents = new LocalEvents(NodeId.LAB, feed);
     channels = new Channels(NodeId.LAB, token, new LinkGate(clock), RpcTap.SILENT, endpoints.tls());
     survey = new ContentsSurvey(feed, labEvents, new NodeCalls(channels));
@@ -481,6 +483,11 @@ public final class Cluster implements AutoCloseable {
   /** Records the file operations of the lab's clients and workloads since the start. */
   public HistoryRecorder recorder() {
     return recorder;
+  }
+
+  /** The contents that are not private. */
+  public TypedTexts typedTexts() {
+    return typedTexts;
   }
 
   /** Whether the cluster started without data. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.output;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
@@ -30,6 +32,8 @@ import sandstore.proto.Picture;
  *   <li>A recording may come from another machine, whose folders are unknown. So a text of the
  *       operating system also loses each other absolute path.
  *   <li>A picture is drawn from events without paths, because it wraps and cuts its lines.
+ *   <li>Events and views also lose the private contents of stored files; see {@link
+ *       ContentRedactor}. So no caller can remove the paths and forget the contents.
  * </ul>
  */
 public final class PathRedactor {
@@ -74,11 +78,17 @@ public final class PathRedactor {
   /** Each folder up to its first character that could be escaped. Few texts have one of them. */
   private final Set<String> beginnings = new HashSet<>();
 
+  private final ContentPolicy policy;
+
+  /** Lazy, because it loads the descriptors of all events. */
+  private final Supplier<ContentRedactor> contents = Suppliers.memoize(this::newContentRedactor);
+
   /**
    * A folder directly below the root, such as {@code /tmp}, stays unless it is the user's home
    * directory. It says nothing about the user, and the store may have a folder of that name.
    */
   public PathRedactor(List<Path> homes, List<Path> workingFolders) {
+    policy = ContentPolicy.TYPED;
     workingFolders.forEach(folder -> add(folder, 2, "(working folder)"));
     Stream.of(System.getProperty("user.home"), System.getenv("HOME"))
         .filter(folder -> folder != null && folder.startsWith("/"))
@@ -87,15 +97,25 @@ public final class PathRedactor {
     compile();
   }
 
-  private PathRedactor(PathRedactor others, Path home) {
+  private PathRedactor(PathRedactor others, List<Path> homes, ContentPolicy policy) {
+    this.policy = policy;
     names.putAll(others.names);
-    add(home, 2, HOME);
+    homes.forEach(home -> add(home, 2, HOME));
     compile();
   }
 
   /** The same paths and the home of another lab, such as that of a trial. */
   public PathRedactor andHome(Path home) {
-    return new PathRedactor(this, home);
+    return new PathRedactor(this, List.of(home), policy);
+  }
+
+  /** The same paths, for another file in which these contents stay. */
+  public PathRedactor keeping(ContentPolicy allowed) {
+    return new PathRedactor(this, List.of(), allowed);
+  }
+
+  private ContentRedactor newContentRedactor() {
+    return new ContentRedactor(policy);
   }
 
   private void compile() {
@@ -150,7 +170,7 @@ public final class PathRedactor {
   }
 
   public LabEvent removeFrom(LabEvent at) {
-    Event event = at.event();
+    Event event = (Event) contents.get().removeFrom(at.event());
     String kind = event.getOperationFailed().getKind() + event.getOperationUnknown().getKind();
     Event changed =
         (Event)
@@ -165,7 +185,8 @@ public final class PathRedactor {
 
   public ClusterView removeFrom(ClusterView view) {
     Picture picture = ViewCodec.of(view);
-    Picture changed = (Picture) MessageTexts.map(picture, this::removeFrom);
+    Picture changed =
+        (Picture) MessageTexts.map(contents.get().removeFrom(picture), this::removeFrom);
     return changed.equals(picture) ? view : ViewCodec.view(changed, view.order());
   }
 

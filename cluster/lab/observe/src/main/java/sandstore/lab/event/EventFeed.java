@@ -29,6 +29,7 @@ public final class EventFeed {
   private final EventQueue queue;
   private final PausedStalls pausedStalls = new PausedStalls();
   private final ChunkPaths chunkPaths;
+  private final TypedContents typedContents;
   private final EventLog log;
   private final Object changed = new Object();
   private final Folding folding;
@@ -42,7 +43,19 @@ public final class EventFeed {
   private boolean open = true;
   private long lastNanos = System.nanoTime();
 
+  /** A feed in which all contents are private. */
   public EventFeed(ClusterView start, Folding folding, ViewListeners listeners) {
+    this(start, folding, listeners, _ -> false);
+  }
+
+  /**
+   * Starts the thread.
+   *
+   * @param isTyped whether a short content was typed at the lab; see {@link TypedContents}
+   */
+  public EventFeed(
+      ClusterView start, Folding folding, ViewListeners listeners, Predicate<String> isTyped) {
+    this.typedContents = new TypedContents(isTyped);
     this.view = start;
     this.log = new EventLog(EventLog.CAPACITY, start);
     this.chunkPaths = new ChunkPaths(log);
@@ -113,9 +126,8 @@ public final class EventFeed {
   private void fold(QueuedEvent entry, long nanos) {
     if (!entry.hidden()) {
       lastNanos = Math.max(lastNanos, Math.min(nanos, System.nanoTime()));
-      LabEvent event =
-          new LabEvent(
-              log.last() + 1, lastNanos, chunkPaths.mark(pausedStalls.mark(entry.event()), view));
+      Event marked = chunkPaths.mark(pausedStalls.mark(typedContents.mark(entry.event())), view);
+      LabEvent event = new LabEvent(log.last() + 1, lastNanos, marked);
       ClusterView after = folding.fold(view, event.event());
       log.add(event, after);
       view = after;

@@ -175,6 +175,9 @@ public final class S3Command implements LabCommand {
         }
       }
       default -> {
+        if (text != null) {
+          context.cluster().typedTexts().add(text);
+        }
         try (LocalSource source =
             local == null
                 ? LocalSource.of(Strings.nullToEmpty(text).getBytes(StandardCharsets.UTF_8))

@@ -86,6 +86,7 @@ public final class Append implements LabCommand {
         append(context, source, path);
       }
     } else if (second == null) {
+      context.cluster().typedTexts().addAppended(text);
       LocalSource source = LocalSource.of(text.getBytes(StandardCharsets.UTF_8));
       append(context, source, RemoteFiles.path(context.remote(first)));
     } else {

@@ -135,6 +135,7 @@ public final class Put implements LabCommand {
         throw new UsageException(
             "--text needs one path in the store", "put --text hello /greeting");
       }
+      context.cluster().typedTexts().add(text);
       put(context, LocalSource.of(text.getBytes(StandardCharsets.UTF_8)), first, "");
       return;
     }

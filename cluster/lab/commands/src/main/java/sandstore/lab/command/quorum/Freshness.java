@@ -152,7 +152,9 @@ public final class Freshness implements LabCommand {
 
   private boolean sample(Cluster cluster, ValueClient client, String key)
       throws InterruptedException {
-    var _ = client.put(key, ByteString.copyFromUtf8("new"), throughAny(cluster));
+    String value = "new";
+    cluster.typedTexts().add(value);
+    var _ = client.put(key, ByteString.copyFromUtf8(value), throughAny(cluster));
     cluster.clock().sleep(after);
     try {
       var _ = client.get(key, true, throughAny(cluster));

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.grade;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sandstore.lab.output.ContentPolicy;
+
+/**
+ * The contents that stay in the recordings of a submission. Grading evaluates the lesson's
+ * conditions again. So besides typed texts, a content stays if it has only words that these
+ * conditions quote: they are the lesson's, however the learner has stored them.
+ */
+record GradedContents(Set<String> quotedWords) implements ContentPolicy {
+  private static final Pattern LITERAL = Pattern.compile("(?<![\\p{L}\\d])'[^'\\n]*'");
+  private static final Pattern WORD = Pattern.compile("[^\\s,|']+");
+
+  static GradedContents of(String lessonSource) {
+    return new GradedContents(
+        LITERAL
+            .matcher(lessonSource)
+            .results()
+            .flatMap(literal -> words(literal.group()).stream())
+            .collect(Collectors.toUnmodifiableSet()));
+  }
+
+  @Override
+  public boolean allows(String content, boolean typed) {
+    List<String> words = words(content);
+    return typed || (!words.isEmpty() && quotedWords.containsAll(words));
+  }
+
+  private static List<String> words(String text) {
+    return WORD.matcher(text).results().map(MatchResult::group).toList();
+  }
+}

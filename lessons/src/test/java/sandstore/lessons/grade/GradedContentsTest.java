@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class GradedContentsTest {
+  private final GradedContents graded =
+      GradedContents.of(
+          """
+          The client's secret isn't graded.
+          check read: event.shown == 'tea 2' && ['-book', 'pen'].all(item, true)
+          """);
+
+  @Test
+  void aContentOfUnknownOriginStaysOnlyIfTheChecksQuoteAllItsWords() {
+    assertThat(List.of("tea 2", "pen,-book", "pen|tea")).allMatch(c -> graded.allows(c, false));
+    assertThat(List.of("secret", "pen 4711", "22", ",")).noneMatch(c -> graded.allows(c, false));
+    assertThat(graded.allows("4711", true)).isTrue();
+  }
+}
