@@ -67,7 +67,7 @@ class LaunchChecksTest {
                 "--enable-native-access=ALL-UNNAMED",
                 "-Xbootclasspath/a:" + jar,
                 "-cp",
-                "nothing-else.jar",
+                "/dev/null/none.jar",
                 Empty.class.getName())
             .redirectErrorStream(true)
             .redirectOutput(Redirect.DISCARD)
