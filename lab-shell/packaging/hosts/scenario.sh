@@ -111,7 +111,7 @@ judge() {
 
 killed_lab() {
   step 'a lab is killed while it holds a partition and a dead node'
-  open_lab second --join first/hosts
+  open_lab second --run-programs --join first/hosts
   must "$workload"
   use first
   must 'kill node3' 'partition node1 | node2,node3'
@@ -159,7 +159,7 @@ leave_and_stop() {
   step 'leaving does not stop the cluster'
   must 'kill node2'
   leave
-  open_lab second --join first/hosts
+  open_lab second --run-programs --join first/hosts
   await_health
   must 'cat /after-kill' 'cat /without-cable' 'cat /without-host' 'cat /after-lease'
   leave

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.consent.ProgramConsent;
 
 /** The options of {@code lab}. */
 @Command(
@@ -55,6 +56,11 @@ final class Arguments {
       names = {"-k", "--keep-going"},
       description = "Continue after a command fails; the first failure decides the exit status.")
   boolean keepGoing;
+
+  @Option(
+      names = ProgramConsent.OPTION,
+      description = "--join, -c, a script: agree to the programs that other files start.")
+  boolean runPrograms;
 
   @Option(names = "--json", description = "Print JSON Lines, for programs.")
   boolean json;

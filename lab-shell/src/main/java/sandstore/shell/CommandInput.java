@@ -68,7 +68,8 @@ record CommandInput(ProgramCall call, LabSession lab, ScriptShutdown shutdown) {
                         if (reply instanceof Reply.Result result && result.kind().equals("serve")) {
                           afterCommand.run();
                         }
-                      }));
+                      }),
+                      ScriptDialog.of(call));
               call.output().endCommand();
               afterCommand.run();
               return outcome;

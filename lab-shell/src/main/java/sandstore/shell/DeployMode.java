@@ -12,9 +12,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.deploy.Deployment;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.error.ErrorText;
+import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.text.English;
 
 /** {@code lab deploy}. */
@@ -124,6 +128,7 @@ final class DeployMode implements MachineMode {
         Deployment.plan(platform, call.workingFolder().resolve(folder), given, force)
             .withDefaultImage("sandstore-lab:" + Main.version());
     deployment.write(UnaryOperator.identity());
+    rememberOwn(call, ClusterFile.read(deployment.folder()));
     String typed = Style.sanitize(CommandLineParser.quoted(folder.toString()));
     deployment.changes().forEach(call.out()::println);
     int count = deployment.options().nodes();
@@ -138,5 +143,20 @@ final class DeployMode implements MachineMode {
     call.out()
         .println("  lab --join " + typed + (deployment.isNew() ? "    and there, once: init" : ""));
     return 0;
+  }
+
+  /** A lab in the usual home then joins without a question. The deployment works without that. */
+  private static void rememberOwn(ProgramCall call, ClusterFile file) {
+    try {
+      Path home =
+          HomeFolder.choose(
+              call.arguments().home, System.getenv(), System.getProperty("user.home"));
+      new ConsentStore(home).addOwn(file);
+    } catch (IOException | UsageException e) {
+      call.err()
+          .println(
+              "lab: the home cannot remember that this cluster is yours, so lab --join will ask: "
+                  + Style.sanitize(ErrorText.of(e)));
+    }
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.ErrorText;
 
-/** A verb for clusters on several machines. It needs no home, so it works beside a running lab. */
+/** A verb for clusters on several machines. It locks no home, so it works beside a running lab. */
 interface MachineMode {
   /** Returns the exit status. */
   int run(ProgramCall call) throws IOException, InterruptedException;

@@ -41,7 +41,11 @@ record OwnLabMode(ProgramCall call, Path home) {
             join == null
                 ? 0
                 : shutdown
-                    .watch(new Script(lab::run, call.printer(false), false))
+                    .watch(
+                        new Script(
+                            (line, replies) -> lab.run(line, replies, ScriptDialog.of(call)),
+                            call.printer(false),
+                            false))
                     .run("join " + CommandLineParser.quoted(call.local(join).toString()))
                     .status();
         return status != 0 ? status : input.run(home, file, attach::prompt, attach::commandEnded);

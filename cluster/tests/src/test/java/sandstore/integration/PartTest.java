@@ -202,7 +202,7 @@ final class PartTest {
         assertThat(lab.lab().runFrom(source, "part use full-jitter").status()).isZero();
       }
       assertThat(lab.path("pids")).doesNotExist();
-      lab.ok("experiment run mine");
+      lab.ok("experiment run mine --run-programs");
       awaitNoProcess();
     }
   }

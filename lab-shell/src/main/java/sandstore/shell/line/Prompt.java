@@ -244,7 +244,10 @@ public final class Prompt {
             Consumer<Reply> job = promptPrinter::acceptFromJob;
             CommandResult outcome =
                 running.run(
-                    line, reply -> (fromJob.get() ? job : afterNews).accept(reply), resumed);
+                    line,
+                    reply -> (fromJob.get() ? job : afterNews).accept(reply),
+                    new PromptDialog(terminal, output),
+                    resumed);
             fromJob.set(plainPrinter.isEmpty());
             news.ifPresent(n -> n.onCommand(false));
 

@@ -12,6 +12,7 @@ import org.jline.terminal.Terminal.SignalHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSession;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
@@ -62,9 +63,9 @@ final class RunningCommand {
   /**
    * @param resumed runs when the lab goes on after Ctrl-Z, because the terminal may have changed
    */
-  CommandResult run(String line, Consumer<Reply> replies, Runnable resumed)
+  CommandResult run(String line, Consumer<Reply> replies, ConsentDialog dialog, Runnable resumed)
       throws InterruptedException {
-    FutureTask<CommandResult> task = new FutureTask<>(() -> run(line, replies));
+    FutureTask<CommandResult> task = new FutureTask<>(() -> run(line, replies, dialog));
     Thread worker = new Thread(task, "command");
     SignalHandler before = onInterrupt(worker::interrupt);
     SignalHandler continueBefore =
@@ -88,11 +89,11 @@ final class RunningCommand {
   }
 
   /** After an early Ctrl-C the command stops at its first wait. */
-  private CommandResult run(String line, Consumer<Reply> replies) {
+  private CommandResult run(String line, Consumer<Reply> replies, ConsentDialog dialog) {
     if (early.getAndSet(false)) {
       Thread.currentThread().interrupt();
     }
-    return lab.run(line, replies);
+    return lab.run(line, replies, dialog);
   }
 
   /** Waits for a command that runs already. Ctrl-C interrupts it. */

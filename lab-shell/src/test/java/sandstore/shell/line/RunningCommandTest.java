@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.reply.CommandResult;
 
 class RunningCommandTest {
@@ -38,7 +39,7 @@ class RunningCommandTest {
   }
 
   private CommandResult run(String line) throws InterruptedException {
-    return running.run(line, reply -> {}, () -> {});
+    return running.run(line, reply -> {}, ConsentDialog.Fixed.UNAVAILABLE, () -> {});
   }
 
   @Test

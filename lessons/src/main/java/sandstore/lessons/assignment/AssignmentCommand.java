@@ -60,9 +60,9 @@ public final class AssignmentCommand implements ImmediateCommand {
   private enum Action {
     STATUS("", 0, 0, ""),
     START("week1.md --student ID", 1, 1, "--student"),
-    OPEN("2", 0, Integer.MAX_VALUE, ""),
+    OPEN("2", 0, Integer.MAX_VALUE, "--run-programs"),
     ANSWER("QUESTION 42", 0, Integer.MAX_VALUE, ""),
-    CHECK("", 0, 0, "--allow"),
+    CHECK("", 0, 0, "--run-programs --allow"),
     SUBMIT("week1.zip", 0, 1, "--force"),
     NEW("week1", 1, 1, "--force"),
     LINT("week1.md", 1, 1, ""),
@@ -143,7 +143,7 @@ public final class AssignmentCommand implements ImmediateCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    StudentActions student = new StudentActions(context);
+    StudentActions student = new StudentActions(context.agreeingIf(grading.runPrograms));
     AssigningActions teacher = new AssigningActions(context, force);
     Optional<String> first = words.stream().findFirst();
     switch (checkedAction(context.typed())) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lessons.catalog.AddedLessons;
 import sandstore.lessons.catalog.Course;
 import sandstore.lessons.catalog.CoursePath;
@@ -25,6 +26,7 @@ import sandstore.lessons.ownraft.RaftFolder;
 import sandstore.lessons.review.MissedPrediction;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.work.PracticeProgress;
+import sandstore.ownraft.contract.ProgramLanguage;
 import sandstore.ownraft.puzzle.MissingRule;
 import sandstore.ownraft.search.RaftStage;
 
@@ -130,7 +132,7 @@ final class CourseMapReader {
             + ", a class of the real node. It builds on "
             + exercise.lesson()
             + ".",
-        exerciseLine(exercise.name(), hasFile),
+        exerciseLine(exercise.name(), Stream.of(exercise.fileName())),
         true);
   }
 
@@ -148,13 +150,19 @@ final class CourseMapReader {
         state(passed == stages, hasFile || passed > 0),
         passed + " of " + stages + " stages",
         "Fill in a skeleton. The lab searches for a run that breaks your Raft, and then stores real files with it.",
-        exerciseLine(RaftExercise.NAME, hasFile),
+        exerciseLine(
+            RaftExercise.NAME, Stream.of(ProgramLanguage.values()).map(ProgramLanguage::fileName)),
         true);
   }
 
-  /** The action start refuses to overwrite the learner's file. */
-  private static String exerciseLine(String name, boolean hasFile) {
-    return (hasFile ? "exercise run " : "exercise start ") + name;
+  /**
+   * One key runs this line, so it starts only the learner's own program. The action start refuses
+   * to overwrite any other, and names the line that runs it.
+   */
+  private String exerciseLine(String name, Stream<String> fileNames) {
+    List<Path> files = fileNames.map(workingFolder::resolve).filter(Files::exists).toList();
+    boolean isOwn = !files.isEmpty() && files.stream().allMatch(new ConsentStore(home)::isOwn);
+    return (isOwn ? "exercise run " : "exercise start ") + name;
   }
 
   private Item drill() throws IOException {

@@ -293,6 +293,7 @@ public final class ExerciseCommand implements ImmediateCommand {
     Exercise exercise = Exercise.CATALOG.named(name);
     Path file = file(context, exercise);
     raftOptions.skeleton(file, exercise.name()).write(exercise.withMistake());
+    context.consent().rememberOwn(file);
     context.result(
         new ExerciseFields.Started(file),
         Style.STRONG.of(exercise.description()),
@@ -326,6 +327,7 @@ public final class ExerciseCommand implements ImmediateCommand {
       throw new UsageException(
           "this folder has no file " + exercise.fileName(), "exercise start " + exercise.name());
     }
+    context.consent().rememberOwn(file);
     while (true) {
       SaveWatcher saves = new SaveWatcher(List.of(file));
       context.note("compiling " + exercise.fileName());

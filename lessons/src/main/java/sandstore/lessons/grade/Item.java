@@ -2,7 +2,9 @@
 package sandstore.lessons.grade;
 
 import java.io.IOException;
+import java.util.List;
 import sandstore.lab.CommandContext;
+import sandstore.lab.consent.NamedProgram;
 import sandstore.lessons.work.UngradableException;
 
 /** One thing that a student does and hands in, such as a lesson or a program. */
@@ -27,6 +29,11 @@ public interface Item {
   /** What a student may see of a result before the teacher does. */
   default ItemResult forStudent(ItemResult result) {
     return result;
+  }
+
+  /** The student's programs in the working folder that this item would run now. */
+  default List<NamedProgram> programs(CommandContext context) throws IOException {
+    return List.of();
   }
 
   /** Whether grading runs a student's program. */

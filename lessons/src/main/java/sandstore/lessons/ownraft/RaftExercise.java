@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.consent.NamedProgram;
+import sandstore.lab.consent.ProgramConsent;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
 import sandstore.lab.reply.ResultKind;
@@ -114,6 +116,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     ProgramLanguage language = options.language().orElse(ProgramLanguage.PYTHON);
     Path file = folder().file(language);
     options.skeleton(file, NAME).write(RaftTexts.skeleton(language));
+    context.consent().rememberOwn(file);
     context.result(
         new ExerciseFields.Started(file),
         "wrote " + file,
@@ -131,6 +134,8 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
       throw new UsageException(
           "--watch needs a command that names the file to watch", "--rules 'go run raft.go'");
     }
+    skeletonOf(command).ifPresent(context.consent()::rememberOwn);
+    context.consent().rememberOwnIn(folder().path(), command);
     while (true) {
       SaveWatcher saves = new SaveWatcher(watched);
       Optional<String> problem = new RaftVerdict(context, options, folder(), command).judge();
@@ -156,8 +161,52 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     }
   }
 
+  /** The main file that a command runs, if the lab has chosen the command. */
+  private Optional<Path> skeletonOf(String command) {
+    return Stream.of(ProgramLanguage.values())
+        .filter(one -> List.of(one.command(), one.commandForSeveralFiles()).contains(command))
+        .map(folder()::file)
+        .findFirst();
+  }
+
+  /**
+   * The line that runs the program of a saved failure. That failure may come from another person,
+   * together with a program that the user has never started.
+   */
+  private String agreedCommand() throws IOException, InterruptedException {
+    context.requireRightToRunPrograms();
+    String command = folder().command(options);
+    if (options.rules == null || options.rules.isBlank()) {
+      context
+          .agreeingIf(options.runPrograms)
+          .consent()
+          .require(
+              "the saved failure", List.of(NamedProgram.inFile(skeletonOf(command).orElseThrow())));
+    }
+    return command;
+  }
+
+  /** Empty if the walk may try no other moves, because they would start an unknown program. */
+  private String commandOfWalk() throws IOException, InterruptedException {
+    if (options.rules != null || options.runPrograms) {
+      return agreedCommand();
+    }
+    if (folder().savedAt() == 0 || !context.mayRunPrograms()) {
+      return "";
+    }
+    String command = folder().command(options);
+    NamedProgram program = NamedProgram.inFile(skeletonOf(command).orElseThrow());
+    if (context.consent().store().allows(program)) {
+      return command;
+    }
+    context.note(
+        "other moves would run %s; to allow them, add %s"
+            .formatted(Style.sanitize(program.description()), ProgramConsent.OPTION));
+    return "";
+  }
+
   /** A terminal shows the recording in the live views, in place of this text. */
-  private void walk() throws IOException {
+  private void walk() throws IOException, InterruptedException {
     Path file = folder().path().resolve(RaftFolder.RECORDING);
     if (!Files.exists(file)) {
       throw RaftFolder.noFailure();
@@ -184,14 +233,8 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
             .forEach(line -> text.add("     " + Style.DIM.of(Style.sanitize(line))));
       }
     }
-    boolean hasProgram = options.rules != null || folder().savedAt() > 0;
-    if (options.rules != null) {
-      context.requireRightToRunPrograms();
-    }
     context.result(
-        new ScreenResult.OpenWalk(file.toString(), hasProgram ? folder().command(options) : ""),
-        new Walk(file),
-        text);
+        new ScreenResult.OpenWalk(file.toString(), commandOfWalk()), new Walk(file), text);
   }
 
   private void replay() throws IOException, InterruptedException {
@@ -201,9 +244,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
     try {
       failure =
           ProcessReplay.play(
-              context,
-              script,
-              new OwnRaftSettings(folder().command(options), folder().path(), true));
+              context, script, new OwnRaftSettings(agreedCommand(), folder().path(), true));
     } catch (ProgramException e) {
       throw new ExpectationFailedException(RaftVerdict.report(context, e));
     }

@@ -198,7 +198,8 @@ class AssignmentTest {
     lab.write("raft.sh", "python3 mine.txt\n");
     assertThat(lab.run(0, "assignment start a.md --student anna"))
         .contains("? of 8", "assignment check");
-    assertThat(lab.run(0, "assignment check")).contains("8 of 8");
+    assertThat(lab.run(2, "assignment check")).contains("nothing was started", "raft.sh");
+    assertThat(lab.run(0, "assignment check --run-programs")).contains("8 of 8");
     assertThat(lab.run(0, "assignment submit work.zip"))
         .contains("8 of 8", "programs/raft/mine.txt")
         .doesNotContain("diary");

@@ -16,6 +16,9 @@ import sandstore.lab.cluster.control.NodeCalls;
 import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.members.OperatorTurn;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.consent.ConsentDialog;
+import sandstore.lab.consent.ConsentStore;
+import sandstore.lab.consent.ProgramConsent;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.local.LocalPaths;
 import sandstore.lab.local.PatternSearch;
@@ -316,6 +319,19 @@ public final class CommandContext {
           "this line would start a program, so it is refused in a lesson and over the network",
           "type it at the lab's prompt, after lesson quit");
     }
+  }
+
+  /** The same context, in which the user has agreed to all programs if the option is given. */
+  public CommandContext agreeingIf(boolean runPrograms) {
+    return runPrograms
+        ? new CommandContext(
+            lab, runner, statement, source.asking(ConsentDialog.Fixed.AGREED), changes)
+        : this;
+  }
+
+  /** Decides whether a file may start a program, and remembers the user's own files. */
+  public ProgramConsent consent() {
+    return new ProgramConsent(new ConsentStore(lab.home()), source.dialog(), this::note);
   }
 
   /** Whether the line came over the network. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.reply.Reply;
 
 /**
@@ -20,6 +21,7 @@ import sandstore.lab.reply.Reply;
  * @param waitsForClock whether its commands wait as long as the clock is stopped, instead of
  *     becoming jobs
  * @param surface where the user types the lines
+ * @param dialog asks before a file starts a program
  */
 public record CommandSource(
     Path workingFolder,
@@ -29,7 +31,8 @@ public record CommandSource(
     Consumer<Reply> replies,
     AtomicReference<CurrentFolder> currentFolder,
     boolean waitsForClock,
-    Surface surface) {
+    Surface surface,
+    ConsentDialog dialog) {
   /** Where the lines are typed. */
   public enum Surface {
     /** A script or a program. */
@@ -107,7 +110,8 @@ public record CommandSource(
         replies,
         new AtomicReference<>(CurrentFolder.ROOT),
         false,
-        access == Access.PAGE ? Surface.CARDS : Surface.NONE);
+        access == Access.PAGE ? Surface.CARDS : Surface.NONE,
+        ConsentDialog.Fixed.UNAVAILABLE);
   }
 
   /** A source without standard input. */
@@ -125,17 +129,26 @@ public record CommandSource(
         replies,
         currentFolder,
         waitsForClock,
-        surface);
+        surface,
+        dialog);
   }
 
   CommandSource withJson(boolean asJson) {
     return new CommandSource(
-        workingFolder, access, input, asJson, replies, currentFolder, waitsForClock, surface);
+        workingFolder,
+        access,
+        input,
+        asJson,
+        replies,
+        currentFolder,
+        waitsForClock,
+        surface,
+        dialog);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
     return new CommandSource(
-        workingFolder, access, input, json, others, currentFolder, waitsForClock, surface);
+        workingFolder, access, input, json, others, currentFolder, waitsForClock, surface, dialog);
   }
 
   /**
@@ -150,19 +163,34 @@ public record CommandSource(
         replies,
         new AtomicReference<>(folder),
         waitsForClock,
-        surface);
+        surface,
+        dialog);
   }
 
-  /** A copy whose commands never become jobs by themselves. */
+  /** A copy whose commands never become jobs by themselves, and never read the keyboard. */
   public CommandSource waitingForClock() {
     return new CommandSource(
-        workingFolder, access, input, json, replies, currentFolder, true, surface);
+        workingFolder,
+        access,
+        input,
+        json,
+        replies,
+        currentFolder,
+        true,
+        surface,
+        dialog.inBackground());
   }
 
   /** A copy for another interface. */
   public CommandSource on(Surface other) {
     return new CommandSource(
-        workingFolder, access, input, json, replies, currentFolder, waitsForClock, other);
+        workingFolder, access, input, json, replies, currentFolder, waitsForClock, other, dialog);
+  }
+
+  /** A copy that gets the user's consent in another way. */
+  public CommandSource asking(ConsentDialog other) {
+    return new CommandSource(
+        workingFolder, access, input, json, replies, currentFolder, waitsForClock, surface, other);
   }
 
   CurrentFolder folder() {

@@ -8,6 +8,7 @@ import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
@@ -31,6 +32,11 @@ public interface LabSession extends AutoCloseable {
    * @param replies jobs call it from their threads, also after this method has returned
    */
   CommandResult run(String line, Consumer<Reply> replies);
+
+  /** The same for a user who can be asked before a file starts a program. */
+  default CommandResult run(String line, Consumer<Reply> replies, ConsentDialog dialog) {
+    return run(line, replies);
+  }
 
   /**
    * The retained events of the cluster up to now; empty when none is up. A live view calls this for

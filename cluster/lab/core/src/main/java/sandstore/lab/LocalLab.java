@@ -17,6 +17,7 @@ import sandstore.lab.CommandSource.Access;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPosition;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
@@ -130,6 +131,11 @@ public final class LocalLab implements Lab {
   }
 
   @Override
+  public CommandResult run(String line, Consumer<Reply> replies, ConsentDialog dialog) {
+    return runFrom(ownSource(replies).asking(dialog), line);
+  }
+
+  @Override
   public CommandResult runToEnd(String line, Consumer<Reply> replies) {
     return runFrom(ownSource(replies).waitingForClock(), line);
   }
@@ -143,7 +149,8 @@ public final class LocalLab implements Lab {
         replies,
         common.currentFolder,
         false,
-        CommandSource.Surface.of(common.hasPrompt, common.showsCards));
+        CommandSource.Surface.of(common.hasPrompt, common.showsCards),
+        ConsentDialog.Fixed.UNAVAILABLE);
   }
 
   @Override

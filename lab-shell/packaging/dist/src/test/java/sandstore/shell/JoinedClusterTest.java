@@ -103,6 +103,7 @@ final class JoinedClusterTest extends JoinedLab {
               "other",
               "--home",
               scratch.resolve("other").toString(),
+              "--run-programs",
               "--join",
               file.file().toString(),
               "-c",

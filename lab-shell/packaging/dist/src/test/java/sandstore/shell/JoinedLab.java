@@ -18,15 +18,17 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.joined.JoinedCluster;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
+import sandstore.wire.standalone.ClusterFile;
 
 /** A lab in this process, and the nodes on loopback that it joins. */
 abstract class JoinedLab {
   static final Duration BOUND = Duration.ofMinutes(2);
 
-  static final String JOIN = "join 'the class/" + LoopbackNodes.FOR_LABS + "'";
+  static final String JOIN = "join 'the class/" + LoopbackNodes.FOR_LABS + "' --run-programs";
 
   private static Path launcher;
 
@@ -106,6 +108,9 @@ abstract class JoinedLab {
           .atMost(BOUND)
           .untilAsserted(() -> assertThat(nodes.output(name)).contains("waits for init"));
     }
+    // The lab's user has deployed the cluster, so she may change its lines while she is joined.
+    new ConsentStore(lab.home())
+        .addOwn(ClusterFile.read(nodes.folder.resolve(LoopbackNodes.FOR_LABS)));
     assertThat(ok(JOIN)).contains("init creates the cluster");
     assertThat(ok("init")).contains("founded raft of " + count);
     return loops;

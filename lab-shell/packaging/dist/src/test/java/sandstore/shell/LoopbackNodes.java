@@ -175,6 +175,7 @@ final class LoopbackNodes implements AutoCloseable {
                 .toList());
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("LAB_ARCHIVES", "now");
+    command.environment().put(HomeFolder.VARIABLE, deployersHome().toString());
     Process process =
         command
             .redirectErrorStream(true)
@@ -183,6 +184,11 @@ final class LoopbackNodes implements AutoCloseable {
     process.getOutputStream().close();
     processes.add(process);
     return process;
+  }
+
+  /** {@code lab deploy} records there that the cluster is the user's own. */
+  private Path deployersHome() {
+    return folder.resolveSibling("deployer");
   }
 
   String output(String name) throws IOException {
@@ -198,7 +204,9 @@ final class LoopbackNodes implements AutoCloseable {
   private Result deployInThisJvm(String... arguments) throws IOException, InterruptedException {
     var text = new ByteArrayOutputStream();
     var out = new StandardOutput(text, () -> false);
-    var call = new ProgramCall(new Arguments(), out, out.stream(), folder.getParent());
+    var options = new Arguments();
+    options.home = deployersHome();
+    var call = new ProgramCall(options, out, out.stream(), folder.getParent());
     System.setProperty("lab.root", launcher.getParent().getParent().toString());
     System.setProperty(
         "lab.jar", Files.writeString(folder.resolveSibling("empty.jar"), "").toString());

@@ -89,6 +89,15 @@ public record Experiment(
         : Stream.empty();
   }
 
+  /** The names of the files that any variant starts as parts. */
+  List<String> programNames() {
+    return variants().stream()
+        .flatMap(variant -> statements(allSteps().toList(), variant))
+        .flatMap(Experiment::programsOf)
+        .distinct()
+        .toList();
+  }
+
   /** Each combination of values. The first variable changes most slowly. */
   List<Variant> variants() {
     return Variant.all(variables);

@@ -17,6 +17,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.syntax.MarkedLine;
+import sandstore.lab.syntax.PathPattern;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.settings.TopologyKind;
@@ -62,6 +63,7 @@ final class ExperimentCheck {
           units.putIfAbsent(step.measure(), MeasuredValue.of(text, lab, before.toList()).unit());
         } else {
           checkCommands(new MarkedLine(text), all);
+          requireFixedPrograms(text, variant.fill(step.text(), 2, 2));
         }
       } catch (UsageException e) {
         String where =
@@ -108,6 +110,25 @@ final class ExperimentCheck {
                       "the cluster has no " + node.group(),
                       "up starts " + English.count(nodes, "node"));
                 }));
+  }
+
+  /** The user agrees to programs before the first trial, so each name must mean one known file. */
+  private static void requireFixedPrograms(String line, String inAnotherTrial) {
+    List<String> names = programsIn(line);
+    if (!names.equals(programsIn(inAnotherTrial))
+        || new MarkedLine(line)
+            .statements().stream()
+                .flatMap(statement -> statement.arguments().stream())
+                .anyMatch(
+                    word -> names.contains(word.text()) && PathPattern.of(word).hasWildcard())) {
+      throw new UsageException(
+          "the name of a program cannot have a wildcard, $trial or $seed",
+          "to compare several programs: vary rule a.py b.py");
+    }
+  }
+
+  private static List<String> programsIn(String line) {
+    return new MarkedLine(line).statements().stream().flatMap(Experiment::programsOf).toList();
   }
 
   private void requireProgram(String name) {

@@ -20,6 +20,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.consent.ProgramConsent;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ResultKind;
@@ -43,6 +44,7 @@ import sandstore.lab.syntax.UsageException;
       "An experiment is a script. It runs on clusters of its own, and never touches yours. new",
       "writes a commented example, or a copy of the lab's experiment with that name. Ctrl-C keeps",
       "the finished trials, and the same line continues. show repeats the last result.",
+      "Before another person's script starts a program, the lab names the program and asks once.",
       "",
       "  vary NAME VALUE...      each value in turn replaces $$NAME; one or two such lines",
       "  up raft ...             the lines above trials prepare each new cluster",
@@ -129,6 +131,11 @@ public final class ExperimentCommand implements LabCommand {
   @Option(names = "--again", description = "discard the trials of an unfinished run")
   private boolean again;
 
+  @Option(
+      names = ProgramConsent.OPTION,
+      description = "agree to the programs that the script starts, without a question")
+  private boolean runPrograms;
+
   @Mixin private ResultFiles files = new ResultFiles();
 
   @Override
@@ -142,19 +149,20 @@ public final class ExperimentCommand implements LabCommand {
     switch (action) {
       case "list" -> list(context);
       case "new" -> create(context);
-      case "show" -> session(context).showLast();
+      case "show" -> session(context, ExperimentScripts.find(context, name)).showLast();
       default -> {
-        var _ = session(context).run(trials, seed == null ? 1 : seed, again);
+        Experiment experiment = ExperimentScripts.find(context, name);
+        ExperimentSession session = session(context, experiment);
+        ExperimentScripts.requireConsent(context.agreeingIf(runPrograms), name, experiment);
+        var _ = session.run(trials, seed == null ? 1 : seed, again);
       }
     }
   }
 
-  private ExperimentSession session(CommandContext context) throws IOException {
+  private ExperimentSession session(CommandContext context, Experiment experiment)
+      throws IOException {
     return new ExperimentSession(
-        context,
-        ExperimentScripts.find(context, name),
-        files,
-        Style.sanitize(CommandLineParser.quoted(name)));
+        context, experiment, files, Style.sanitize(CommandLineParser.quoted(name)));
   }
 
   @Override
@@ -175,6 +183,7 @@ public final class ExperimentCommand implements LabCommand {
         && (trials != null
             || seed != null
             || again
+            || runPrograms
             || !(files.isEmpty() || action.equals("show")))) {
       throw new UsageException(
           "these options do not apply to experiment " + action, "they belong to experiment run");
@@ -207,6 +216,9 @@ public final class ExperimentCommand implements LabCommand {
     }
     OutputFile.of(file, OutputKind.NONE)
         .write(ExperimentScripts.starter(ExperimentScripts.nameOf(file)));
+    if (context.mayRunPrograms()) { // a lesson's file is not the user's work
+      context.consent().rememberOwn(file);
+    }
     context.result(
         new Created(file),
         "wrote " + Style.sanitize(file.toString()),

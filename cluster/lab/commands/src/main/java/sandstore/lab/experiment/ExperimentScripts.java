@@ -5,10 +5,12 @@ import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.consent.NamedProgram;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.ResourceText;
@@ -51,12 +53,7 @@ public final class ExperimentScripts {
 
   /** Throws {@link UsageException} if there is no such script, or it has a mistake. */
   static Experiment find(CommandContext context, String typed) throws IOException {
-    Optional<Path> file =
-        Stream.of(withExtension(typed), typed)
-            .filter(name -> !SHIPPED.contains(name))
-            .map(context::local)
-            .filter(Files::isRegularFile)
-            .findFirst();
+    Optional<Path> file = fileOf(context, typed);
     if (file.isPresent()) {
       if (SHIPPED.contains(typed)) {
         context.note("this is your file " + withExtension(typed) + ", not the lab's own " + typed);
@@ -72,6 +69,31 @@ public final class ExperimentScripts {
           "the lab has " + English.and(SHIPPED) + "; experiment new NAME begins your own");
     }
     return shipped(typed);
+  }
+
+  private static Optional<Path> fileOf(CommandContext context, String typed) {
+    return Stream.of(withExtension(typed), typed)
+        .filter(name -> !SHIPPED.contains(name))
+        .map(context::local)
+        .filter(Files::isRegularFile)
+        .findFirst();
+  }
+
+  /**
+   * Gets the user's consent to the programs of a script, unless the script is her own.
+   *
+   * @param checked what {@link #find} has returned; its lines have no mistake
+   */
+  static void requireConsent(CommandContext context, String typed, Experiment checked)
+      throws IOException, InterruptedException {
+    List<NamedProgram> programs = new ArrayList<>();
+    for (String name : checked.programNames()) {
+      programs.add(NamedProgram.inFile(checked.programs().orElseThrow().resolve(name)));
+    }
+    Optional<Path> file = fileOf(context, typed);
+    if (file.isEmpty() || !context.consent().store().isOwn(file.get())) {
+      context.consent().require(withExtension(checked.name()), programs);
+    }
   }
 
   /** The script in a file, without the right to start a program. */

@@ -245,6 +245,7 @@ public final class PartCommand implements LabCommand {
             java
                 ? PartStarter.java(example.orElse(PartExample.of(kind).get(0)))
                 : PartStarter.python(kind));
+    context.consent().rememberOwn(file);
     PartExercise exercise = PartExercise.of(kind);
     context.result(
         new Written(kind.word(), file),

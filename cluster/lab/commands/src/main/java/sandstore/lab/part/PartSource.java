@@ -70,6 +70,7 @@ record PartSource(PartKind kind, String name, Optional<Path> file, Optional<Prog
               + named.or(() -> PartKind.named(typed)).orElse(PartKind.PLACEMENT).word()
               + " writes a file; part list names the examples");
     }
+    context.consent().rememberOwn(file);
     String name = String.valueOf(file.getFileName());
     return new PartSource(
         named.isPresent() ? named.get() : kindOf(file, name),

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.lab.card.Card;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -65,7 +66,7 @@ public final class AttachedConfinedSession implements ConfinedSession {
 
   @Override
   public CommandResult run(String line, boolean readOnly, Consumer<Reply> replies) {
-    RemoteCommand command = new RemoteCommand(replies);
+    RemoteCommand command = new RemoteCommand(replies, ConsentDialog.Fixed.UNAVAILABLE);
     command.start(
         LabServiceGrpc.newStub(channels.free(NodeId.LAB))::runConfined,
         Typed.newBuilder().setLine(line).setOnlyLooks(readOnly).build());

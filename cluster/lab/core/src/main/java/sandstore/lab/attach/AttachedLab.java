@@ -15,6 +15,7 @@ import sandstore.lab.CurrentFolder;
 import sandstore.lab.LabSession;
 import sandstore.lab.StartedJobs;
 import sandstore.lab.card.Card;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.Subscription;
@@ -173,6 +174,11 @@ public final class AttachedLab implements LabSession {
 
   @Override
   public CommandResult run(String line, Consumer<Reply> replies) {
+    return run(line, replies, ConsentDialog.Fixed.UNAVAILABLE);
+  }
+
+  @Override
+  public CommandResult run(String line, Consumer<Reply> replies, ConsentDialog dialog) {
     try {
       var unused = CommandLineParser.parse(line); // a line that is too long may not fit a message
     } catch (UsageException e) {
@@ -189,10 +195,13 @@ public final class AttachedLab implements LabSession {
             becameJob.set(true);
           }
         };
-    RemoteCommand command = new RemoteCommand(replies.andThen(this::followCd).andThen(noticeJob));
+    RemoteCommand command =
+        new RemoteCommand(replies.andThen(this::followCd).andThen(noticeJob), dialog);
     var typed = Typed.newBuilder().setLine(line).setWorkingFolder(workingFolder.toString());
     CurrentFolder current = currentFolder;
     typed
+        .setRunPrograms(dialog == ConsentDialog.Fixed.AGREED)
+        .setCanAsk(!(dialog instanceof ConsentDialog.Fixed))
         .setFolderCluster(current.cluster())
         .setStoreFolder(current.path())
         .setPreviousFolder(current.previous());

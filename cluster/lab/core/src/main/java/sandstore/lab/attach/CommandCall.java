@@ -5,12 +5,14 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandSource;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.CurrentFolder;
 import sandstore.lab.Lab;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
@@ -29,6 +31,7 @@ final class CommandCall implements StreamObserver<RunRequest> {
   private final ServerCallStreamObserver<RunResponse> terminal;
   private final boolean confined;
   private @Nullable Thread command;
+  private Optional<Boolean> answer = Optional.empty();
   private boolean halfClosed;
   private boolean ended;
   private boolean closed;
@@ -46,6 +49,10 @@ final class CommandCall implements StreamObserver<RunRequest> {
     switch (request.getWhatCase()) {
       case TYPED -> start(request.getTyped());
       case INTERRUPT -> interrupt();
+      case AGREES -> {
+        answer = Optional.of(request.getAgrees());
+        notifyAll();
+      }
       case WHAT_NOT_SET -> {} // of a later version
     }
   }
@@ -79,8 +86,26 @@ final class CommandCall implements StreamObserver<RunRequest> {
         lab.runFrom(
             new CommandSource(folder, access, this::reply)
                 .in(current)
-                .on(CommandSource.Surface.of(typed.getHasPrompt(), typed.getShowsCards())),
+                .on(CommandSource.Surface.of(typed.getHasPrompt(), typed.getShowsCards()))
+                .asking(dialogOf(typed)),
             typed.getLine()));
+  }
+
+  private ConsentDialog dialogOf(Typed typed) {
+    if (typed.getRunPrograms()) {
+      return ConsentDialog.Fixed.AGREED;
+    }
+    return typed.getCanAsk() ? this::ask : ConsentDialog.Fixed.UNAVAILABLE;
+  }
+
+  /** A disconnect interrupts the wait. */
+  private synchronized boolean ask(String question) throws InterruptedException {
+    answer = Optional.empty();
+    send(RunResponse.newBuilder().setQuestion(question).build());
+    while (answer.isEmpty() && !closed) {
+      wait();
+    }
+    return answer.orElse(false);
   }
 
   private void startThread(Supplier<CommandResult> line) {

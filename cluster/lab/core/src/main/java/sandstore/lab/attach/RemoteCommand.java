@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.consent.ConsentDialog;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.Interrupt;
@@ -29,10 +30,12 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
   private record Received(RunResponse response, @Nullable Status end) {}
 
   private final Consumer<Reply> replies;
+  private final ConsentDialog dialog;
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private @Nullable ClientCallStreamObserver<RunRequest> call;
 
-  RemoteCommand(Consumer<Reply> replies) {
+  RemoteCommand(Consumer<Reply> replies, ConsentDialog dialog) {
+    this.dialog = dialog;
     this.replies = replies;
   }
 
@@ -62,14 +65,14 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
           return new CommandResult(
               3, "stopped by Ctrl-C without an answer; the operation may have happened", "", true);
         }
-        sendInterrupt();
+        send(RunRequest.newBuilder().setInterrupt(Interrupt.getDefaultInstance()));
       }
     }
   }
 
-  private void sendInterrupt() {
+  private void send(RunRequest.Builder request) {
     try {
-      call().onNext(RunRequest.newBuilder().setInterrupt(Interrupt.getDefaultInstance()).build());
+      call().onNext(request.build());
     } catch (IllegalStateException e) {
       // The call has just ended. Its status is in the queue.
     }
@@ -83,6 +86,9 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
     }
     call().request(1);
     ReplyCodec.reply(next.response()).ifPresent(replies);
+    if (next.response().hasQuestion()) {
+      send(RunRequest.newBuilder().setAgrees(dialog.ask(next.response().getQuestion())));
+    }
     return next.response().hasEnding()
         ? Optional.of(ReplyCodec.result(next.response().getEnding()))
         : Optional.empty();

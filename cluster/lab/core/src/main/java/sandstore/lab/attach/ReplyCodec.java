@@ -64,7 +64,7 @@ final class ReplyCodec {
     return note.getJob() == 0 ? Optional.empty() : Optional.of(new JobStatus(note.getJob(), end));
   }
 
-  /** Empty for the end of a line, and for kinds from a later version. */
+  /** Empty for the end of a line, for a question, and for kinds from a later version. */
   static Optional<Reply> reply(RunResponse response) {
     return switch (response.getWhatCase()) {
       case RESULT -> {
@@ -90,7 +90,7 @@ final class ReplyCodec {
                 p.getDetail(),
                 p.getChartList()));
       }
-      case ENDING, WHAT_NOT_SET -> Optional.empty();
+      case ENDING, QUESTION, WHAT_NOT_SET -> Optional.empty();
     };
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ImmediateCommand;
@@ -17,6 +18,8 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.command.shared.JoinedFields;
+import sandstore.lab.consent.NamedProgram;
+import sandstore.lab.consent.ProgramConsent;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -38,8 +41,8 @@ import sandstore.wire.standalone.ClusterFile;
       "Several labs can observe one cluster, but only one at a time can inject faults. Its faults",
       "end when that lab disconnects or crashes. The command down disconnects the lab, and the",
       "cluster continues to run.",
-      "The lab executes commands that the cluster file contains, so use only a file that you",
-      "trust.",
+      "A cluster file can contain shell lines. Unless you have deployed it yourself, the lab shows",
+      "them and asks once before it runs any.",
       "",
       "  join class/sandstore.cluster",
       "  join class"
@@ -47,6 +50,11 @@ import sandstore.wire.standalone.ClusterFile;
 public final class Join implements ImmediateCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "a cluster file, or its folder")
   private String file = "";
+
+  @Option(
+      names = ProgramConsent.OPTION,
+      description = "agree to the shell lines of the cluster file, without a question")
+  private boolean runPrograms;
 
   /**
    * A cluster on other machines.
@@ -60,18 +68,21 @@ public final class Join implements ImmediateCommand {
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
     context.requireRightToRunPrograms();
-    open(context, context.local(file));
+    open(context.agreeingIf(runPrograms), context.local(file));
     report(context, "join", "joined");
   }
 
   static void open(CommandContext context, Path path) throws InterruptedException {
+    context.lab().lifecycle().requireDown();
     try {
+      ClusterFile cluster = ClusterFile.read(path);
+      context.consent().require(cluster.file().toString(), NamedProgram.inCluster(cluster));
       var unused =
           context
               .lab()
               .lifecycle()
               .join(
-                  ClusterFile.read(path),
+                  cluster,
                   (done, total, what) -> context.progress("join", done, total, "nodes", what));
     } catch (IOException e) {
       throw new UsageException(

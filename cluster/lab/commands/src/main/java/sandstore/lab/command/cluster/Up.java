@@ -5,6 +5,7 @@ import static sandstore.lab.Allow.Caller.REMOTE;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -348,7 +349,9 @@ public final class Up implements ImmediateCommand {
           "--rules needs a command and raft with 3 to 5 nodes, without --sites, --on or --survivors",
           "up raft --rules 'python3 raft.py'");
     }
-    return new OwnRaftSettings(command, context.local(".").toAbsolutePath(), false);
+    Path folder = context.local(".").toAbsolutePath();
+    context.consent().rememberOwnIn(folder, command);
+    return new OwnRaftSettings(command, folder, false);
   }
 
   private ClusterSpec onHosts(ClusterLifecycle lifecycle) {

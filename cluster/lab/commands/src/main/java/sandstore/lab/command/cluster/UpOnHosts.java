@@ -69,6 +69,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
     requireKnownHosts(deployment);
 
     deployment.write(usual -> settings(usual, spec));
+    context.consent().store().addOwn(ClusterFile.read(folder));
     if (deployment.isNew()) {
       LabHome.replace(unfounded, new byte[0]);
     }

@@ -72,7 +72,9 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
               + ": the cluster file has no "
               + node.id()
               + ".command",
-          "faults of links, such as isolate " + node.id() + ", need none");
+          "faults of links, such as isolate "
+              + node.id()
+              + ", need none; a line that has changed since the join needs down, and join again");
     }
   }
 
