@@ -333,7 +333,7 @@ train() {
   rm -f "$archive" "$nodes" "$nodes.new"
   # shellcheck disable=SC2086 # the options are words
   if run_in_background show_training_progress "$@" "$java" $options -XX:AOTCacheOutput="$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
-    -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp /dev/null/none.jar "$main" --train &&
+    -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp /dev/no-such.jar "$main" --train &&
     [ -f "$archive.new" ]; then
     mv -f "$archive.new" "$archive"
     [ -f "$nodes.new" ] && mv -f "$nodes.new" "$nodes"

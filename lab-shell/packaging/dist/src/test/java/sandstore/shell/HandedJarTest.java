@@ -20,7 +20,8 @@ class HandedJarTest {
   @TempDir private Path folder;
 
   @Test
-  void theClassPathsOfTheLabAndItsNodesCannotHoldAFile() throws IOException, InterruptedException {
+  void theClassPathsOfTheLabAndItsNodesAreOutsideTheUsersFolders()
+      throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -43,7 +44,7 @@ class HandedJarTest {
               .filter(arguments -> arguments.contains("-cp"))
               .map(arguments -> arguments.get(arguments.indexOf("-cp") + 1))
               .toList();
-      assertThat(classPaths).hasSize(2).allMatch(path -> path.startsWith("/dev/null/"));
+      assertThat(classPaths).hasSize(2).allMatch(path -> path.startsWith("/dev/"));
     } finally {
       lab.destroy();
       lab.waitFor();

@@ -72,7 +72,7 @@ final class LaunchChecks {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(NodeFlags.of(system.getProperty("lab.jar", ""), archive));
-    command.addAll(List.of("-XX:AOTMode=on", "-cp", "/dev/null/none.jar", "-version"));
+    command.addAll(List.of("-XX:AOTMode=on", "-cp", "/dev/no-such.jar", "-version"));
     ProcessBuilder java = new ProcessBuilder(command);
     JavaOptions.removeIgnored(java.environment());
     return succeeds(java);

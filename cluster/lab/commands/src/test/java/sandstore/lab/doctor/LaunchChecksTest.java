@@ -67,7 +67,7 @@ class LaunchChecksTest {
                 "--enable-native-access=ALL-UNNAMED",
                 "-Xbootclasspath/a:" + jar,
                 "-cp",
-                "/dev/null/none.jar",
+                "/dev/no-such.jar",
                 Empty.class.getName())
             .redirectErrorStream(true)
             .redirectOutput(Redirect.DISCARD)
