@@ -27,8 +27,11 @@ import sandstore.shell.reply.ReplyPrinter;
  */
 record ProgramCall(
     Arguments arguments, StandardOutput output, PrintStream err, Path workingFolder) {
-  /** A jar that does not exist. An empty class path would mean the current folder. */
-  private static final String NOTHING_ELSE = "nothing-else.jar";
+  /**
+   * A jar that no user can make. An empty or relative class path would load code from the folder of
+   * a node, which may come from another person.
+   */
+  private static final String NOTHING_ELSE = "/dev/no-such.jar";
 
   PrintStream out() {
     return output.stream();

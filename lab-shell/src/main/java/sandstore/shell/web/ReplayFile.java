@@ -35,14 +35,14 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     /**
      * Says what is in the file.
      *
-     * @param contents whether the contents of short files are in it
+     * @param contents whether short typed texts are in it
      */
     public List<String> describe(Path file, boolean contents) {
       return List.of(
           "wrote %s (%s): second %s to %s".formatted(file, ByteSizes.of(bytes), from, to),
           "It has the events, your notes, and the names of files in the store.",
           contents
-              ? "It has the contents of files up to 24 bytes; export --no-contents leaves them out."
+              ? "The only contents of files in it are short texts from --text; export --no-contents leaves them out."
               : "It has no contents of files.",
           "It has no key, local path, user name or host name.");
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.consent.NamedProgram;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.ByteSizes;
@@ -141,7 +142,18 @@ record StudentActions(CommandContext context) {
     Assignment assignment = current();
     GradingLimits limits = new GradingLimits(context, Duration.ofHours(1), allowances, List.of());
     leaveLesson();
+    requireConsent(context.inFront(), assignment.items());
     new StudentActions(context.inFront()).show(assignment, Optional.of(limits), List.of());
+  }
+
+  /** The folder of an assignment may have come with programs that the student has never seen. */
+  private static void requireConsent(CommandContext own, List<? extends Item> items)
+      throws IOException, InterruptedException {
+    List<NamedProgram> programs = new ArrayList<>();
+    for (Item item : items) {
+      programs.addAll(item.programs(own));
+    }
+    own.consent().require("the assignment", programs);
   }
 
   private List<ItemResult> results(
@@ -274,6 +286,7 @@ record StudentActions(CommandContext context) {
                 "no item is owed",
                 "assignment shows your points; assignment open 1 opens an item again"));
     MarkdownText.lines(entry.text(), context.lab().columns()).forEach(own::note);
+    requireConsent(own, List.of(entry.item()));
     entry.item().open(own);
   }
 

@@ -14,6 +14,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.TrialFolder;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.grade.ItemResult.Outcome;
+import sandstore.lab.consent.NamedProgram;
 import sandstore.lessons.work.UngradableException;
 import sandstore.lessons.work.WorkNotes;
 import sandstore.wire.text.English;
@@ -61,6 +62,12 @@ public abstract class ProgramItem extends ExerciseItem {
         .max(
             Comparator.comparing((Path file) -> ProgramFiles.isScript(file.toString()))
                 .thenComparingLong(file -> file.toFile().lastModified()));
+  }
+
+  @Override
+  public final List<NamedProgram> programs(CommandContext context) throws IOException {
+    Optional<Path> main = mainFile(context);
+    return main.isPresent() ? List.of(NamedProgram.inFile(main.get())) : List.of();
   }
 
   @Override

@@ -78,9 +78,7 @@ public final class ExportCommand implements LabCommand {
   @Option(names = "--to", paramLabel = "SECONDS", description = "the time at which a replay ends")
   private @Nullable String to;
 
-  @Option(
-      names = "--no-contents",
-      description = "do not include the contents of short files in a replay")
+  @Option(names = "--no-contents", description = "also leave the texts of --text out of a replay")
   private boolean noContents;
 
   @Option(names = "--force", description = "replace a file that is no earlier export")
@@ -93,7 +91,7 @@ public final class ExportCommand implements LabCommand {
   /**
    * A replay.
    *
-   * @param contents whether it includes short files
+   * @param contents whether it includes short texts that were typed with {@code --text}
    * @param from in seconds
    */
   @ResultKind("export")

@@ -47,6 +47,7 @@ import sandstore.lab.cluster.state.NodeSelector;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.cluster.state.StoredCluster;
 import sandstore.lab.cluster.survey.ContentsSurvey;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.event.ClientEvents;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.EventLog;
@@ -261,12 +262,14 @@ public final class Cluster implements AutoCloseable {
             ElectionMode.AUTOMATIC);
     new OrphanReaper(home).reap();
     var stateFile = new ClusterStateFile(null, config.stored());
+    var consent = new ConsentStore(home.root());
+    ClusterFile allowed = consent.allowedPart(file);
     return new Cluster(
             config,
             file.token(),
             ClusterClock.REAL,
             stateFile,
-            parts -> new JoinedMode(file, parts),
+            parts -> new JoinedMode(allowed, consent, parts),
             listeners,
             unknownOutcomes)
         .open(progress);

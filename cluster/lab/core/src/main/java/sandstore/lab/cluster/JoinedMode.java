@@ -7,6 +7,7 @@ import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.cluster.joined.JoinedNodes;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.event.EventFeed;
 import sandstore.proto.Orders;
 import sandstore.wire.NodeId;
@@ -18,8 +19,8 @@ final class JoinedMode implements ClusterMode {
   private final JoinedCluster joined;
   private final EventFeed feed;
 
-  JoinedMode(ClusterFile file, ClusterParts lab) {
-    nodes = new JoinedNodes(file, lab);
+  JoinedMode(ClusterFile file, ConsentStore consent, ClusterParts lab) {
+    nodes = new JoinedNodes(file, consent, lab);
     feed = lab.feed();
     joined = new JoinedCluster(nodes, lab.channels(), lab.feed());
   }

@@ -36,6 +36,7 @@ import sandstore.lab.history.HistoryException;
 import sandstore.lab.history.HistoryFormat;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.OperationType;
+import sandstore.lab.history.PrivateContents;
 import sandstore.lab.history.SavedHistory;
 import sandstore.lab.linearizability.CheckResult;
 import sandstore.lab.linearizability.Checker;
@@ -295,7 +296,8 @@ public final class Check implements ImmediateCommand {
                   }
                 });
     double seconds = (System.nanoTime() - begun) / 1e9;
-    String pageFailure = page == null ? "" : write(page, HtmlPicture.page(result, history, about));
+    String pageFailure =
+        page == null ? "" : write(page, page(result, history, start, known, about));
     var fields =
         new CheckFields(
             result.verdict().words(),
@@ -314,6 +316,18 @@ public final class Check implements ImmediateCommand {
         text(result, history, about, seconds, caller.width(), historyFailure, pageFailure);
     caller.replies().accept(new Reply.Result(fields, text, caller.json()));
     return outcome(result.verdict(), historyFailure.isEmpty() ? pageFailure : historyFailure);
+  }
+
+  /** A counterexample quotes contents, so it is searched again without the private ones. */
+  private static String page(
+      CheckResult result, History history, HistoryValue start, boolean known, String about)
+      throws InterruptedException {
+    History shareable = PrivateContents.removeFrom(history);
+    CheckResult shown =
+        result.counterexample().isPresent() && PrivateContents.areIn(history)
+            ? Checker.withDefaultMemory().check(shareable, start, known, (_, _) -> {})
+            : result;
+    return HtmlPicture.page(shown, shareable, about);
   }
 
   /** Returns why the page was not written, or an empty text. */

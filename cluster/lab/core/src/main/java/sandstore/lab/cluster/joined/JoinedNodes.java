@@ -33,6 +33,7 @@ import sandstore.lab.cluster.hosts.CertificateExpiries;
 import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
+import sandstore.lab.consent.ConsentStore;
 import sandstore.lab.process.DiskDamage;
 import sandstore.lab.process.DiskTask;
 import sandstore.lab.process.NodeHandle;
@@ -67,6 +68,7 @@ public final class JoinedNodes implements NodeHosts {
   private final ResolvedAddresses addresses;
   private final CertificateExpiries expiries;
   private final Watchdog watchdog;
+  private final ConsentStore consent;
   private final Map<NodeId, RemoteNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, PortForward> forwards = new ConcurrentSkipListMap<>();
   private volatile ClusterFile file;
@@ -74,7 +76,14 @@ public final class JoinedNodes implements NodeHosts {
   private long followedIndex;
   private boolean closed;
 
-  public JoinedNodes(ClusterFile file, ClusterParts lab) {
+  /**
+   * Starts nothing.
+   *
+   * @param file has only shell lines that may run
+   * @param consent decides about the lines of its later versions
+   */
+  public JoinedNodes(ClusterFile file, ConsentStore consent, ClusterParts lab) {
+    this.consent = consent;
     this.file = file;
     stateFile = lab.stateFile();
     faults = lab.faults();
@@ -120,12 +129,12 @@ public final class JoinedNodes implements NodeHosts {
         && (node.answer().isPresent() || node.state() == RemoteReports.State.PAUSED);
   }
 
-  /** A deployment with more nodes brings their addresses and commands. */
+  /** A deployment with more nodes brings their addresses, and the commands that may run. */
   private void readFileIfChanged() {
     try {
       FileTime modified = Files.getLastModifiedTime(file.file());
       if (!modified.equals(fileModified)) {
-        ClusterFile now = ClusterFile.read(file.file());
+        ClusterFile now = consent.allowedPart(ClusterFile.read(file.file()));
         fileModified = modified;
         if (now.cluster().equals(file.cluster())) {
           file = file.withNodes(now.nodes());
