@@ -119,17 +119,14 @@ record AssigningActions(CommandContext context, boolean force) {
             : written.withPassMark(Points.passMark(options.passMark, written.points()));
     Roster roster = roster(students, options);
     Map<OutputFile, GradeFormat> reports = reports(options);
-    if (assignment.runsPrograms()) {
-      context.requireRightToRunPrograms();
-      if (!options.runPrograms) {
-        throw new UsageException(
-            GradingLimits.warning() + "; nothing was run", "add --run-programs");
-      }
-    }
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
     reports.keySet().forEach(report -> classFiles.add(report.path()));
     GradingLimits limits =
         new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
+    if (assignment.runsPrograms()) {
+      context.requireRightToRunPrograms();
+      GradingLimits.requireConsent(context, options.runPrograms, work);
+    }
     Gradebook book;
     try (SubmissionFinder finder = new SubmissionFinder()) {
       List<HandIn> found = SubmissionActions.find(finder, context, work);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.grade;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,11 +91,23 @@ public final class GradingLimits {
     }
   }
 
-  /** What a user must know before the programs of others run. */
-  public static String warning() {
-    return Confinement.gaps()
-        .map(gaps -> "grading runs the students' programs, and " + gaps)
-        .orElse("grading runs the students' programs, each confined to its own folders");
+  /**
+   * Says what this system cannot prevent, and then asks whether the programs of a class may run.
+   *
+   * @param agreed whether the user gave {@code --run-programs}
+   * @param work the typed names of the submissions
+   * @throws UsageException if they may not
+   */
+  public static void requireConsent(CommandContext context, boolean agreed, List<String> work)
+      throws InterruptedException {
+    Optional<String> gaps = Confinement.gaps();
+    gaps.map(Style.WARN::of).ifPresent(context::note);
+    context
+        .agreeingIf(agreed)
+        .consent()
+        .confirm(
+            gaps.isEmpty() ? "grading runs, each within its own folders" : "grading runs",
+            List.of("the students' programs in " + String.join(", ", work)));
   }
 
   private Path checked(Path folder, String word) throws IOException {

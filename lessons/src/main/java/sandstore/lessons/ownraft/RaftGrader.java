@@ -31,9 +31,6 @@ record RaftGrader(CommandContext context, RaftOptions options) {
           "name a folder or zip file with programs in Python, Java, JavaScript or Go",
           "exercise grade downloads --report grades.csv");
     }
-    if (!options.runPrograms) {
-      throw new UsageException(GradingLimits.warning() + "; nothing was run", "add --run-programs");
-    }
     OutputFile report = new LessonOutput(context, options.force).grades(options.report);
     RaftItem item = new RaftItem(options.stages(), options);
     Path downloads = context.local(submissions);
@@ -44,7 +41,7 @@ record RaftGrader(CommandContext context, RaftOptions options) {
             options.allowances,
             report == null ? List.of(downloads) : List.of(downloads, report.path()));
     List<HandIn> handIns = ProgramSubmissions.in(downloads).handIns(item);
-    context.note(GradingLimits.warning());
+    GradingLimits.requireConsent(context, options.runPrograms, List.of(submissions));
     Grader grader = new Grader(context, SavedVerdicts.NONE, Optional.of(limits));
     SubmissionActions.report(
         context, ClassReport.ofPrograms(grader, handIns, item, options.stages().size()), report);

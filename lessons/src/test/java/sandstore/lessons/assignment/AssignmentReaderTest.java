@@ -104,7 +104,7 @@ class AssignmentReaderTest {
     assertThat(lab.run(2, "assignment grade raft")).contains("needs more words");
     assertThat(lab.run(2, "assignment grade raft . --report x.txt")).contains("ends in .csv");
     assertThat(lab.run(2, "assignment grade raft ."))
-        .contains("the students' programs", "nothing was run");
+        .contains("the students' programs", "nothing was started");
     assertThat(lab.run(2, "assignment")).contains("no assignment has been started");
   }
 }

@@ -142,7 +142,7 @@ class RaftExerciseTest {
     Files.writeString(in.resolve("=c; $(d).py"), "raise ValueError('unfinished')");
     Files.writeString(Files.createDirectory(in.resolve("e")).resolve("notes.txt"), "");
     assertThat(lab.run(2, "exercise grade in"))
-        .contains("the students' programs", "nothing was run");
+        .contains("the students' programs", "nothing was started");
     lab.run(1, "exercise grade in --run-programs --steps 1 --report grades.csv");
     assertThat(Files.readString(folder.resolve("grades.csv")).replace("\"", ""))
         .contains(
