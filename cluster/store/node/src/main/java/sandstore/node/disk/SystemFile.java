@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /** An open file of the operating system. */
 final class SystemFile implements DiskFile {
+  /**
+   * The JDK copies a heap buffer through a direct one of the same size, and each thread keeps that.
+   * A node has little direct memory, so one call moves no more than this.
+   */
+  private static final int MAX_CALL_BYTES = 4 << 20;
+
   private final Path path;
   private final FileChannel channel;
 
@@ -56,7 +62,16 @@ final class SystemFile implements DiskFile {
         uncached.close();
       }
     }
-    return channel.write(from, position);
+    int limit = from.limit();
+    try {
+      return channel.write(shortened(from), position);
+    } finally {
+      from.limit(limit);
+    }
+  }
+
+  private static ByteBuffer shortened(ByteBuffer bytes) {
+    return bytes.limit(bytes.position() + Math.min(bytes.remaining(), MAX_CALL_BYTES));
   }
 
   private static boolean isAligned(ByteBuffer bytes, long position) {
@@ -68,7 +83,12 @@ final class SystemFile implements DiskFile {
 
   @Override
   public int read(ByteBuffer to, long position) throws IOException {
-    return channel.read(to, position);
+    int limit = to.limit();
+    try {
+      return channel.read(shortened(to), position);
+    } finally {
+      to.limit(limit);
+    }
   }
 
   @Override
