@@ -34,6 +34,7 @@ import sandstore.leaderless.QuorumRules;
 import sandstore.leaderless.VersionText;
 import sandstore.proto.Event;
 import sandstore.proto.TreesCompared;
+import sandstore.proto.ValueVersion;
 
 /** The topology {@code leaderless} on real nodes: what it keeps, and what it sends. */
 @Tag("slow")
@@ -111,6 +112,37 @@ final class LeaderlessTest {
       assertThat(lab.cluster().values().get("/k", false, ALL).getResult().getVersionsList())
           .extracting(VersionText::version)
           .containsExactly("\"first\" (node1:1)", "\"second\" (node1w1.1:1)");
+    }
+  }
+
+  /** Nine values of 1 MiB are more than two messages, and more than a segment of the file. */
+  @Test
+  void siblingsBeyondTheLimitConvergeAlsoOnAWipedNodeAndCanBeReadAndReplaced() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up leaderless --pace slow; put --text fine /other --w 3");
+      lab.ok("cut node1 <-> node2; cut node1 <-> node3; cut node2 <-> node3");
+      List<ByteString> written = new ArrayList<>();
+      for (int i = 0; i < 9; i++) {
+        Path value = lab.bigFile("value" + i, (1 << 20) - i);
+        written.add(ByteString.copyFrom(Files.readAllBytes(value)));
+        lab.ok("put %s /big --w 1 --via node%s --client c%s".formatted(value, 1 + i % 3, i));
+      }
+      lab.ok("heal; wait healthy within 120s");
+      lab.ok("kill node1; wipe node1; start node1; wait healthy within 120s");
+      lab.ok("down; up; wait healthy within 60s");
+      assertThat(Problems.of(lab.view()))
+          .extracting(Problem::withRecommendation)
+          .anyMatch(text -> text.matches(".* /big exceed the limit .* put replaces them"));
+      assertThat(lab.run("put --text more /big --client blind").message()).contains("3 MiB");
+
+      lab.ok("kill node2; cat /other");
+      ValueCall two = new ValueCall(Optional.empty(), 2, 2, "reader", Duration.ofSeconds(30));
+      assertThat(lab.cluster().values().get("/big", false, two).getResult().getVersionsList())
+          .extracting(ValueVersion::getValue)
+          .containsExactlyInAnyOrderElementsOf(written);
+      lab.ok("stat /big; put --text one /big; start node2; wait healthy within 60s");
+      assertThat(text(lab, "/big")).isEqualTo("one");
+      assertThat(Problems.of(lab.view())).noneMatch(p -> p.kind() == ProblemKind.SIBLINGS);
     }
   }
 

@@ -21,26 +21,33 @@ final class HintedHandoff {
   }
 
   void tick() {
-    local.ring.nodes().forEach(this::send);
+    local.ring.nodes().forEach(replica -> send(replica, ""));
   }
 
-  private void send(NodeId replica) {
+  /**
+   * Each batch continues after the last one, so that a hint which stays cannot starve the others.
+   */
+  private void send(NodeId replica, String after) {
     if (local.host.settings().getHintsOff()
-        || local.keys.hintsFor(replica).isEmpty()
         || local.host.suspects(replica)
-        || !running.add(replica)) {
+        || running.contains(replica)) {
       return;
     }
     List<KeyVersions> hints =
         ValueLimits.batch(
-            Streams.stream(local.keys.hintsFor(replica).iterator())
-                .map(key -> local.keys.load(key, replica.name())));
+            Streams.stream(local.keys.hintsFor(replica).tailMap(after).keySet().iterator())
+                .filter(key -> !key.equals(after))
+                .map(key -> local.keys.loadForBatch(key, replica.name())));
+    if (hints.isEmpty()) {
+      return;
+    }
+    running.add(replica);
     ReplicaCall.Builder call = local.newCall(ReplicaCall.Kind.HAND_OFF);
     hints.forEach(hint -> call.addStates(hint.toBuilder().clearHintFor()));
     local.call(replica, call.build(), answer -> delivered(replica, hints, answer));
   }
 
-  /** A hint that has changed meanwhile stays. */
+  /** A hint that has changed meanwhile stays, and so does one whose values the replica fetches. */
   private void delivered(NodeId replica, List<KeyVersions> hints, ReplicaAnswer answer) {
     running.remove(replica);
     Set<String> stored = Set.copyOf(answer.getKeysList());
@@ -50,8 +57,8 @@ final class HintedHandoff {
         local.keys.remove(now, VersionsStored.Cause.DELIVERED);
       }
     }
-    if (!stored.isEmpty()) {
-      send(replica);
+    if (!answer.hasFailure()) {
+      send(replica, hints.getLast().getKey());
     }
   }
 }

@@ -2,8 +2,8 @@
 package sandstore.leaderless;
 
 import com.google.common.collect.Iterables;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import sandstore.proto.Dot;
 import sandstore.proto.Failure;
@@ -32,6 +32,7 @@ final class KeyReplica {
   final ReplicaHost host;
   final Siblings siblings;
   final LocalKeys keys;
+  final ValueTransfers transfers;
   private final String actor;
   private long horizonNanos;
   private long forgottenCounter;
@@ -43,6 +44,7 @@ final class KeyReplica {
     ring = new HashRing(host.settings());
     siblings = new Siblings(host.settings().getConflicts());
     keys = new LocalKeys(self, ring, host, start);
+    transfers = new ValueTransfers(this);
     actor = start.actor();
     horizonNanos = host.nanos();
   }
@@ -57,10 +59,10 @@ final class KeyReplica {
     return ReplicaCall.newBuilder().setKind(kind).setFrom(self.name()).setReadNanos(host.nanos());
   }
 
-  /** Calls a node. This node answers itself at once. */
+  /** Calls a node. This node answers itself without a message. */
   void call(NodeId node, ReplicaCall call, Consumer<ReplicaAnswer> then) {
     if (node.equals(self)) {
-      then.accept(answer(call));
+      answer(call, then);
     } else {
       host.call(node, call, then);
     }
@@ -74,7 +76,7 @@ final class KeyReplica {
    * @throws DefiniteFailure if it does not fit
    */
   ValueVersion create(PutValueRequest request, String hintFor) {
-    KeyVersions before = keys.load(request.getKey(), hintFor);
+    KeyVersions before = keys.summary(request.getKey(), hintFor);
     if (before.getVersionsCount() == 0 && keys.size() >= ValueLimits.KEYS) {
       throw new DefiniteFailure(
           Failure.Code.NO_SPACE, self + " has " + ValueLimits.KEYS + " keys, which is its limit");
@@ -88,54 +90,57 @@ final class KeyReplica {
     Dot dot = Dot.newBuilder().setActor(by).setCounter(counter).build();
     ValueVersion created = Siblings.create(request, dot, host.wallMillis());
     KeyVersions after = siblings.write(before, request.getContextList(), created);
-    requireRoom(before, after);
-    keys.save(after, VersionsStored.newBuilder().setCreated(Siblings.summary(created)));
+    VersionVector known = VersionVector.of(before.getVectorList());
+    ValueLimits.requireWritable(
+        after, !hintFor.isEmpty() || seen.counters().size() > known.counters().size());
+    requireDiskSpace(before, after);
+    save(after, VersionsStored.newBuilder().setCreated(Siblings.summary(created)));
     return created;
   }
 
-  private void requireRoom(KeyVersions before, KeyVersions after) {
-    if (!ValueLimits.fits(after)) {
-      throw new DefiniteFailure(
-          Failure.Code.NO_SPACE,
-          "a key can have %s siblings with 3 MiB in all; read them, and write one value"
-              .formatted(ValueLimits.SIBLINGS));
-    }
+  private void requireDiskSpace(KeyVersions before, KeyVersions after) {
     boolean shrinks = Siblings.bytes(after) < Siblings.bytes(before);
-    if (!host.hasRoom(after.getSerializedSize(), shrinks)) {
+    long bytes = Siblings.summary(after).getSerializedSize() + Siblings.bytes(after);
+    if (!host.hasRoom(bytes, shrinks)) {
       throw new DefiniteFailure(Failure.Code.NO_SPACE, "the disk of " + self + " is full");
     }
   }
 
+  /** The disk is read only if the state lacks values. */
+  private void save(KeyVersions state, VersionsStored.Builder event) {
+    keys.save(
+        PartialStates.missing(state).isEmpty()
+            ? state
+            : PartialStates.fill(state, keys.load(state.getKey(), state.getHintFor())),
+        event);
+  }
+
   /**
-   * Merges the state of another node into this one's.
+   * Merges the state of another node into this one's, unless a value is absent from both. No limit
+   * of a key applies.
    *
-   * @throws DefiniteFailure if it is too old or does not fit
+   * @return the dots of the values that must be fetched first; empty if the node has the state now
+   * @throws DefiniteFailure if it is too old, or the disk is full
    */
-  private void merge(KeyVersions state, long readNanos, VersionsStored.Cause cause, String from) {
+  List<Dot> merge(IncomingState incoming) {
+    KeyVersions state = incoming.state();
     KeyVersions known = keys.summary(state.getKey(), state.getHintFor());
     KeyVersions after = siblings.merge(state, known);
     if (Siblings.hash(after) == Siblings.hash(known)) {
-      return;
+      return List.of();
     }
-    if (readNanos < horizonNanos) {
+    if (incoming.readNanos() < horizonNanos) {
       throw new DefiniteFailure(
           Failure.Code.STALE_FENCE, "the message is older than a start or a purge of " + self);
     }
-    // The disk is read only for the versions that the other state lacks.
-    boolean needsOwn = !Siblings.dots(state).containsAll(Siblings.dots(after));
-    after = needsOwn ? siblings.merge(state, keys.load(state.getKey(), state.getHintFor())) : after;
-    requireRoom(known, after);
-    keys.save(after, VersionsStored.newBuilder().setCause(cause).setFrom(from));
-  }
-
-  /** Like {@link #merge}, for one of many keys. Returns whether the node has the state now. */
-  boolean tryMerge(KeyVersions state, long readNanos, VersionsStored.Cause cause, String from) {
-    try {
-      merge(state, readNanos, cause, from);
-      return true;
-    } catch (DefiniteFailure refused) {
-      return false;
+    requireDiskSpace(known, after);
+    Set<Dot> own = Siblings.dots(known);
+    List<Dot> missing =
+        PartialStates.missing(after).stream().filter(dot -> !own.contains(dot)).toList();
+    if (missing.isEmpty()) {
+      save(after, VersionsStored.newBuilder().setCause(incoming.cause()).setFrom(incoming.from()));
     }
+    return missing;
   }
 
   /** Deletes a tombstone. A later write of the key must not repeat a counter. */
@@ -147,19 +152,22 @@ final class KeyReplica {
   }
 
   /** Answers a call of any kind but a forwarded put. */
-  ReplicaAnswer answer(ReplicaCall call) {
+  void answer(ReplicaCall call, Consumer<ReplicaAnswer> then) {
+    switch (call.getKind()) {
+      case STORE_VERSIONS -> store(call, VersionsStored.Cause.REPLICATION, then);
+      case READ_REPAIR -> store(call, VersionsStored.Cause.READ_REPAIR, then);
+      default -> then.accept(answerAtOnce(call));
+    }
+  }
+
+  private ReplicaAnswer answerAtOnce(ReplicaCall call) {
     ReplicaAnswer.Builder answer = ReplicaAnswer.newBuilder();
     NodeId from = new NodeId(call.getFrom());
     try {
       switch (call.getKind()) {
         case FETCH_VERSIONS -> fetch(call, answer);
-        case STORE_VERSIONS -> store(call, VersionsStored.Cause.REPLICATION);
-        case READ_REPAIR -> store(call, VersionsStored.Cause.READ_REPAIR);
-        case HAND_OFF ->
-            call.getStatesList().stream()
-                .filter(s ->
-                    tryMerge(s, call.getReadNanos(), VersionsStored.Cause.HANDOFF, from.name()))
-                .forEach(state -> answer.addKeys(state.getKey()));
+        case FETCH_VALUES -> fetchValues(call.getGet(), answer);
+        case HAND_OFF -> acceptHints(call, answer);
         case SCAN_KEYS -> scan(call.getList(), answer);
         case TREE_ROOT -> answer.addHashes(keys.tree(from).root());
         case COMPARE_TREES ->
@@ -173,7 +181,7 @@ final class KeyReplica {
             call.getStatesList().stream()
                 .filter(state -> isSettled(state, call.getCutoffNanos()))
                 .forEach(state -> purge(state.getKey(), VersionsStored.Cause.PURGED));
-        case FORWARD_PUT, UNRECOGNIZED ->
+        case STORE_VERSIONS, READ_REPAIR, FORWARD_PUT, UNRECOGNIZED ->
             throw new DefiniteFailure(Failure.Code.UNSUPPORTED, "a replica has no such call");
       }
       return answer.build();
@@ -182,9 +190,8 @@ final class KeyReplica {
     }
   }
 
-  /** A wiped node may have acknowledged a write that it lacks now, so it must not count. */
-  private void requireCaughtUp(List<NodeId> peers) {
-    if (!Collections.disjoint(keys.awaited(), peers)) {
+  private static void refuseIfBehind(boolean behind) {
+    if (behind) {
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE, "it was wiped, and has not yet fetched its keys again");
     }
@@ -200,12 +207,12 @@ final class KeyReplica {
                 all, request.getSummary() ? state : keys.load(state.getKey(), state.getHintFor()));
       }
     }
-    return all;
+    return request.getSummary() ? all : PartialStates.trim(all, request.getWantedList());
   }
 
   private void fetch(ReplicaCall call, ReplicaAnswer.Builder answer) {
     String key = call.getGet().getKey();
-    requireCaughtUp(ring.replicas(key));
+    refuseIfBehind(keys.catchUp().lacks(key, ring.replicas(key)));
     if (call.getKnownHash() != 0 && call.getKnownHash() == keys.hash(key)) {
       answer.setKnown(true);
     } else {
@@ -213,12 +220,32 @@ final class KeyReplica {
     }
   }
 
-  private void store(ReplicaCall call, VersionsStored.Cause cause) {
-    merge(call.getStates(0), call.getReadNanos(), cause, call.getFrom());
+  /** A dot names one value, so a hint serves as well as the node's own versions. */
+  private void fetchValues(GetValueRequest request, ReplicaAnswer.Builder answer) {
+    Set<Dot> wanted = Set.copyOf(request.getWantedList());
+    keys.all(request.getKey()).stream()
+        .filter(summary -> Siblings.dots(summary).stream().anyMatch(wanted::contains))
+        .findFirst()
+        .map(summary -> keys.load(summary.getKey(), summary.getHintFor()))
+        .map(state -> PartialStates.select(state, wanted, ValueLimits.VALUE_BYTES))
+        .ifPresent(answer::addStates);
+  }
+
+  private void store(ReplicaCall call, VersionsStored.Cause cause, Consumer<ReplicaAnswer> then) {
+    transfers.merge(IncomingState.of(call.getStates(0), call, cause), call.getSourcesList(), then);
+  }
+
+  private void acceptHints(ReplicaCall call, ReplicaAnswer.Builder answer) {
+    for (KeyVersions hint : call.getStatesList()) {
+      var outcome = transfers.merge(IncomingState.of(hint, call, VersionsStored.Cause.HANDOFF));
+      if (outcome == ValueTransfers.Outcome.STORED) {
+        answer.addKeys(hint.getKey());
+      }
+    }
   }
 
   private void scan(ListKeysRequest request, ReplicaAnswer.Builder answer) {
-    requireCaughtUp(ring.nodes());
+    refuseIfBehind(keys.catchUp().lacksBelow(request.getPrefix()));
     List<KeyVersions> page =
         ValueLimits.batch(
             keys.scan(request.getPrefix(), request.getAfter()).limit(request.getLimit()));
@@ -231,8 +258,7 @@ final class KeyReplica {
   /** Merges the caller's states, and returns those of which this node has more. */
   private void sync(ReplicaCall call, ReplicaAnswer.Builder answer) {
     for (KeyVersions theirs : call.getStatesList()) {
-      var _ =
-          tryMerge(theirs, call.getReadNanos(), VersionsStored.Cause.ANTI_ENTROPY, call.getFrom());
+      var _ = transfers.merge(IncomingState.of(theirs, call, VersionsStored.Cause.ANTI_ENTROPY));
     }
     List<KeyVersions> own =
         ValueLimits.batch(
@@ -240,7 +266,7 @@ final class KeyReplica {
                 .map(theirs ->
                     keys.hash(theirs.getKey()) == Siblings.hash(theirs)
                         ? KeyVersions.getDefaultInstance()
-                        : keys.load(theirs.getKey(), "")));
+                        : keys.loadForBatch(theirs.getKey(), "")));
     answer.setHandled(own.size());
     own.stream().filter(state -> state.getVersionsCount() > 0).forEach(answer::addStates);
   }

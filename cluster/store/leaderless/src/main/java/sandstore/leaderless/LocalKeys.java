@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.leaderless;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
-import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,6 +30,8 @@ import sandstore.wire.NodeId;
  * has the values. Each change is saved and reported.
  */
 final class LocalKeys {
+  private static final int NAMED_KEYS = 3;
+
   private record Stored(KeyVersions summary, long hash, long sinceNanos) {}
 
   private final NodeId self;
@@ -37,10 +39,11 @@ final class LocalKeys {
   private final ReplicaHost host;
   private final NavigableMap<String, Stored> keys = new TreeMap<>();
   private final NavigableSet<String> tombstones = new TreeSet<>();
+  private final Set<String> oversized = new TreeSet<>();
   private final SetMultimap<Integer, String> leaves = LinkedHashMultimap.create();
-  private final Table<String, String, KeyVersions> hints = TreeBasedTable.create();
+  private final TreeBasedTable<String, String, KeyVersions> hints = TreeBasedTable.create();
   private final Map<NodeId, MerkleTree> trees = new TreeMap<>();
-  private final Set<NodeId> awaited = new HashSet<>();
+  private final CatchUp catchUp;
   private ReplicaReport recent = ReplicaReport.getDefaultInstance();
   private long conflicts;
   private long bytes;
@@ -55,9 +58,7 @@ final class LocalKeys {
         trees.put(peer, new MerkleTree());
       }
     }
-    if (start.wiped()) {
-      awaited.addAll(trees.keySet());
-    }
+    catchUp = new CatchUp(start.wiped() ? trees.keySet() : Set.of());
     start.saved().forEach(this::index);
     lastHintNanos = host.nanos();
   }
@@ -74,6 +75,12 @@ final class LocalKeys {
   KeyVersions load(String key, String hintFor) {
     KeyVersions summary = summary(key, hintFor);
     return Siblings.bytes(summary) == 0 ? summary : host.load(summary);
+  }
+
+  /** The same with the values if they are small. The receiver of a batch fetches large ones. */
+  KeyVersions loadForBatch(String key, String hintFor) {
+    KeyVersions summary = summary(key, hintFor);
+    return Siblings.bytes(summary) > ValueLimits.BATCHED_VALUE_BYTES ? summary : load(key, hintFor);
   }
 
   /** The summaries of the node's own versions of a key and of its hints, as far as they exist. */
@@ -131,6 +138,7 @@ final class LocalKeys {
     var _ = exists ? keys.put(key, new Stored(summary, hash, host.nanos())) : keys.remove(key);
     var _ = exists ? leaves.put(leaf, key) : leaves.remove(leaf, key);
     var _ = (exists && Siblings.isDeleted(summary)) ? tombstones.add(key) : tombstones.remove(key);
+    var _ = ValueLimits.isOversized(summary) ? oversized.add(key) : oversized.remove(key);
   }
 
   /** The tree over the keys that this node shares with the peer. */
@@ -165,9 +173,9 @@ final class LocalKeys {
     return stored != null && stored.sinceNanos() < nanos;
   }
 
-  /** The keys of the hints for a replica. */
-  Set<String> hintsFor(NodeId replica) {
-    return hints.row(replica.name()).keySet();
+  /** The hints for a replica, by their keys; without values. */
+  SortedMap<String, KeyVersions> hintsFor(NodeId replica) {
+    return hints.row(replica.name());
   }
 
   /** Whether the node may have had a hint with this key since that time. */
@@ -179,15 +187,14 @@ final class LocalKeys {
     return keys.size() + hints.size();
   }
 
-  /** The peers whose keys this node has not fetched since it was wiped. */
-  Set<NodeId> awaited() {
-    return awaited;
+  CatchUp catchUp() {
+    return catchUp;
   }
 
-  /** Notes that this node has all keys that the peer had. */
-  void caughtUpWith(NodeId peer) {
-    if (awaited.remove(peer)) {
-      if (awaited.isEmpty()) {
+  /** Notes that this node has all keys that the peer had, but these. */
+  void caughtUpWith(NodeId peer, Set<String> unstored) {
+    if (catchUp.advance(peer, unstored)) {
+      if (catchUp.isComplete()) {
         host.saveCaughtUp();
       }
       var event = CatchUpAdvanced.newBuilder().setPeer(peer.name()).setTotals(totals());
@@ -205,14 +212,17 @@ final class LocalKeys {
             .setKeys(keys.size() - tombstones.size())
             .setTombstones(tombstones.size())
             .setConflicts(conflicts)
-            .setBytes(bytes);
+            .setBytes(bytes)
+            .setOversized(oversized.size())
+            .addAllOversizedKeys(Iterables.limit(oversized, NAMED_KEYS));
     trees.forEach((peer, tree) ->
         totals.addPeers(
             ReplicaTotals.Peer.newBuilder()
                 .setNode(peer.name())
                 .setRoot(tree.root())
                 .setHints(hintsFor(peer).size())
-                .setAwaited(awaited.contains(peer))));
+                .setAwaited(catchUp.awaits(peer))
+                .setLacking(catchUp.lacking(peer))));
     return totals.build();
   }
 }

@@ -2,6 +2,7 @@
 package sandstore.leaderless;
 
 import com.google.common.collect.Maps;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import sandstore.proto.QuorumCounted;
 import sandstore.proto.QuorumSettings;
 import sandstore.proto.ReplicaAnswer;
 import sandstore.proto.ReplicaCall;
+import sandstore.proto.ValueVersion;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
@@ -21,13 +23,21 @@ import sandstore.wire.NodeId;
  * One read at its coordinator: it merges the first R answers. Read repair then sends the result to
  * each replica that had less. If it is blocking, the client waits for that, so that no later read
  * returns an older value.
+ *
+ * <p>If the siblings exceed a message, the reply has all versions but only some values. The client
+ * then reads again for the others.
  */
 final class QuorumRead extends QuorumCall {
+  private static final int SHOWN_VERSIONS = 3;
+
   private final ReplicaCall fetch;
   private final KeyVersions own;
 
   /** The hash of what each replica that has answered is known to have. */
   private final Map<NodeId, Long> hashes = new LinkedHashMap<>();
+
+  /** The nodes that have answered. Together, they have the values of the result. */
+  private final List<String> sources = new ArrayList<>();
 
   private KeyVersions merged;
   private int repairs;
@@ -54,26 +64,42 @@ final class QuorumRead extends QuorumCall {
   @Override
   void accept(NodeId node, ReplicaAnswer answer, QuorumAnswer.Builder shown) {
     KeyVersions theirs = answer.getKnown() ? own : answer.getStates(0);
-    merged = local.siblings.merge(merged, theirs);
+    merged = PartialStates.fill(local.siblings.merge(merged, theirs), theirs);
+    sources.add(node.name());
     if (shown.getReplica().equals(node.name())) {
       hashes.put(node, Siblings.hash(theirs));
     }
-    shown.setVersions(Siblings.summary(theirs));
+    show(Siblings.summary(theirs), shown);
     if (counted.getOutcome() == QuorumCounted.Outcome.WAITING) {
       counted.setResult(Siblings.summary(merged));
     }
   }
 
+  /** The answers of all replicas must fit into the reply, beside the result. */
+  private static void show(KeyVersions summary, QuorumAnswer.Builder shown) {
+    if (summary.getSerializedSize() <= ValueLimits.ANSWER_BYTES) {
+      shown.setVersions(summary);
+      return;
+    }
+    List<ValueVersion> first = summary.getVersionsList().stream().limit(SHOWN_VERSIONS).toList();
+    shown
+        .setVersions(KeyVersions.newBuilder().setKey(summary.getKey()).addAllVersions(first))
+        .setOmitted(summary.getVersionsCount() - first.size());
+  }
+
   @Override
   void decided(boolean enough) {
-    KeyVersions result = merged;
+    GetValueRequest request = fetch.getGet();
+    KeyVersions result = PartialStates.trim(merged, request.getWantedList());
     if (!enough) {
       fail(new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, shortage("answered")));
-    } else if (!counted.getSummary() && Siblings.bytes(result) > ValueLimits.SIBLING_BYTES) {
+    } else if (!request.getSummary()
+        && !request.getPartial()
+        && !PartialStates.missing(result).isEmpty()) {
       fail(
           new DefiniteFailure(
               Failure.Code.BAD_REQUEST,
-              "its siblings have more than 3 MiB; read them at single replicas, with --r 1 --via"));
+              "its siblings exceed one reply; set partial, and ask for the absent values"));
     } else if (settings.getReadRepair() == QuorumSettings.ReadRepair.BLOCKING
         && !stale().isEmpty()) {
       repairs = stale().size();
@@ -113,7 +139,7 @@ final class QuorumRead extends QuorumCall {
 
   private List<NodeId> stale() {
     long newest = Siblings.hash(merged);
-    return counted.getSummary() || !ValueLimits.fits(merged)
+    return counted.getSummary()
         ? List.of()
         : List.copyOf(Maps.filterValues(hashes, hash -> hash != newest).keySet());
   }
@@ -121,6 +147,12 @@ final class QuorumRead extends QuorumCall {
   private void repair(NodeId node, Consumer<ReplicaAnswer> then) {
     hashes.put(node, Siblings.hash(merged));
     var call = local.newCall(ReplicaCall.Kind.READ_REPAIR).setReadNanos(fetch.getReadNanos());
-    local.call(node, call.addStates(merged).build(), then);
+    if (merged.getSerializedSize() <= ValueLimits.STATE_BYTES
+        && PartialStates.missing(merged).isEmpty()) {
+      call.addStates(merged);
+    } else {
+      call.addStates(Siblings.summary(merged)).addAllSources(sources);
+    }
+    local.call(node, call.build(), then);
   }
 }

@@ -56,11 +56,8 @@ final class QuorumWrite extends QuorumCall {
   void unreached(NodeId replica) {
     if (!local.host.settings().getHintsOff()) {
       var _ =
-          local.tryMerge(
-              hint(replica),
-              store.getReadNanos(),
-              VersionsStored.Cause.REPLICATION,
-              store.getFrom());
+          local.transfers.merge(
+              IncomingState.of(hint(replica), store, VersionsStored.Cause.REPLICATION));
     }
   }
 

@@ -11,6 +11,9 @@ import sandstore.proto.ReplicaReport;
 public final class RecentKeys {
   private static final int KEPT = 32;
 
+  /** A report is a part of one message, and a key can have thousands of siblings. */
+  private static final int KEPT_BYTES = 2 << 20;
+
   private RecentKeys() {}
 
   /** The report after a change. A deleted hint leaves it; a deleted key stays, without versions. */
@@ -21,7 +24,11 @@ public final class RecentKeys {
     if (summary.getVersionsCount() > 0 || summary.getHintFor().isEmpty()) {
       recent.add(summary);
     }
-    int dropped = Math.max(0, recent.size() - KEPT);
+    int dropped = 0;
+    long bytes = recent.stream().mapToLong(KeyVersions::getSerializedSize).sum();
+    while (recent.size() - dropped > KEPT || bytes > KEPT_BYTES) {
+      bytes -= recent.get(dropped++).getSerializedSize();
+    }
     return report.toBuilder()
         .clearRecent()
         .addAllRecent(recent.subList(dropped, recent.size()))

@@ -117,7 +117,7 @@ public final class ReplicaNode {
     if (call.getKind() == ReplicaCall.Kind.FORWARD_PUT) {
       put(call.getPut(), peer);
     } else {
-      peer.accept(local.answer(call));
+      local.answer(call, peer);
     }
   }
 
@@ -141,7 +141,7 @@ public final class ReplicaNode {
   /** Delivers hints, and catches up after a wipe, which no switch prevents. */
   public void handOff() {
     handoff.tick();
-    local.ring.nodes().stream().filter(local.keys.awaited()::contains).forEach(this::compareWith);
+    local.ring.nodes().stream().filter(local.keys.catchUp()::awaits).forEach(this::compareWith);
   }
 
   /** Starts anti-entropy. Of two nodes, the one with the lower number does. */

@@ -136,7 +136,7 @@ public record Siblings(QuorumSettings.Conflicts rule) {
   }
 
   static ValueVersion summary(ValueVersion version) {
-    return version.toBuilder().clearValue().build();
+    return version.getValue().isEmpty() ? version : version.toBuilder().clearValue().build();
   }
 
   /** Equal for equal states of a key, with or without values; 0 if there is no version. */

@@ -4,7 +4,9 @@ package sandstore.leaderless;
 import com.google.common.collect.Lists;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,7 +22,7 @@ import sandstore.wire.NodeId;
 /**
  * One round of anti-entropy with one peer. It compares the roots, then the children of each branch
  * that differs, then the keys in the leaves that differ. Only the versions of different keys
- * travel.
+ * travel. A key that cannot be stored at once does not hold up the others.
  */
 final class TreeExchange {
   private static final int LEAVES_PER_CALL = 16;
@@ -33,7 +35,11 @@ final class TreeExchange {
   private final TreesCompared.Builder progress = TreesCompared.newBuilder();
   private final Deque<List<Integer>> leaves = new ArrayDeque<>();
   private final Deque<String> differing = new ArrayDeque<>();
-  private boolean refused;
+
+  /** The keys whose values are still on their way, or that this node has refused. */
+  private final Set<String> unstored = new HashSet<>();
+
+  private String refusal = "";
 
   TreeExchange(KeyReplica local, NodeId peer, Runnable ended) {
     this.local = local;
@@ -71,7 +77,7 @@ final class TreeExchange {
             .mapToObj(i -> branches.get(i / fanout) * fanout + i % fanout)
             .toList();
     if (below.isEmpty()) {
-      finish("");
+      complete();
       return;
     }
     int first = branches.indexOf(below.getFirst() / fanout) * fanout;
@@ -106,7 +112,7 @@ final class TreeExchange {
     } else if (!differing.isEmpty()) {
       sync();
     } else {
-      finish(refused ? "it could not store some keys" : "");
+      complete();
     }
   }
 
@@ -130,7 +136,7 @@ final class TreeExchange {
 
   private void sync() {
     List<KeyVersions> own =
-        ValueLimits.batch(differing.stream().map(key -> local.keys.load(key, "")));
+        ValueLimits.batch(differing.stream().map(key -> local.keys.loadForBatch(key, "")));
     ReplicaCall.Builder call = local.newCall(ReplicaCall.Kind.SYNC_KEYS).addAllStates(own);
     long readNanos = call.getReadNanos();
     ask(
@@ -141,21 +147,33 @@ final class TreeExchange {
             progress.setSent(progress.getSent() + Math.min(1, sent.getVersionsCount()));
           }
           progress.setReceived(progress.getReceived() + answer.getStatesCount());
-          for (KeyVersions theirs : answer.getStatesList()) {
-            refused |=
-                !local.tryMerge(theirs, readNanos, VersionsStored.Cause.ANTI_ENTROPY, peer.name());
-          }
+          answer.getStatesList().forEach(theirs -> merge(theirs, readNanos));
           next();
         });
+  }
+
+  private void merge(KeyVersions theirs, long readNanos) {
+    ValueTransfers.Outcome outcome =
+        local.transfers.merge(
+            new IncomingState(theirs, readNanos, VersionsStored.Cause.ANTI_ENTROPY, peer.name()));
+    if (outcome != ValueTransfers.Outcome.STORED) {
+      unstored.add(theirs.getKey());
+    }
+    if (outcome == ValueTransfers.Outcome.REFUSED) {
+      refusal = "it could not store some keys";
+    }
+  }
+
+  /** The round has compared all keys. */
+  private void complete() {
+    finish(refusal);
+    local.keys.caughtUpWith(peer, unstored);
   }
 
   private void finish(String problem) {
     if (progress.getLevelsCount() > 0) {
       progress.setFinished(true).setProblem(problem);
       report();
-    }
-    if (problem.isEmpty()) {
-      local.keys.caughtUpWith(peer);
     }
     ended.run();
   }

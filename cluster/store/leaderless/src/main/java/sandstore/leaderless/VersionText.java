@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import sandstore.proto.Dot;
+import sandstore.proto.QuorumAnswer;
 import sandstore.proto.ValueVersion;
 import sandstore.wire.NodeId;
 
@@ -75,7 +76,16 @@ public final class VersionText {
 
   /** The first three siblings and the number of the others, or {@code nothing}. */
   public static String versions(List<ValueVersion> versions) {
-    int more = versions.size() - 3;
+    return versions(versions, 0);
+  }
+
+  /** The same for the versions with which a node has answered a read. */
+  public static String versions(QuorumAnswer answer) {
+    return versions(answer.getVersions().getVersionsList(), answer.getOmitted());
+  }
+
+  private static String versions(List<ValueVersion> versions, int omitted) {
+    int more = versions.size() + omitted - 3;
     return versions.isEmpty()
         ? "nothing"
         : versions.stream().limit(3).map(VersionText::version).collect(Collectors.joining(" and "))

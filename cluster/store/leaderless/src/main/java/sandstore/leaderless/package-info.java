@@ -7,6 +7,9 @@
  * other both stay, as {@link sandstore.leaderless.Siblings}. Three mechanisms bring a replica up to
  * date: read repair, hinted handoff, and anti-entropy with Merkle trees.
  *
+ * <p>The {@link sandstore.leaderless.ValueLimits} apply to new writes, so a merged key can be
+ * larger than a message. Its receiver fetches the values one by one, in {@code ValueTransfers}.
+ *
  * <p>{@link sandstore.leaderless.ReplicaNode} is the entry. The package has no thread, clock,
  * socket or file: a {@link sandstore.leaderless.ReplicaHost} provides them. So a test can run the
  * same code in every order of its messages.

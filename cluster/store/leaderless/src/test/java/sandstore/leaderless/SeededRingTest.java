@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.leaderless.SimulatedRing.Context;
 import sandstore.leaderless.SimulatedRing.Host;
 import sandstore.leaderless.SimulatedRing.HostMistake;
 import sandstore.leaderless.SimulatedRing.Message;
+import sandstore.proto.KeyVersions;
 import sandstore.proto.QuorumSettings;
 import sandstore.wire.NodeId;
 
@@ -27,8 +29,18 @@ final class SeededRingTest {
   private static final QuorumSettings SAFE =
       QuorumRules.defaults(5, 3).toBuilder().setVirtualNodes(2).setGraceMillis(20).build();
 
-  /** Copies of old messages wait in {@code late}, so that they can arrive after a purge. */
+  /** What a client does in one step. */
+  private interface Client {
+    void request(SimulatedRing ring, Host via, Random random, int step);
+  }
+
   private static SimulatedRing play(long seed, QuorumSettings settings, HostMistake mistake) {
+    return play(seed, settings, mistake, SeededRingTest::request);
+  }
+
+  /** Copies of old messages wait in {@code late}, so that they can arrive after a purge. */
+  private static SimulatedRing play(
+      long seed, QuorumSettings settings, HostMistake mistake, Client client) {
     Random random = new Random(seed);
     SimulatedRing ring = new SimulatedRing(settings, mistake);
     List<Message> late = new ArrayList<>();
@@ -38,7 +50,7 @@ final class SeededRingTest {
       int choice = random.nextInt(1000);
       boolean calm = step / 150 % 2 == 1;
       if (choice < (calm ? 10 : 100)) {
-        request(ring, host, random, step);
+        client.request(ring, host, random, step);
       } else if (choice < 110) {
         fault(ring, host, random, late);
       } else if (choice < 150) {
@@ -66,6 +78,35 @@ final class SeededRingTest {
     Host writer = ring.hosts.get(random.nextInt(ring.hosts.size()));
     String name = (random.nextBoolean() ? "delete" : "v") + step;
     ring.read(via, key, context -> ring.write(writer, key, name, context));
+  }
+
+  /** Most of these clients do not read first, so their writes pile up near a limit. */
+  private static void largeRequest(SimulatedRing ring, Host via, Random random, int step) {
+    String key = "/k" + random.nextInt(3);
+    int near = random.nextInt(3) - 1;
+    switch (random.nextInt(12)) {
+      case 0 -> ring.write(via, key, "large" + step, (1 << 20) + near, Context.NONE);
+      case 1 -> ring.write(via, key, "batched" + step, (256 << 10) + near, Context.NONE);
+      case 2 ->
+          ring.write(via, key, "far" + step, Context.NONE.withStrangers(step + "-", 16 + near));
+      case 3 -> fillWithSiblings(ring, via, key, 200 + near, 0);
+      case 4, 5 -> fillWithSiblings(ring, via, key, 3 + near, 1 << 20);
+      default -> request(ring, via, random, step);
+    }
+  }
+
+  /** Writes until the node should have so many siblings. It is cut off meanwhile. */
+  private static void fillWithSiblings(
+      SimulatedRing ring, Host via, String key, int count, int bytes) {
+    int others = ring.network.size();
+    int present =
+        via.node.inspect(key).stream().mapToInt(KeyVersions::getVersionsCount).max().orElse(0);
+    for (int i = present; i < count; i++) {
+      ring.write(via, key, "v" + ring.nanos + "." + i, bytes, Context.NONE);
+      while (ring.network.size() > others) {
+        ring.network.removeLast().timeOut().run();
+      }
+    }
   }
 
   /** A second lost disk could take the last copy of an acknowledged write. */
@@ -96,6 +137,34 @@ final class SeededRingTest {
   @Test
   void theDefaultsLoseNothing() {
     check(Integer.getInteger("seeds", 60));
+  }
+
+  @Test
+  void sizesNearEachLimitLoseNothingAndConverge() {
+    checkNearLimits(Integer.getInteger("seeds", 6));
+  }
+
+  @Test
+  @Tag("prove")
+  void sizesNearEachLimitLoseNothingWithManySeeds() {
+    checkNearLimits(40);
+  }
+
+  private static void checkNearLimits(int seeds) {
+    Multiset<String> happened = TreeMultiset.create();
+    QuorumSettings sloppy = SAFE.toBuilder().setSloppy(true).build();
+    for (long seed = 1; seed <= seeds; seed++) {
+      SimulatedRing ring = play(seed, SAFE, HostMistake.NONE, SeededRingTest::largeRequest);
+      assertThat(ring.violations).as("seed %s", seed).isEmpty();
+      happened.addAll(ring.happened);
+    }
+    for (long seed = 1; seed <= seeds / 4; seed++) {
+      assertThat(play(seed, sloppy, HostMistake.NONE, SeededRingTest::largeRequest).violations)
+          .as("sloppy, seed %s", seed)
+          .allMatch(found -> found.startsWith("missing") || found.startsWith("returned"));
+    }
+    assertThat(happened.elementSet())
+        .contains("too many bytes", "too many siblings", "sibling refused", "context refused");
   }
 
   /** The forwarding node must not take the refusal as proof that the write has not happened. */

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.leaderless;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +27,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sandstore.proto.Dot;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -32,11 +39,12 @@ import sandstore.proto.QuorumSettings;
 import sandstore.proto.ReplicaAnswer;
 import sandstore.proto.ReplicaCall;
 import sandstore.proto.TreesCompared;
+import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
 /**
  * Real {@link ReplicaNode}s on disks and a network in memory. The test chooses what happens to each
- * message. Each read is judged by a {@link CausalHistory}.
+ * message. Each read is judged by a {@link CausalHistory}, and each message must fit the transport.
  */
 final class SimulatedRing {
   /** A mistake of the host, which the checks must find. */
@@ -60,6 +68,21 @@ final class SimulatedRing {
   /** What a client has read. */
   record Context(List<Dot> vector, Set<String> values) {
     static final Context NONE = new Context(List.of(), Set.of());
+
+    /**
+     * The same with actors that no node has, as a long life of the key would leave. Each takes 1
+     * KiB.
+     */
+    Context withStrangers(String prefix, int count) {
+      Stream<Dot> strangers =
+          IntStream.range(0, count)
+              .mapToObj(i ->
+                  Dot.newBuilder()
+                      .setActor(Strings.padEnd(prefix + i, 1_019, '.'))
+                      .setCounter(1)
+                      .build());
+      return new Context(Stream.concat(vector.stream(), strangers).toList(), values);
+    }
   }
 
   private static final ReplicaAnswer TIMEOUT =
@@ -73,6 +96,7 @@ final class SimulatedRing {
   final Multiset<String> happened = TreeMultiset.create();
   private final Map<String, CausalHistory> histories = new TreeMap<>();
   private final SortedSet<String> acknowledged = new TreeSet<>();
+  private final Map<ByteString, String> names = new HashMap<>();
   private final HostMistake mistake;
   QuorumSettings settings;
   long nanos;
@@ -94,6 +118,7 @@ final class SimulatedRing {
     private final StringBuilder inputs = new StringBuilder();
     ReplicaNode node;
     long skewMillis;
+    long largestRecord = Long.MAX_VALUE;
     boolean wiped;
     private int starts;
     private int calls;
@@ -142,6 +167,7 @@ final class SimulatedRing {
     public void call(NodeId peer, ReplicaCall call, Consumer<ReplicaAnswer> then) {
       String name =
           id + "#" + ++calls + " " + call.getKind() + " " + call.hashCode() + " to " + peer;
+      checkSize(call);
       int process = starts;
       AtomicBoolean ended = new AtomicBoolean();
       Consumer<ReplicaAnswer> once =
@@ -158,13 +184,15 @@ final class SimulatedRing {
             callee.inputs.append(name).append(';');
             callee.node.answer(
                 received(call),
-                answer ->
-                    network.add(
-                        new Message(
-                            name + " reply " + answer.hashCode(),
-                            false,
-                            () -> once.accept(answer),
-                            timeOut)));
+                answer -> {
+                  checkSize(answer);
+                  network.add(
+                      new Message(
+                          name + " reply " + answer.hashCode(),
+                          false,
+                          () -> once.accept(answer),
+                          timeOut));
+                });
           };
       network.add(new Message(name, true, deliver, timeOut));
     }
@@ -186,7 +214,7 @@ final class SimulatedRing {
 
     @Override
     public boolean hasRoom(long bytes, boolean shrinks) {
-      return true;
+      return bytes <= largestRecord;
     }
 
     @Override
@@ -196,7 +224,11 @@ final class SimulatedRing {
 
     @Override
     public void report(Event.Builder event) {
+      checkSize(event.build());
       if (event.hasVersionsStored()) {
+        KeyVersions state = event.getVersionsStored().getState();
+        happened.add("too many siblings", state.getVersionsCount() > 200 ? 1 : 0);
+        happened.add("too many bytes", Siblings.bytes(state) > 3 << 20 ? 1 : 0);
         happened.add(event.getVersionsStored().getCause().name());
       }
       TreesCompared trees = event.getTreesCompared();
@@ -204,6 +236,12 @@ final class SimulatedRing {
         happened.add(
             "keys sent", (int) (trees.getListed() + trees.getSent() + trees.getReceived()));
       }
+    }
+  }
+
+  private void checkSize(MessageLite message) {
+    if (message.getSerializedSize() > Channels.MAX_MESSAGE_BYTES) {
+      violations.add("too large: " + message.getClass().getSimpleName());
     }
   }
 
@@ -225,13 +263,21 @@ final class SimulatedRing {
    * Starts a write of a unique value. A name that begins with {@code delete} writes a tombstone.
    */
   void write(Host via, String key, String name, Context context) {
+    write(via, key, name, 0, context);
+  }
+
+  /** The same with a value of at least so many bytes: its name, and then zeros. */
+  void write(Host via, String key, String name, int bytes, Context context) {
     boolean delete = name.startsWith("delete");
+    ByteString value =
+        ByteString.copyFrom(Arrays.copyOf(name.getBytes(UTF_8), Math.max(bytes, name.length())));
+    names.put(value, name);
     history(key).sending(name, delete, context.values());
     var request =
         PutValueRequest.newBuilder()
             .setKey(key)
             .setDelete(delete)
-            .setValue(ByteString.copyFromUtf8(delete ? "" : name))
+            .setValue(delete ? ByteString.EMPTY : value)
             .addAllContext(context.vector())
             .setId(Hashing.murmur3_128().hashUnencodedChars(name).asLong())
             .setSentNanos(nanos);
@@ -242,6 +288,9 @@ final class SimulatedRing {
           if (!answer.hasFailure()) {
             history(key).acknowledged(name);
             acknowledged.add(name);
+          } else if (answer.getFailure().getCode() == Failure.Code.NO_SPACE) {
+            boolean vector = answer.getFailure().getMessage().contains("vector");
+            happened.add(vector ? "context refused" : "sibling refused");
           }
         });
   }
@@ -250,17 +299,14 @@ final class SimulatedRing {
   void read(Host via, String key, Consumer<Context> then) {
     int began = history(key).now();
     via.inputs.append("read after ").append(acknowledged.hashCode()).append(';');
-    via.node.get(
-        GetValueRequest.newBuilder().setKey(key).build(),
-        answer -> {
-          if (answer.hasFailure()) {
-            return;
-          }
-          KeyVersions result = answer.getCounted().getResult();
+    readValues(
+        via,
+        KeyVersions.newBuilder().setKey(key).build(),
+        result -> {
           Set<String> values =
               result.getVersionsList().stream()
                   .filter(version -> !version.getDeleted())
-                  .map(version -> version.getValue().toStringUtf8())
+                  .map(version -> Objects.requireNonNull(names.get(version.getValue())))
                   .collect(Collectors.toCollection(TreeSet::new));
           CausalHistory.Findings findings = history(key).judge(began, values);
           findings
@@ -270,6 +316,25 @@ final class SimulatedRing {
               .returned()
               .forEach(value -> violations.add("returned: " + value + " in " + values));
           then.accept(new Context(result.getVectorList(), values));
+        });
+  }
+
+  /** Reads again until it has all values, as a client does. */
+  private void readValues(Host via, KeyVersions sofar, Consumer<KeyVersions> then) {
+    var request = GetValueRequest.newBuilder().setKey(sofar.getKey()).setPartial(true);
+    via.node.get(
+        request.addAllWanted(PartialStates.missing(sofar)).build(),
+        answer -> {
+          checkSize(answer);
+          if (answer.hasFailure()) {
+            return;
+          }
+          KeyVersions result = PartialStates.fill(answer.getCounted().getResult(), sofar);
+          if (PartialStates.missing(result).isEmpty()) {
+            then.accept(result);
+          } else {
+            readValues(via, result, then);
+          }
         });
   }
 
@@ -297,6 +362,12 @@ final class SimulatedRing {
         host.node.handOff();
         host.node.compareTrees();
         deliverAll();
+      }
+    }
+    for (Host host : hosts) {
+      checkSize(host.node.report());
+      if (host.wiped) {
+        violations.add("not caught up: " + host.id);
       }
     }
     HashRing ring = new HashRing(settings);

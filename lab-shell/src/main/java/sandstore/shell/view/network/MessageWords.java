@@ -31,6 +31,7 @@ public final class MessageWords {
           Map.entry("ForwardPut", List.of("forward the write", "result")),
           Map.entry("StoreVersions", List.of("store", "stored")),
           Map.entry("FetchVersions", List.of("your versions?", "my versions")),
+          Map.entry("FetchValues", List.of("these values?", "values")),
           Map.entry("ReadRepair", List.of("read repair", "stored")),
           Map.entry("HandOff", List.of("hint", "stored")),
           Map.entry("ScanKeys", List.of("your keys?", "my keys")),

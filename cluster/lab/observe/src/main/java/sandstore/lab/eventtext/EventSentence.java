@@ -264,7 +264,7 @@ public final class EventSentence {
       case QUORUM_COUNTED -> ReplicaSentences.counted(event.getQuorumCounted());
       case TREES_COMPARED -> ReplicaSentences.compared(event.getNode(), event.getTreesCompared());
       case CATCH_UP_ADVANCED ->
-          fillTemplate("{self} has fetched the keys of {peer} after its wipe");
+          ReplicaSentences.caughtUp(event.getNode(), event.getCatchUpAdvanced());
       case QUORUM_SET -> ReplicaSentences.settings(event.getQuorumSet());
       // Faults
       case FAULT_SET -> FaultSentences.set(event.getFaultSet());

@@ -6,10 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.leaderless.QuorumRules;
 import sandstore.leaderless.VersionText;
+import sandstore.proto.CatchUpAdvanced;
 import sandstore.proto.KeyVersions;
 import sandstore.proto.QuorumAnswer;
 import sandstore.proto.QuorumCounted;
 import sandstore.proto.QuorumSettings;
+import sandstore.proto.ReplicaTotals;
 import sandstore.proto.TreesCompared;
 import sandstore.proto.VersionsStored;
 import sandstore.wire.text.English;
@@ -143,6 +145,16 @@ public final class ReplicaSentences {
             node,
             trees.getSent(),
             trees.getReceived());
+  }
+
+  static String caughtUp(String node, CatchUpAdvanced event) {
+    long lacking =
+        event.getTotals().getPeersList().stream()
+            .filter(peer -> peer.getNode().equals(event.getPeer()))
+            .mapToLong(ReplicaTotals.Peer::getLacking)
+            .sum();
+    return "%s has fetched %s keys of %s after its wipe"
+        .formatted(node, lacking == 0 ? "the" : "all but " + lacking + " of the", event.getPeer());
   }
 
   static String settings(QuorumSettings settings) {

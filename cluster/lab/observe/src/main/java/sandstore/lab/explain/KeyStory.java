@@ -14,9 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.ReplicaSentences;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.RingState;
 import sandstore.leaderless.Siblings;
+import sandstore.leaderless.ValueLimits;
 import sandstore.leaderless.VersionText;
 import sandstore.proto.Dot;
 import sandstore.proto.Event;
@@ -242,6 +244,14 @@ final class KeyStory {
                   : "no client had read one of these siblings when it wrote another, so none replaces the others")
               + "; cat shows them, and then put replaces them");
     }
+    if (ValueLimits.isOversized(newest)) {
+      details.add(
+          "its %s with %s exceed the limit of %s, so it accepts only a write that replaces enough of them; stat and then put replace all"
+              .formatted(
+                  English.count(newest.getVersionsCount(), "sibling"),
+                  ByteSizes.of(Siblings.bytes(newest)),
+                  ValueLimits.SIBLINGS_TEXT));
+    }
   }
 
   private void reads() {
@@ -258,10 +268,7 @@ final class KeyStory {
       story.cite(event);
       String answers =
           ReplicaSentences.counting(read).stream()
-              .map(answer ->
-                  ReplicaSentences.node(answer)
-                      + " had "
-                      + VersionText.versions(answer.getVersions().getVersionsList()))
+              .map(answer -> ReplicaSentences.node(answer) + " had " + VersionText.versions(answer))
               .sorted()
               .collect(Collectors.joining(", "));
       details.add(

@@ -3,17 +3,18 @@ package sandstore.lab.health;
 
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import sandstore.lab.reply.Style;
 import sandstore.lab.topology.Needs;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RingState;
 import sandstore.leaderless.QuorumRules;
+import sandstore.leaderless.ValueLimits;
 import sandstore.proto.QuorumSettings;
 import sandstore.proto.ReplicaTotals;
 import sandstore.wire.NodeId;
@@ -24,6 +25,8 @@ import sandstore.wire.text.English;
 /** Finds the keys without a quorum, the replicas that differ, and the settings that risk data. */
 @Needs(TopologyFeature.QUORUMS)
 record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFinder {
+  private static final int NAMED_KEYS = 3;
+
   @Override
   public Stream<Problem> find() {
     return RingState.of(view).stream()
@@ -33,6 +36,7 @@ record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFind
                 QuorumRules.risks(state.settings()).stream().map(QuorumProblems::risky),
                 view.running().stream().flatMap(QuorumProblems::catchingUp),
                 differing(state),
+                oversized(state),
                 siblings(state)));
   }
 
@@ -86,7 +90,9 @@ record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFind
             node.alive()
                 && (write
                     ? !view.abilities(id).has(NodeCondition.DISK_FULL)
-                    : Collections.disjoint(RingState.awaited(node), NodeId.names(replicas))));
+                    : RingState.totals(node).getPeersList().stream()
+                        .filter(peer -> peer.getAwaited() && peer.getLacking() == 0)
+                        .noneMatch(peer -> replicas.contains(new NodeId(peer.getNode())))));
   }
 
   private static Problem risky(QuorumRules.Risk risk) {
@@ -102,6 +108,9 @@ record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFind
 
   private static Stream<Problem> catchingUp(NodeView node) {
     List<String> awaited = RingState.awaited(node);
+    boolean some =
+        RingState.totals(node).getPeersList().stream()
+            .allMatch(peer -> !peer.getAwaited() || peer.getLacking() > 0);
     return awaited.isEmpty()
         ? Stream.empty()
         : Stream.of(
@@ -111,7 +120,8 @@ record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFind
                     "some reads do not count its answer")
                 .because(
                     List.of(
-                        "after its wipe, it has yet to fetch the keys of " + English.and(awaited)))
+                        "after its wipe, it has yet to fetch %s keys of %s"
+                            .formatted(some ? "some" : "the", English.and(awaited))))
                 .on(List.of(node.id())));
   }
 
@@ -136,6 +146,31 @@ record QuorumProblems(ClusterView view, FaultList faults) implements ProblemFind
         repairs || !obstacles.isEmpty()
             ? problem.otherwise("anti-entropy repairs that within seconds")
             : problem.fixedBy("quorum --anti-entropy on"));
+  }
+
+  /** Each replica names only its first few keys, so the others appear as those are replaced. */
+  private Stream<Problem> oversized(RingState state) {
+    List<String> keys =
+        view.nodes().values().stream()
+            .flatMap(node -> RingState.totals(node).getOversizedKeysList().stream())
+            .distinct()
+            .sorted()
+            .limit(NAMED_KEYS)
+            .map(Style::sanitize)
+            .toList();
+    if (keys.isEmpty()) {
+      return Stream.empty();
+    }
+    boolean more = state.most(ReplicaTotals::getOversized) > keys.size();
+    String named = more ? String.join(", ", keys) + " and other keys" : English.and(keys);
+    return Stream.of(
+        new Problem(
+                ProblemKind.SIBLINGS,
+                "siblings exceed the limit",
+                "the merged versions of %s exceed the limit of %s, so a write that adds a sibling is refused"
+                    .formatted(named, ValueLimits.SIBLINGS_TEXT))
+            .otherwise(
+                "stat shows the siblings, get --sibling saves one, and then put replaces them"));
   }
 
   private static Stream<Problem> siblings(RingState state) {

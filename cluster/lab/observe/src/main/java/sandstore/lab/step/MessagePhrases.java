@@ -114,6 +114,7 @@ final class MessagePhrases {
       case "GetValue" -> "coordinate a read";
       case "ListKeys", "ScanKeys" -> "list keys";
       case "FetchVersions" -> "send its versions";
+      case "FetchValues" -> "send the values of a large key";
       case "StoreVersions" -> "store the new version";
       case "ReadRepair" -> "store what a read has found";
       case "HandOff" -> "store a hint";

@@ -218,8 +218,16 @@ public final class ReplicaLoop implements ReplicaHost, AutoCloseable {
     }
   }
 
+  /** One small batch can change many large keys, which must not all wait in memory. */
   @Override
   public void save(KeyVersions state) {
+    try {
+      if (file.unwrittenBytes() >= MAX_BATCH_BYTES) {
+        file.force();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
     file.save(state);
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.leaderless;
 
+import com.google.common.collect.SortedMultiset;
+import com.google.common.collect.TreeMultiset;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import sandstore.leaderless.Siblings;
 import sandstore.node.disk.Disk;
 import sandstore.node.journal.RecordLog;
@@ -40,6 +43,13 @@ public final class VersionFile implements Closeable {
   private final long generation;
   private final Map<Slot, Place> places = new HashMap<>();
   private final Map<Slot, KeyVersions> unwritten = new LinkedHashMap<>();
+
+  /** The sizes of the live records that are larger than one step of the compaction. */
+  private final SortedMultiset<Integer> largeSizes = TreeMultiset.create();
+
+  /** The large record that was read last, because peers fetch its values one by one. */
+  private @Nullable KeyVersions cached;
+
   private long liveBytes;
   private long unwrittenBytes;
 
@@ -95,12 +105,28 @@ public final class VersionFile implements Closeable {
     Place old =
         live ? places.put(slot, new Place(index, state.getSerializedSize())) : places.remove(slot);
     liveBytes += (live ? state.getSerializedSize() : 0) - (old == null ? 0 : old.bytes());
+    if (old != null && largeSizes.remove(old.bytes())) {
+      cached = null;
+    }
+    if (state.getSerializedSize() > COMPACTED_BYTES) {
+      largeSizes.add(state.getSerializedSize());
+    }
   }
 
   KeyVersions load(KeyVersions summary) throws IOException {
     Slot slot = Slot.of(summary);
     KeyVersions pending = unwritten.get(slot);
-    return pending != null ? pending : read(Objects.requireNonNull(places.get(slot)).index());
+    if (pending != null) {
+      return pending;
+    }
+    Place place = Objects.requireNonNull(places.get(slot));
+    if (place.bytes() <= COMPACTED_BYTES) {
+      return read(place.index());
+    }
+    if (cached == null || !Slot.of(cached).equals(slot)) {
+      cached = read(place.index());
+    }
+    return cached;
   }
 
   /** The state is durable after the next {@link #force}. */
@@ -135,7 +161,8 @@ public final class VersionFile implements Closeable {
 
   /** The free space that {@link #compact} may need; 0 while less than half of the file is dead. */
   long compactionBytes() {
-    return records.bytes() > 2 * liveBytes + SLACK_BYTES ? 2 * COMPACTED_BYTES : 0;
+    long largest = largeSizes.isEmpty() ? COMPACTED_BYTES : largeSizes.elementSet().last();
+    return records.bytes() > 2 * liveBytes + SLACK_BYTES ? COMPACTED_BYTES + largest : 0;
   }
 
   /**

@@ -221,11 +221,7 @@ public record ValueCommands(CommandContext context, ValueCall call) {
             .formatted(
                 read.getNeeded(), English.and(read.getReplicasList()), read.getCoordinator()));
     ReplicaSentences.counting(read).stream()
-        .map(answer ->
-            "  "
-                + ReplicaSentences.node(answer)
-                + "  "
-                + VersionText.versions(answer.getVersions().getVersionsList()))
+        .map(answer -> "  " + ReplicaSentences.node(answer) + "  " + VersionText.versions(answer))
         .sorted()
         .forEach(text::add);
     reply(read, null, text);

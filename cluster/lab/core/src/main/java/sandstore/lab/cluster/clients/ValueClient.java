@@ -8,8 +8,10 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -24,9 +26,11 @@ import java.util.stream.Stream;
 import sandstore.client.Content;
 import sandstore.client.Listener;
 import sandstore.leaderless.HashRing;
+import sandstore.leaderless.PartialStates;
 import sandstore.leaderless.Siblings;
 import sandstore.leaderless.ValueLimits;
 import sandstore.leaderless.VersionText;
+import sandstore.proto.Dot;
 import sandstore.proto.Failure;
 import sandstore.proto.GetValueRequest;
 import sandstore.proto.KeyVersions;
@@ -51,6 +55,9 @@ import sandstore.wire.settings.Timing;
  */
 public final class ValueClient {
   private static final int MAX_REMEMBERED_READS = 10_000;
+
+  /** A read gives up after so many parts that have not reduced the number of absent values. */
+  private static final int MAX_FRUITLESS_PARTS = 10;
 
   /**
    * An acknowledged write.
@@ -104,9 +111,51 @@ public final class ValueClient {
       throws InterruptedException {
     ValueLimits.requireKey(key);
     var request =
-        GetValueRequest.newBuilder().setKey(key).setReads(reads).setSummary(summary).build();
+        GetValueRequest.newBuilder()
+            .setKey(key)
+            .setReads(reads)
+            .setSummary(summary)
+            .setPartial(true)
+            .build();
+    QuorumCounted first = ask(request, call);
+    return summary ? first : withAllValues(first, request, call);
+  }
+
+  private QuorumCounted ask(GetValueRequest request, ValueCall call) throws InterruptedException {
     return coordinators.ask(
-        order(key, call), ValueServiceGrpc.getGetValueMethod(), () -> request, call.timeout());
+        order(request.getKey(), call),
+        ValueServiceGrpc.getGetValueMethod(),
+        () -> request,
+        call.timeout());
+  }
+
+  /**
+   * Reads again until it has the values that did not fit into the first reply. Each part is a whole
+   * quorum read, and the last one decides which versions the key has.
+   */
+  private QuorumCounted withAllValues(QuorumCounted first, GetValueRequest request, ValueCall call)
+      throws InterruptedException {
+    QuorumCounted read = first;
+    List<Dot> missing = PartialStates.missing(read.getResult());
+    for (int fruitless = 0; !missing.isEmpty(); ) {
+      if (fruitless == MAX_FRUITLESS_PARTS) {
+        throw new DefiniteFailure(
+            Failure.Code.VERSION_GONE, "its siblings kept changing during the read; try again");
+      }
+      QuorumCounted part = ask(request.toBuilder().addAllWanted(missing).build(), call);
+      Set<String> repaired = new LinkedHashSet<>(read.getRepairedList());
+      repaired.addAll(part.getRepairedList());
+      read =
+          part.toBuilder()
+              .setResult(PartialStates.fill(part.getResult(), read.getResult()))
+              .clearRepaired()
+              .addAllRepaired(repaired)
+              .build();
+      int before = missing.size();
+      missing = PartialStates.missing(read.getResult());
+      fruitless += missing.size() < before ? 0 : 1;
+    }
+    return read;
   }
 
   private static void requireValue(QuorumCounted read) {
