@@ -46,7 +46,7 @@ class JsonPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1037146e", "83c5c4fb", "d3c3d761"})
+  @ValueSource(strings = {"1037146e", "83c5c4fb", "d3c3d761", "936bdf68"})
   void listsEachFieldOfTheReleasedPage(String release) {
     var released = new JsonPage(Path.of("src/test/resources/released", release, "json.md.txt"));
     assertThat(released.fields()).hasSizeGreaterThan(400);

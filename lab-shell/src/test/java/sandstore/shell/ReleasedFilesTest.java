@@ -40,6 +40,13 @@ class ReleasedFilesTest {
     assertThat(answer.out()).contains(file);
   }
 
+  @Test
+  void aRecordingOfALeaderlessStoreShowsBothSiblings() throws Exception {
+    var answer = run("replay", RELEASED.resolve("936bdf68/run.rec").toString(), "all", "--once");
+    assertThat(answer.status()).as(answer.err()).isZero();
+    assertThat(answer.out()).contains("/cart", "book,pen", "book,mug");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"history.jsonl", "history.edn"})
   void aHistoryIsLinearizable(String name) throws Exception {

@@ -265,6 +265,18 @@ class ReleasedHomesTest {
   }
 
   @Test
+  void aLeaderlessHomeKeepsItsValuesSiblingsAndTombstones() throws Exception {
+    unpack("936bdf68/keys");
+    String output = outputOf(lines("936bdf68/keys.lab"));
+    assertThat(output.lines()).containsSubsequence("kept", "book,mug,pen");
+    assertThat(output)
+        .contains("/cart has 2 siblings", "  book,pen\n", "  book,mug\n")
+        .doesNotContain("/gone");
+    LabProcess.Answer deleted = run(List.of("up", "cat /gone"));
+    assertThat(deleted.out() + deleted.err()).containsPattern("/gone (was deleted|does not exist)");
+  }
+
+  @Test
   @OnProcesses
   void aLessonOfFormat5HasNoMistakesAndPassesItsTest() throws Exception {
     Files.copy(resource("d3c3d761/own.lesson.md.txt"), folder.resolve("own.lesson.md"));

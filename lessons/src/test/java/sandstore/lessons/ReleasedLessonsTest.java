@@ -107,6 +107,18 @@ class ReleasedLessonsTest {
         .isEqualTo(Files.readAllLines(RELEASED.resolve("d3c3d761/grades.csv")));
   }
 
+  @Test
+  void aSubmissionForAnAssignmentGetsTheSameReport() throws IOException {
+    Path release = RELEASED.resolve("936bdf68");
+    Files.copy(release.resolve("own.md.txt"), home.resolve("own.md"));
+    for (String name : List.of("count.experiment", "roster.csv", "student.zip")) {
+      Files.copy(release.resolve(name), home.resolve(name));
+    }
+    learner.types("assignment grade own.md student.zip --roster roster.csv --report grades.csv");
+    assertThat(Files.readAllLines(home.resolve("grades.csv")))
+        .isEqualTo(Files.readAllLines(release.resolve("grades.csv")));
+  }
+
   /**
    * An address of the site has the id of a lesson and the number of a card. Each line of the file
    * has an id, and the number of cards of each screen.

@@ -148,7 +148,7 @@ class ReleasedCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"393613fe", "1037146e", "83c5c4fb", "d3c3d761"})
+  @ValueSource(strings = {"393613fe", "1037146e", "83c5c4fb", "d3c3d761", "936bdf68"})
   void everyCommandAndOptionInTheManualExists(String release) throws IOException {
     CommandCatalog catalog = CommandCatalog.load();
     int options = 0;
