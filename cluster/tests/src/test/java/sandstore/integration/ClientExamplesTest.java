@@ -160,6 +160,10 @@ final class ClientExamplesTest {
     definite(lab, "put --text 123456 /q/b", "10 bytes");
     lab.ok("put --text '' /q/b");
     definite(lab, "mv /once /q/c", "2 files");
+    lab.ok("quota /q --files 5");
+    definite(lab, "put --text 123456 /q/c", "10 bytes");
+    lab.ok("quota /q --files 2; quota /q --bytes 1KiB");
+    definite(lab, "mv /once /q/c", "2 files");
     lab.ok("ls /q --limit 1");
     assertThat(field(lab, "ls", "last")).isEqualTo("a");
     assertThat(field(lab, "ls", "more")).isEqualTo(true);

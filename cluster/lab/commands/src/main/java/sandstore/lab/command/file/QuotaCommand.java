@@ -41,7 +41,7 @@ import sandstore.wire.settings.TopologyFeature;
       "An operation that would exceed a limit fails. Existing files are never deleted. The byte",
       "limit counts the lengths of the files, regardless of replicas, erasure coding, compression",
       "and shared chunks. An older version counts only with the chunks that no newer version",
-      "uses. If you set only one limit, the other one is removed.",
+      "uses. A limit that you do not name is unchanged.",
       "",
       "  quota /images",
       "  quota /images --files 1000 --bytes 2GiB",
@@ -85,6 +85,10 @@ public final class QuotaCommand implements LabCommand {
     if (off && limits) {
       throw new UsageException(
           "--off removes both limits", "quota " + RemoteFiles.typed(path) + " --off");
+    }
+    if (quota.hasFiles() != quota.hasBytes()) {
+      Quota present = client.stat(path, options.call(context)).getInfo().getQuota();
+      quota = present.toBuilder().mergeFrom(quota.build());
     }
     FileInfo info =
         off || limits
