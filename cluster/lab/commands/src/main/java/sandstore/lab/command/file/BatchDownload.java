@@ -7,15 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.output.OutputDraft;
 import sandstore.lab.output.OutputFile;
-import sandstore.lab.reply.Style;
-import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
@@ -70,7 +67,7 @@ final class BatchDownload {
     batch.addFolder(
         path,
         progress -> {
-          makeFolder(path, to);
+          names.makeFolder(to, path);
           return 0;
         });
     for (FileInfo entry : entries) {
@@ -106,35 +103,9 @@ final class BatchDownload {
     }
   }
 
-  private synchronized void makeFolder(String path, Path local) throws IOException {
-    Optional<String> owner = names.owner(local);
-    if (owner.isPresent() && Files.isDirectory(local)) {
-      context.note(
-          Style.sanitize(
-              path
-                  + " is merged with "
-                  + owner.get()
-                  + ": the local file system treats their names as equal"));
-      return;
-    }
-    requireUnclaimed(local);
-    Files.createDirectories(local);
-    names.claim(local, path);
-  }
-
-  private synchronized void requireUnclaimed(Path local) throws IOException {
-    Optional<String> owner = names.owner(local);
-    if (owner.isPresent()) {
-      throw new UsageException(
-          "it would overwrite the copy of "
-              + owner.get()
-              + ", because the local file system treats their names as equal; get it under another name");
-    }
-  }
-
   private long getFile(FileInfo file, Path local, Progress progress)
       throws IOException, InterruptedException {
-    requireUnclaimed(local);
+    names.requireFree(local, file.getPath());
     try (OutputDraft target = OutputFile.replacing(local).open(context::note)) {
       FileInfo read = downloader.get(file, target.stream(), progress);
       finish(target, local, file.getPath());
@@ -152,7 +123,7 @@ final class BatchDownload {
 
   /** A file with an equal name may have arrived during the download. */
   private synchronized void finish(OutputDraft target, Path local, String path) throws IOException {
-    requireUnclaimed(local);
+    names.requireFree(local, path);
     target.commit();
     names.claim(local, path);
   }

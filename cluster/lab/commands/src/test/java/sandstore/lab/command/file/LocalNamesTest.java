@@ -2,6 +2,7 @@
 package sandstore.lab.command.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,23 @@ final class LocalNamesTest {
     names.claim(file, "/first");
     names.claim(alias, "/second");
     assertThat(names.owner(alias)).contains("/first");
+  }
+
+  /** A symbolic link gives a folder a second name. */
+  @Test
+  void aFolderWithAnEqualNameIsRefusedWithAllBelowIt() throws IOException {
+    Path upper = folder.resolve("first");
+    names.makeFolder(upper, "/A");
+    Path lower = Files.createSymbolicLink(folder.resolve("second"), upper);
+
+    assertThatThrownBy(() -> names.makeFolder(lower, "/a")).hasMessageContaining("copy of /A,");
+    assertThatThrownBy(() -> names.makeFolder(lower.resolve("sub"), "/a/sub"))
+        .hasMessageContaining("copy of /A,");
+    assertThatThrownBy(() -> names.requireFree(lower.resolve("file"), "/a/file"))
+        .hasMessageContaining("copy of /A,");
+    assertThat(upper).isEmptyDirectory();
+    names.requireFree(upper.resolve("file"), "/A/file");
+    names.requireFree(folder.resolve("ab"), "/ab");
   }
 
   @Test
