@@ -42,9 +42,9 @@ class ReleasedCommandsTest {
   /** In a manual: the name of a command, and its help. */
   private static final Pattern HELP = Pattern.compile("(?s)### (\\S+)\n\n```text\n(.*?)```");
 
-  /** In a help: the names of an option, and its value. The lab adds --json to each command. */
+  /** In a help: the names of an option. The lab adds --json to each command. */
   private static final Pattern HELP_OPTION =
-      Pattern.compile("(?m)^  (?!--json )(-[-\\w]+(?:, -[-\\w]+)*)( [A-Z']\\S*)?(?: |$)");
+      Pattern.compile("(?m)^  (?!--json )(-[-\\w]+(?:, -[-\\w]+)*)(?: |$)");
 
   /** Values of options that do not take any word. */
   private static final Map<String, String> VALUES =
@@ -158,12 +158,15 @@ class ReleasedCommandsTest {
       assertThat(catalog.spec(command)).as(command).isPresent();
       CommandSpec spec = catalog.spec(command).orElseThrow();
       for (MatchResult released : HELP_OPTION.matcher(help.group(2)).results().toList()) {
-        for (String name : released.group(1).split(", ", -1)) {
+        List<String> names = List.of(released.group(1).split(", ", -1));
+        // The first line of a help has [--flag] or [--option VALUE].
+        boolean isFlag = names.stream().anyMatch(name -> help.group(2).contains("[" + name + "]"));
+        for (String name : names) {
           OptionSpec option = spec.findOption(name);
           assertThat(option).as("%s %s", command, name).isNotNull();
           assertThat(option.arity().max() > 0)
               .as("%s %s takes a value", command, name)
-              .isEqualTo(released.group(2) != null);
+              .isEqualTo(!isFlag);
           options++;
         }
       }
