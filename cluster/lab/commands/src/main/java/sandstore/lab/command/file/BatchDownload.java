@@ -67,7 +67,7 @@ final class BatchDownload {
     batch.addFolder(
         path,
         progress -> {
-          names.makeFolder(to, path);
+          makeFolder(path, to);
           return 0;
         });
     for (FileInfo entry : entries) {
@@ -101,6 +101,11 @@ final class BatchDownload {
     } else {
       batch.addFile(path, entry.getLength(), progress -> getFile(entry, local, progress));
     }
+  }
+
+  /** A file with an equal name must not arrive between the test and the claim. */
+  private synchronized void makeFolder(String path, Path local) throws IOException {
+    names.makeFolder(local, path);
   }
 
   private long getFile(FileInfo file, Path local, Progress progress)
