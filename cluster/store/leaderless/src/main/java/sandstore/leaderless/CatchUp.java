@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import sandstore.wire.NodeId;
 
 /**
@@ -41,17 +42,18 @@ final class CatchUp {
 
   /** Whether the node has yet to fetch the key from one of its replicas. */
   boolean lacks(String key, List<NodeId> replicas) {
-    return replicas.stream()
-        .filter(awaited::contains)
-        .map(lacking::get)
-        .anyMatch(keys -> keys == null || keys.contains(key));
+    return replicas.stream().anyMatch(peer -> mayLack(peer, keys -> keys.contains(key)));
   }
 
   /** Whether the node may have yet to fetch a key with this prefix. */
   boolean lacksBelow(String prefix) {
     return awaited.stream()
-        .map(lacking::get)
-        .anyMatch(keys -> keys == null || keys.stream().anyMatch(key -> key.startsWith(prefix)));
+        .anyMatch(peer -> mayLack(peer, keys -> keys.stream().anyMatch(k -> k.startsWith(prefix))));
+  }
+
+  private boolean mayLack(NodeId peer, Predicate<Set<String>> among) {
+    Set<String> keys = lacking.get(peer);
+    return awaited.contains(peer) && (keys == null || among.test(keys));
   }
 
   /** Notes that the node has all keys that the peer had, but these. Returns whether that is new. */
