@@ -2,7 +2,6 @@ package sandstore.shell;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,8 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.card.Card;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ScreenResult;
 import sandstore.lab.reply.Style;
@@ -40,7 +41,7 @@ import sandstore.wire.file.HomeFile;
  */
 record LabViews(LabSession lab, Path home) implements FullScreen {
   /** If the home has this file, lessons are played at the plain prompt. */
-  static final HomeFile PLAIN_LESSONS = new HomeFile("plain-lessons", "\\A\\s*\\z", HomeFile.NONE);
+  static final HomeFile PLAIN_LESSONS = new HomeFile("plain-lessons");
 
   private static final int LESSON_ROWS = 22;
   private static final Pattern STARTS_LESSON =
@@ -55,7 +56,7 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
         (STARTS_LESSON.matcher(line).matches()
                 || (STARTS_QUIZ.matcher(line).matches() && lab.host().isEmpty()))
             && fitsLesson(terminal)
-            && !Files.exists(PLAIN_LESSONS.in(home));
+            && !prefersPrompt();
     return inPicture
         ? Optional.of(host -> open(host, ViewCatalog.FIRST, "", false, line))
         : Optional.empty();
@@ -170,12 +171,20 @@ record LabViews(LabSession lab, Path home) implements FullScreen {
     bar.unfinished().ifPresent(host.unfinished());
   }
 
+  private boolean prefersPrompt() {
+    try {
+      return new OwnFiles(home).has(PLAIN_LESSONS);
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
   private void remember(boolean plain, Host host) {
     try {
       if (plain) {
-        Files.writeString(PLAIN_LESSONS.in(home), "");
+        new OwnFiles(home).write(PLAIN_LESSONS, new byte[0], LabHome::replaceTransient);
       } else {
-        Files.deleteIfExists(PLAIN_LESSONS.in(home));
+        new OwnFiles(home).delete(PLAIN_LESSONS);
       }
     } catch (IOException e) {
       host.scrollback().accept("your choice was not saved: " + Style.sanitize(ErrorText.of(e)));

@@ -56,7 +56,10 @@ public final class Main {
       }
       Optional<Check> check = LaunchVerbs.check(args, arguments);
       if (check.isPresent()) {
-        return check.get().examine(call::local, arguments.json, call.printer(false)).status();
+        return check
+            .get()
+            .examine(home(arguments), call::local, arguments.json, call.printer(false))
+            .status();
       }
       if (args.length > 0) { // without arguments, the prompt starts faster without a parser
         new CommandLine(arguments).setExpandAtFiles(false).parseArgs(LaunchVerbs.forProgram(args));
@@ -105,7 +108,7 @@ public final class Main {
     if (arguments.train) {
       return new TrainingMode(call).run();
     }
-    Path home = HomeFolder.choose(arguments.home, System.getenv(), System.getProperty("user.home"));
+    Path home = home(arguments);
     if ((arguments.act || arguments.config) && !"mcp".equals(arguments.file)) {
       throw new UsageException("--act and --config are options of lab mcp");
     }
@@ -122,6 +125,10 @@ public final class Main {
       case "mcp" -> new McpMode(call, home).run();
       default -> new OwnLabMode(call, home).run();
     };
+  }
+
+  private static Path home(Arguments arguments) {
+    return HomeFolder.choose(arguments.home, System.getenv(), System.getProperty("user.home"));
   }
 
   /** Checks the machine without a lab, because a problem may prevent a lab from starting. */

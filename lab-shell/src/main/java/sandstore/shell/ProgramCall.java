@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSettings;
 import sandstore.lab.doctor.TemporaryFolder;
 import sandstore.lab.local.LocalPaths;
+import sandstore.lab.process.HomeLog;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeFlags;
 import sandstore.log.LogFile;
@@ -32,6 +33,8 @@ record ProgramCall(
    * a node, which may come from another person.
    */
   private static final String NOTHING_ELSE = "/dev/no-such.jar";
+
+  private static final Map<String, String> LOG_LEVELS = Map.of("sandstore", "INFO");
 
   PrintStream out() {
     return output.stream();
@@ -77,12 +80,21 @@ record ProgramCall(
 
   /** Starts a new log for this run. */
   static void log(Path home) {
-    logTo(LabHome.LOG_FILE.in(home));
+    try {
+      LogFile.open(new HomeLog(home), "WARN", LOG_LEVELS);
+      logUncaught();
+    } catch (IOException unwritable) {
+      logTo(HomeLog.FILE.aside(home));
+    }
   }
 
-  /** The same in another file. */
+  /** The same in a file of the private folder. */
   static void logTo(Path file) {
-    LogFile.open(file, false, "WARN", Map.of("sandstore", "INFO"));
+    LogFile.open(file, false, "WARN", LOG_LEVELS);
+    logUncaught();
+  }
+
+  private static void logUncaught() {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, e) -> LoggerFactory.getLogger(Main.class).error("thread {}", thread.getName(), e));
   }

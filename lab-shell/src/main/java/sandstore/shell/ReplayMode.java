@@ -25,7 +25,8 @@ record ReplayMode(ProgramCall call, Path home) {
           new ReplayCommand.Target(
               call.local(arguments.export),
               arguments.force,
-              new PathRedactor(List.of(home), List.of(call.workingFolder()))),
+              new PathRedactor(List.of(home), List.of(call.workingFolder())),
+              home),
           arguments.size,
           arguments.theme);
     } else if (arguments.why != null) {

@@ -23,6 +23,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.shell.line.Prompt;
 import sandstore.shell.line.TerminalAbilities;
 
@@ -41,7 +42,7 @@ class WatchTest {
 
   @BeforeEach
   void start() throws IOException {
-    Files.createFile(LabViews.PLAIN_LESSONS.in(home));
+    new OwnFiles(home).write(LabViews.PLAIN_LESSONS, new byte[0], Files::write);
     lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     terminal = virtual.terminal();

@@ -177,7 +177,8 @@ final class ChaosTest {
                 plan,
                 new SoakFolder(
                     new OutputFolder(
-                        folder.resolve("trials"), false, new PathRedactor(List.of(), List.of()))),
+                        folder.resolve("trials"), false, new PathRedactor(List.of(), List.of())),
+                    lab.lab().home()),
                 clock::does)
             .run();
     clock.does("");

@@ -101,7 +101,8 @@ final class OperatorTest {
                   Long.getLong("seed", 3),
                   new SoakFolder(
                       new OutputFolder(
-                          folder.resolve("soak"), false, new PathRedactor(List.of(), List.of()))))
+                          folder.resolve("soak"), false, new PathRedactor(List.of(), List.of())),
+                      lab.lab().home()))
               .run();
       assertThat(finding.violation()).isEmpty();
       assertThat(finding.judged()).isPositive();

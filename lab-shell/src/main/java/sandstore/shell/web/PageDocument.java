@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.text.ResourceText;
 
 /**
@@ -31,19 +30,6 @@ public final class PageDocument {
   /** The policy of the live page: it may call its own server. */
   static final String LIVE_POLICY =
       policy(LIVE_SCRIPT, LIVE_STYLE) + "; connect-src 'self'; worker-src 'self'";
-
-  /** Recognises a replay or a page of the site. */
-  static final OutputKind PAGE =
-      OutputKind.beginning(
-          """
-          <!DOCTYPE html>
-          <html lang="en">
-          <head>
-          <meta charset="utf-8">
-          <meta http-equiv="Content-Security-Policy" content="default-src 'none'.*
-          .*
-          <title>Sandstore Lab(: the course)?</title>
-          """);
 
   private PageDocument() {}
 

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.output.OutputFile;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
@@ -47,9 +46,6 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
           "It has no key, local path, user name or host name.");
     }
   }
-
-  /** Recognises an earlier replay. */
-  public static final OutputKind REPLAY = PageDocument.PAGE;
 
   /** Whether the name asks for a replay. */
   public static boolean isNameOf(Path file) {

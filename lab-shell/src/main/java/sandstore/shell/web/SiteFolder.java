@@ -21,6 +21,7 @@ import java.util.function.Function;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lessons.command.LessonSite;
 import sandstore.lessons.engine.trial.LearnerScreen;
@@ -52,6 +53,7 @@ public final class SiteFolder implements LessonSite {
       Consumer<LessonTrial.Result> each)
       throws IOException, InterruptedException {
     LessonTrial trial = new LessonTrial(like, USUAL_NODES * atOnce);
+    OutputKind page = OutputKind.of("lesson site", like.home());
     SiteIndex index = new SiteIndex(lessons);
     // About half of the clusters only wait.
     ExecutorService players = Executors.newFixedThreadPool(2 * atOnce);
@@ -61,7 +63,7 @@ public final class SiteFolder implements LessonSite {
         jobs.add(() -> {
           Optional<SiteLesson.Recording> recording = record(trial, lesson, folder.paths(), each);
           if (recording.isPresent()) {
-            add(lesson, recording.get(), index, folder);
+            add(lesson, recording.get(), index, folder, page);
           }
           return null;
         });
@@ -133,15 +135,17 @@ public final class SiteFolder implements LessonSite {
   }
 
   private synchronized void add(
-      Lesson lesson, SiteLesson.Recording recording, SiteIndex index, OutputFolder folder)
+      Lesson lesson,
+      SiteLesson.Recording recording,
+      SiteIndex index,
+      OutputFolder folder,
+      OutputKind kind)
       throws IOException {
-    folder
-        .file("progress.html", PageDocument.PAGE)
-        .write(out -> out.write(PageDocument.progress()));
+    folder.file("progress.html", kind).write(out -> out.write(PageDocument.progress()));
     byte[] page = PageDocument.lesson(SiteLesson.data(lesson, recording, folder.paths()));
-    folder.file(SiteIndex.fileOf(lesson), PageDocument.PAGE).write(out -> out.write(page));
+    folder.file(SiteIndex.fileOf(lesson), kind).write(out -> out.write(page));
     index.add(lesson, recording.solutions().frames.failover());
     byte[] map = PageDocument.map(PageJson.packed(index.data(), folder.paths()));
-    folder.file("index.html", PageDocument.PAGE).write(out -> out.write(map));
+    folder.file("index.html", kind).write(out -> out.write(map));
   }
 }

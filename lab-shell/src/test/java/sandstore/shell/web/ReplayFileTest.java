@@ -67,7 +67,7 @@ final class ReplayFileTest {
                 new PathRedactor(List.of(), List.of(Path.of("/srv/my lab"))),
                 List.of("student7", "laptop-3"),
                 true))
-        .write(OutputFile.of(file, ReplayFile.REPLAY));
+        .write(OutputFile.replacing(file));
     return data(file);
   }
 
@@ -99,7 +99,7 @@ final class ReplayFileTest {
     new ReplayCommand(Path.of("src/test/resources/released/run.rec"), "", "")
         .export(
             new PrintStream(printed, true, StandardCharsets.UTF_8),
-            new ReplayCommand.Target(file, false, new PathRedactor(List.of(), List.of())),
+            new ReplayCommand.Target(file, false, new PathRedactor(List.of(), List.of()), folder),
             "",
             "");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("wrote", "contents of files");

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
-import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +13,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.process.ReleasedHome;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
@@ -118,7 +116,7 @@ record AssigningActions(CommandContext context, boolean force) {
             ? written
             : written.withPassMark(Points.passMark(options.passMark, written.points()));
     Roster roster = roster(students, options);
-    Map<OutputFile, GradeFormat> reports = reports(options);
+    Map<OutputFile, GradeFormat> reports = reports(assignment, options);
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
     reports.keySet().forEach(report -> classFiles.add(report.path()));
     GradingLimits limits =
@@ -126,6 +124,9 @@ record AssigningActions(CommandContext context, boolean force) {
     if (assignment.runsPrograms()) {
       context.requireRightToRunPrograms();
       GradingLimits.requireConsent(context, options.runPrograms, work);
+    }
+    for (OutputFile report : reports.keySet()) {
+      output().announceRefusal(report);
     }
     Gradebook book;
     try (SubmissionFinder finder = new SubmissionFinder()) {
@@ -139,15 +140,12 @@ record AssigningActions(CommandContext context, boolean force) {
           Gradebook.of(assignment, roster, found, new Grader(context, saved, Optional.of(limits)));
     }
     List<String> text = GradeTable.lines(book);
+    Map<OutputFile, String> texts = new LinkedHashMap<>();
     for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
-      report.getKey().write(report.getValue().text(book));
-      if (report.getKey().replacesFile()) {
-        Path mark = markOf(report.getKey().path());
-        MoreFiles.createParentDirectories(mark);
-        MoreFiles.touch(mark);
-      }
-      text.add("wrote " + report.getKey().path());
+      texts.put(report.getKey(), report.getValue().text(book));
     }
+    OutputFile.writeAll(texts);
+    texts.keySet().forEach(report -> text.add("wrote " + report.path()));
     context.result(book, text);
     requirePassed(book);
   }
@@ -161,23 +159,23 @@ record AssigningActions(CommandContext context, boolean force) {
         : students.isEmpty() ? Roster.NONE : Roster.ofOne(students);
   }
 
-  private Map<OutputFile, GradeFormat> reports(GradingOptions options) throws IOException {
+  private Map<OutputFile, GradeFormat> reports(Assignment assignment, GradingOptions options)
+      throws IOException {
     if (options.service().isPresent() && options.reports.size() != 1) {
       throw new UsageException(
           "--for needs one --report", "--for gradescope --report results.json");
     }
+    OutputKind kind =
+        output()
+            .kind("assignment grade " + assignment.title())
+            .formerly(ReleasedHome.GRADES)
+            .orEqual();
     Map<OutputFile, GradeFormat> reports = new LinkedHashMap<>();
     for (String name : options.reports) {
       GradeFormat format = options.service().orElseGet(() -> GradeFormat.of(name));
-      reports.put(output().file(name, file -> Files.exists(markOf(file))), format);
+      reports.put(output().file(name, kind), format);
     }
     return reports;
-  }
-
-  /** Exists if the lab has written this report. One with a teacher's own marks is not replaced. */
-  private Path markOf(Path report) throws IOException {
-    String hash = MoreFiles.asByteSource(report).hash(Hashing.sha256()).toString();
-    return LabHome.privateFile(context.lab().home(), "reports").resolve(hash);
   }
 
   private void requirePassed(Gradebook book) {

@@ -37,7 +37,6 @@ import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.SavedVerdicts;
 import sandstore.lessons.grade.SubmissionDraft;
-import sandstore.lessons.grade.SubmissionFinder;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -313,7 +312,7 @@ record StudentActions(CommandContext context) {
             "name a question, and then your answer", "the questions are " + English.and(known));
   }
 
-  /** Writes the submission. It replaces an earlier one of the same student. */
+  /** Writes the submission. It replaces an earlier one of the same student and assignment. */
   void submit(Optional<String> named, boolean force) throws IOException, InterruptedException {
     Assignment assignment = current();
     Student student = Student.in(home());
@@ -321,8 +320,9 @@ record StudentActions(CommandContext context) {
     if (!name.toLowerCase(Locale.ROOT).endsWith(".zip")) {
       throw new UsageException("name a file that ends in .zip", "assignment submit week1.zip");
     }
-    OutputFile zip =
-        new LessonOutput(context, force).file(name, file -> isSubmissionOf(student, file));
+    LessonOutput output = new LessonOutput(context, force);
+    String purpose = "assignment submit %s by %s".formatted(assignment.title(), student.id());
+    OutputFile zip = output.file(name, output.kind(purpose));
     leaveLesson();
     StudentActions own = new StudentActions(context.inFront());
     own.show(assignment, Optional.empty(), List.of());
@@ -339,19 +339,6 @@ record StudentActions(CommandContext context) {
             "The .rec files have your id, your answers and hints, and the events of your clusters."));
     text.add("Hand in this file; the lab sends nothing.");
     context.result(new Packed(zip.path(), Map.copyOf(draft.sizes())), text);
-  }
-
-  private static boolean isSubmissionOf(Student student, Path file) throws IOException {
-    try (SubmissionFinder finder = new SubmissionFinder()) {
-      finder.search(file);
-      return finder.found().size() == 1
-          && finder
-              .found()
-              .getFirst()
-              .submission()
-              .filter(one -> one.student().equals(student))
-              .isPresent();
-    }
   }
 
   private static String slug(String text) {

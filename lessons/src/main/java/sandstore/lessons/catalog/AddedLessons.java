@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
+import sandstore.wire.file.HomeFile;
 
 /**
  * Copies of the lessons that were started from a file at the lab's prompt. The course map and the
@@ -21,45 +24,55 @@ import sandstore.lessons.script.LessonException;
  * images is kept as a zip file.
  */
 public record AddedLessons(Path home) {
-  private Path folder() {
-    return home.resolve("added-lessons");
-  }
+  private static final HomeFile FOLDER = new HomeFile("added-lessons");
 
-  /** Replaces an earlier copy with the same id. It keeps none of an id that the lab has itself. */
+  /**
+   * Replaces the lab's earlier copy with the same id. It keeps none of an id that the lab has
+   * itself.
+   */
   public void keep(Lesson lesson) throws IOException {
     if (LessonCatalog.graded().stream().anyMatch(own -> own.id().equals(lesson.id()))) {
       return;
     }
-    Path text = Files.createDirectories(folder()).resolve(lesson.id() + ".md");
-    Path withImages = folder().resolve(lesson.id() + ".zip");
+    OwnFiles files = new OwnFiles(home);
+    HomeFile text = new HomeFile(FOLDER.name() + "/" + lesson.id() + ".md");
+    HomeFile withImages = new HomeFile(FOLDER.name() + "/" + lesson.id() + ".zip");
     if (lesson.images().isEmpty()) {
-      LabHome.replace(text, lesson.source().getBytes(StandardCharsets.UTF_8));
+      files.write(text, lesson.source().getBytes(StandardCharsets.UTF_8), LabHome::replace);
     } else {
       var zip = new ByteArrayOutputStream();
       ClassPack.write(List.of(lesson), Lesson::source, zip);
-      LabHome.replace(withImages, zip.toByteArray());
+      files.write(withImages, zip.toByteArray(), LabHome::replace);
     }
-    Files.deleteIfExists(lesson.images().isEmpty() ? withImages : text);
+    files.delete(lesson.images().isEmpty() ? withImages : text);
   }
 
   /** By id. A copy that can no longer be read is left out. */
   public List<Lesson> all() throws IOException {
-    if (!Files.isDirectory(folder())) {
-      return List.of();
-    }
-    List<Lesson> all = new ArrayList<>(readable(folder()));
-    for (Path file : MoreFiles.listFiles(folder())) {
-      if (file.toString().endsWith(".zip")) {
-        all.addAll(readable(file));
+    Map<String, Lesson> byId = new TreeMap<>();
+    // A copy that the lab has kept aside is newer than the file that had its name.
+    for (Path folder : List.of(FOLDER.usual(home), FOLDER.aside(home))) {
+      for (Path source : sources(folder)) {
+        readable(source).forEach(lesson -> byId.put(lesson.id(), lesson));
       }
     }
-    all.sort(Comparator.comparing(Lesson::id));
-    return List.copyOf(all);
+    return List.copyOf(byId.values());
+  }
+
+  /** The folder for its texts, and its zip files. */
+  private static List<Path> sources(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.of(folder),
+            MoreFiles.listFiles(folder).stream().filter(file -> file.toString().endsWith(".zip")))
+        .toList();
   }
 
   private static List<Lesson> readable(Path source) throws IOException {
     try {
-      return LessonCatalog.at(source, "added-lessons", note -> {}).all();
+      return LessonCatalog.at(source, FOLDER.name(), note -> {}).all();
     } catch (LessonException | UsageException unreadable) {
       return List.of();
     }

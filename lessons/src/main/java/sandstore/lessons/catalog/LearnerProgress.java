@@ -2,8 +2,6 @@ package sandstore.lessons.catalog;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -12,8 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import sandstore.lab.process.EditableFile;
 import sandstore.lab.process.LabHome;
-import sandstore.lab.text.TextFile;
 import sandstore.wire.file.HomeFile;
 
 /**
@@ -30,11 +29,13 @@ import sandstore.wire.file.HomeFile;
  * Lines that this version does not know stay in the file.
  */
 public final class LearnerProgress {
-  private static final HomeFile FILE =
-      new HomeFile(
-          "lessons.txt",
-          "# How far you are in the lessons",
+  private static final EditableFile FILE =
+      new EditableFile(new HomeFile("lessons.txt"), LearnerProgress::isProgress, LabHome::replace);
+
+  private static final Pattern LINE =
+      Pattern.compile(
           "at [a-z0-9-]+ [0-9]+|done [a-z0-9-]+ [0-9]{4}-.*|(predicted|wrote|value) \\S+/.*");
+
   private static final String VALUE = "value ";
   private static final String HEADING =
       "# How far you are in the lessons. Remove a line to forget it.";
@@ -55,9 +56,7 @@ public final class LearnerProgress {
     }
   }
 
-  private static final int MOST_BYTES = 1 << 20;
-
-  private final Path file;
+  private final Path home;
 
   /** The hints of each lesson as they were before this object first saved its end. */
   private final Map<String, Integer> earlierHints = new HashMap<>();
@@ -73,15 +72,13 @@ public final class LearnerProgress {
    *     saved
    */
   public LearnerProgress(Path home, boolean presented) {
-    this.file = FILE.in(home);
+    this.home = home;
     this.presented = presented;
     try {
-      if (Files.exists(file)) {
-        TextFile.read(file, MOST_BYTES).lines().stream()
-            .map(String::strip)
-            .filter(l -> !l.isBlank() && !l.startsWith("#"))
-            .forEach(l -> lines.put(key(l), l));
-      }
+      FILE.read(home).stream()
+          .map(String::strip)
+          .filter(l -> !l.isBlank() && !l.startsWith("#"))
+          .forEach(l -> lines.put(key(l), l));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -90,6 +87,12 @@ public final class LearnerProgress {
   /** Reads the file in the lab's home; it may be missing. */
   public static LearnerProgress in(Path home) {
     return new LearnerProgress(home, false);
+  }
+
+  private static boolean isProgress(List<String> text) {
+    return text.stream().anyMatch(line -> line.startsWith("# How far you are in the lessons"))
+        || 2 * text.stream().map(String::strip).filter(LINE.asMatchPredicate()).count()
+            > text.stream().filter(line -> !line.isBlank()).count();
   }
 
   private static String key(String line) {
@@ -228,7 +231,7 @@ public final class LearnerProgress {
     text.add(HEADING);
     text.addAll(lines.values());
     try {
-      LabHome.replace(file, (String.join("\n", text) + "\n").getBytes(StandardCharsets.UTF_8));
+      FILE.write(home, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

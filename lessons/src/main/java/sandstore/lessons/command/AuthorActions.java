@@ -190,7 +190,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       lessons.add(checked(word, true));
     }
     String report = options.report();
-    OutputFile file = report == null ? null : output.tests(report);
+    OutputFile file = report == null ? null : output.tests(catalog.kind(), report);
     String transcript = options.transcript();
     TranscriptFiles transcripts =
         transcript == null

@@ -218,7 +218,7 @@ public final class LessonCommand implements ImmediateCommand {
 
   @Option(
       names = "--force",
-      description = "replace an unrelated file with the one that the action writes")
+      description = "replace an unrelated or edited file with the one that the action writes")
   private boolean force;
 
   @Override
@@ -247,6 +247,7 @@ public final class LessonCommand implements ImmediateCommand {
       case "grade" ->
           SubmissionActions.grade(
               output,
+              "lesson",
               source == null ? LessonCatalog.graded() : catalog(context).all(),
               lessons,
               report);

@@ -38,21 +38,39 @@ public record LessonOutput(CommandContext context, boolean force) {
       throw new UsageException(
           "the page is Markdown: name a file that ends in .md", "lesson export course.md");
     }
-    return file(named, ReportKinds.COURSE);
+    return file(named, kind("lesson export").orEqual());
   }
 
   /** The results of tests. */
-  OutputFile tests(String named) throws IOException {
+  OutputFile tests(String command, String named) throws IOException {
     if (!isXml(named) && !named.endsWith(MARKDOWN)) {
       throw new UsageException(
           "a report is JUnit's XML or Markdown: name a file that ends in .xml or .md",
           "lesson test --all --report lessons.xml");
     }
-    return file(named, isXml(named) ? ReportKinds.TESTS_IN_XML : ReportKinds.TESTS_IN_MARKDOWN);
+    return file(named, kind(command + " test"));
   }
 
-  /** The grades of a class; null if no file is named. */
+  /** The grades of a class's programs; null if no file is named. */
   public @Nullable OutputFile grades(@Nullable String named) throws IOException {
+    OutputFile report = grades("exercise", named);
+    if (report != null) {
+      announceRefusal(report);
+    }
+    return report;
+  }
+
+  /** Lets the user stop a long grading whose report will probably be refused. */
+  public void announceRefusal(OutputFile report) throws IOException {
+    if (report.mustBeEqual()) {
+      context.note(
+          Style.sanitize(report.path().toString())
+              + " exists already; without --force, a different report will not replace it");
+    }
+  }
+
+  /** The same for the command {@code lesson} or {@code puzzle}. */
+  @Nullable OutputFile grades(String command, @Nullable String named) throws IOException {
     if (named == null) {
       return null;
     }
@@ -61,7 +79,7 @@ public record LessonOutput(CommandContext context, boolean force) {
           "the report is Markdown or CSV: name a file that ends in .md or .csv",
           "--report class.md");
     }
-    return file(named, isCsv(named) ? ReportKinds.GRADES_IN_CSV : ReportKinds.GRADES_IN_MARKDOWN);
+    return file(named, kind(command + " grade").orEqual());
   }
 
   static boolean isXml(String name) {
@@ -70,6 +88,11 @@ public record LessonOutput(CommandContext context, boolean force) {
 
   static boolean isCsv(String name) {
     return name.toLowerCase(Locale.ROOT).endsWith(".csv");
+  }
+
+  /** Output that this home records for a purpose. */
+  public OutputKind kind(String purpose) {
+    return OutputKind.of(purpose, context.lab().home());
   }
 
   /** A file that replaces only one of its kind. */

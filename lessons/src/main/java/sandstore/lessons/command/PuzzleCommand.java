@@ -127,7 +127,7 @@ public final class PuzzleCommand implements ImmediateCommand {
 
   @Option(
       names = "--force",
-      description = "replace an unrelated file with the one that the action writes")
+      description = "replace an unrelated or edited file with the one that the action writes")
   private boolean force;
 
   @Override
@@ -178,7 +178,11 @@ public final class PuzzleCommand implements ImmediateCommand {
       case "submit" -> SubmissionActions.submit(output, names);
       case "grade" ->
           SubmissionActions.grade(
-              output, source == null ? LessonCatalog.graded() : catalog.all(), names, report);
+              output,
+              "puzzle",
+              source == null ? LessonCatalog.graded() : catalog.all(),
+              names,
+              report);
       default ->
           throw new UsageException(
               "puzzle does not know " + Style.sanitize(action),

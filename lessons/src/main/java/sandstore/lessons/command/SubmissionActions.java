@@ -108,13 +108,17 @@ public final class SubmissionActions {
 
   /** Grades all submissions in these files. */
   static void grade(
-      LessonOutput output, List<Lesson> lessons, List<String> words, @Nullable String report)
+      LessonOutput output,
+      String command,
+      List<Lesson> lessons,
+      List<String> words,
+      @Nullable String report)
       throws IOException, InterruptedException {
     CommandContext context = output.context();
     if (words.isEmpty()) {
       throw new UsageException("name the files to grade", GRADE);
     }
-    OutputFile to = output.grades(report);
+    OutputFile to = output.grades(command, report);
     try (SubmissionFinder finder = new SubmissionFinder()) {
       Grader grader = new Grader(context, SavedVerdicts.NONE, Optional.empty());
       report(context, ClassReport.ofLessons(grader, find(finder, context, words), lessons), to);

@@ -10,23 +10,26 @@ import java.util.List;
 import sandstore.lab.LabSettings;
 import sandstore.lab.TrialFolder;
 import sandstore.lab.output.OutputFolder;
+import sandstore.lab.output.OutputKind;
 import sandstore.lessons.script.Lesson;
 
 /**
  * The files of {@code lesson test --transcript}. The trials write them in the lab's home, and
  * {@link #close} copies them to the user's folder.
  */
-record TranscriptFiles(OutputFolder folder, TrialFolder scratch) implements Closeable {
-  /** Refuses unrelated files that have the names of the transcripts. */
+record TranscriptFiles(OutputFolder folder, OutputKind kind, TrialFolder scratch)
+    implements Closeable {
+  /** Refuses unrelated and edited files that have the names of the transcripts. */
   static TranscriptFiles of(OutputFolder folder, List<Lesson> lessons, int times, LabSettings lab)
       throws IOException {
+    OutputKind kind = OutputKind.of("lesson test --transcript", lab.home());
     for (Lesson lesson : lessons) {
       for (int run = 1; run <= times; run++) {
-        folder.check(lesson.id() + "-" + run + ".txt", ReportKinds.TRANSCRIPT);
+        folder.check(lesson.id() + "-" + run + ".txt", kind);
       }
     }
     Files.createDirectories(folder.path());
-    return new TranscriptFiles(folder, TrialFolder.create(lab, "transcripts"));
+    return new TranscriptFiles(folder, kind, TrialFolder.create(lab, "transcripts"));
   }
 
   /** Where the trials write. */
@@ -38,9 +41,7 @@ record TranscriptFiles(OutputFolder folder, TrialFolder scratch) implements Clos
   public void close() throws IOException {
     try (scratch) {
       for (Path draft : MoreFiles.listFiles(drafts())) {
-        folder
-            .file(String.valueOf(draft.getFileName()), ReportKinds.TRANSCRIPT)
-            .write(Files.readString(draft));
+        folder.file(String.valueOf(draft.getFileName()), kind).write(Files.readString(draft));
       }
     }
   }

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.base.Joiner;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.lab.process.EditableFile;
 import sandstore.lab.process.LabHome;
-import sandstore.lab.text.TextFile;
 import sandstore.wire.file.HomeFile;
 
 /**
@@ -21,9 +18,8 @@ import sandstore.wire.file.HomeFile;
  * older-log 3 of 4}.
  */
 record RuleScores(Path home) {
-  private static final HomeFile FILE =
-      new HomeFile("drill.txt", HomeFile.NONE, "[a-z][a-z0-9-]*\\s+[0-9]+\\s+of\\s+[0-9]+");
-  private static final int MAX_BYTES = 1 << 20;
+  private static final EditableFile FILE =
+      new EditableFile(new HomeFile("drill.txt"), RuleScores::areScores, LabHome::replace);
   private static final Pattern LINE =
       Pattern.compile("([a-z-]+)\\s+([0-9]{1,9})\\s+of\\s+([0-9]{1,9})");
 
@@ -42,14 +38,12 @@ record RuleScores(Path home) {
   /** The scores by the id of the rule. Other lines are skipped. */
   SortedMap<String, Score> read() throws IOException {
     SortedMap<String, Score> scores = new TreeMap<>();
-    if (Files.exists(FILE.in(home))) {
-      for (String text : TextFile.read(FILE.in(home), MAX_BYTES).lines()) {
-        Matcher line = LINE.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (line.matches()) {
-          scores.put(
-              line.group(1),
-              new Score(Integer.parseInt(line.group(2)), Integer.parseInt(line.group(3))));
-        }
+    for (String text : FILE.read(home)) {
+      Matcher line = matcher(text);
+      if (line.matches()) {
+        scores.put(
+            line.group(1),
+            new Score(Integer.parseInt(line.group(2)), Integer.parseInt(line.group(3))));
       }
     }
     return scores;
@@ -59,9 +53,18 @@ record RuleScores(Path home) {
   Score count(String rule, boolean right) throws IOException {
     SortedMap<String, Score> scores = read();
     Score score = scores.merge(rule, new Score(right ? 1 : 0, 1), Score::plus);
-    LabHome.replace(
-        FILE.in(home),
-        (Joiner.on('\n').withKeyValueSeparator(' ').join(scores) + "\n").getBytes(UTF_8));
+    FILE.write(
+        home,
+        scores.entrySet().stream().map(line -> line.getKey() + " " + line.getValue()).toList());
     return score;
+  }
+
+  private static boolean areScores(List<String> lines) {
+    return 2 * lines.stream().filter(line -> matcher(line).matches()).count()
+        > lines.stream().filter(line -> !line.isBlank()).count();
+  }
+
+  private static Matcher matcher(String line) {
+    return LINE.matcher(line.strip().toLowerCase(Locale.ROOT));
   }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
-import sandstore.lab.record.Recording;
 import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
@@ -32,13 +32,6 @@ public record RaftFolder(Path path) {
   static final String SCRIPT = "raft-failure.txt";
   static final String RECORDING = "raft-failure.rec";
   private static final int MAX_SCRIPT_BYTES = 64 << 20;
-
-  private static final OutputKind SAVED_SCRIPT =
-      OutputKind.beginning("(?s).*?(?m:^)stage \\w+ on \\d+ nodes\n");
-
-  /** A run in memory begins at the time 0, and that of a cluster does not. */
-  private static final OutputKind SAVED_RECORDING =
-      RecordingWriter.RECORDING.and(file -> Recording.read(file).nanos(0) == 0);
 
   /** The language of the skeleton that the learner saved last. */
   private Optional<ProgramLanguage> newest() {
@@ -106,18 +99,18 @@ public record RaftFolder(Path path) {
         .toList();
   }
 
-  /** Refuses unrelated files that have the names of the saved failure. */
-  void requireSavable(OutputFolder output) throws IOException {
-    output.check(SCRIPT, SAVED_SCRIPT);
-    output.check(RECORDING, SAVED_RECORDING);
-  }
-
-  /** Replaces the saved failure. */
-  void save(FailedRun failure, OutputFolder output) throws IOException {
+  /**
+   * Replaces the saved failure.
+   *
+   * @param home keeps the record of the written files
+   * @throws UsageException if one of the two files is not the lab's; then neither is written
+   */
+  void save(FailedRun failure, OutputFolder output, Path home) throws IOException {
+    OutputKind kind = OutputKind.of("exercise run raft", home);
+    OutputFile recording = output.file(RECORDING, kind);
     FailureText text = new FailureText(failure);
-    output.file(SCRIPT, SAVED_SCRIPT).write(text.script());
-    try (RecordingWriter writer =
-        new RecordingWriter(output.file(RECORDING, SAVED_RECORDING), ClusterView.EMPTY, 0, 0)) {
+    output.file(SCRIPT, kind).write(text.script());
+    try (RecordingWriter writer = new RecordingWriter(recording, ClusterView.EMPTY, 0, 0)) {
       for (Event event : text.events()) {
         writer.add(
             output.paths().removeFrom(new LabEvent(writer.events() + 1, event.getNanos(), event)));

@@ -18,6 +18,7 @@ import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
@@ -40,8 +41,6 @@ import sandstore.wire.part.ProgramException;
 record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folder, String command) {
   /** Returns why the program has not passed; empty if it has. */
   Optional<String> judge() throws IOException, InterruptedException {
-    OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
-    folder.requireSavable(output);
     List<RaftStage> stages = options.stages();
     Optional<RunScript> saved =
         folder.savedFailure().filter(script -> stages.contains(script.stage()));
@@ -75,7 +74,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         RaftExercise.showTask(context, stage);
       }
       report(failure.get());
-      folder.save(failure.get(), output);
+      save(failure.get());
       if (isNew && failure.get().hasNoFaults()) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
       }
@@ -88,6 +87,18 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         context.note("no run was saved this time; exercise walk still shows the earlier failure");
       }
       return Optional.of(report(context, e));
+    }
+  }
+
+  /** The learner may have edited the saved run. The verdict holds without a new one. */
+  private void save(FailedRun failure) throws IOException {
+    OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
+    try {
+      folder.save(failure, output, context.lab().home());
+    } catch (UsageException e) {
+      context.note(
+          "this run was not saved for exercise walk: %s; --force replaces it"
+              .formatted(e.getMessage()));
     }
   }
 

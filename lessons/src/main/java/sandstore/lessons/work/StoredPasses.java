@@ -13,26 +13,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lessons.script.Lesson;
-import sandstore.wire.file.DurableFiles;
+import sandstore.wire.file.HomeFile;
 
 /**
  * The passes in a lab's home, as {@code lesson-work/elections/02/}. A lesson goes on even if its
  * pass cannot be saved.
  */
 public record StoredPasses(Path home) {
-  private static final String FOLDER = "lesson-work";
-  private static final String OPEN = ".open";
+  private static final HomeFile FOLDER = new HomeFile("lesson-work");
 
   public static StoredPasses in(Path home) {
     return new StoredPasses(home);
-  }
-
-  private Path folder() {
-    return home.resolve(FOLDER);
   }
 
   /**
@@ -77,13 +73,7 @@ public record StoredPasses(Path home) {
     Path kept = passFile(lesson, screen);
     try {
       if (recorder.close(completed) && isBetter(kept, lesson, recorder, completed)) {
-        try (var files = Files.newDirectoryStream(open)) {
-          for (Path file : files) {
-            DurableFiles.force(file);
-          }
-        }
-        LabHome.removeTree(kept);
-        DurableFiles.rename(open, kept);
+        new OwnFiles(home).writeFolder(pass(lesson.id(), number(screen)), open);
       } else {
         LabHome.removeTree(open);
       }
@@ -106,11 +96,15 @@ public record StoredPasses(Path home) {
   }
 
   private Path open(Lesson lesson, int screen) {
-    return folder().resolve(lesson.id()).resolve(number(screen) + OPEN);
+    return LabHome.privateFile(home, "open-passes").resolve(lesson.id() + "-" + number(screen));
+  }
+
+  private static HomeFile pass(String lesson, String number) {
+    return new HomeFile(FOLDER.name() + "/" + lesson + "/" + number);
   }
 
   private Path passFile(Lesson lesson, int screen) {
-    return folder().resolve(lesson.id()).resolve(number(screen));
+    return pass(lesson.id(), number(screen)).in(home);
   }
 
   private static String number(int screen) {
@@ -136,18 +130,25 @@ public record StoredPasses(Path home) {
 
   /** Ids of the lessons with a saved pass, sorted. */
   public List<String> lessons() {
-    return list(folder()).stream()
-        .map(p -> String.valueOf(p.getFileName()))
-        .filter(l -> !passFile(l).isEmpty())
-        .toList();
+    return names(FOLDER).filter(lesson -> !passFile(lesson).isEmpty()).toList();
   }
 
   /** The folders of a lesson's saved passes, in order. */
   public List<Path> passFile(String lesson) {
-    return list(folder().resolve(lesson)).stream()
-        .filter(
-            p -> !p.toString().endsWith(OPEN) && Files.exists(p.resolve(ScreenPass.recording(1))))
+    return names(new HomeFile(FOLDER.name() + "/" + lesson))
+        .filter(name -> name.matches("[0-9]+"))
+        .map(number -> pass(lesson, number).in(home))
+        .filter(pass -> Files.exists(pass.resolve(ScreenPass.recording(1))))
         .toList();
+  }
+
+  /** The sorted names in a folder, from both of its places. */
+  private Stream<String> names(HomeFile folder) {
+    return Stream.of(folder.usual(home), folder.aside(home))
+        .flatMap(place -> list(place).stream())
+        .map(entry -> String.valueOf(entry.getFileName()))
+        .distinct()
+        .sorted();
   }
 
   private static List<Path> list(Path folder) {

@@ -1,5 +1,6 @@
 package sandstore.lessons.catalog;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.process.OwnFiles;
 
 class LearnerProgressTest {
   @TempDir Path home;
@@ -26,8 +28,9 @@ class LearnerProgressTest {
   @Test
   void isAFileThatOneCanReadAndEdit() throws IOException {
     Path file = home.resolve("lessons.txt");
-    Files.writeString(
-        file, "# How far you are in the lessons\nsomething of a later version\nat elections 1\n");
+    String earlier =
+        "# How far you are in the lessons\nsomething of a later version\nat elections 1\n";
+    new OwnFiles(home).overwrite("lessons.txt", earlier.getBytes(UTF_8), Files::write);
     LearnerProgress progress = LearnerProgress.in(home);
     progress.at("elections", 2);
     progress.predicted("elections", "split", "b", "c");

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import sandstore.lab.cluster.joined.HostCommandException;
 import sandstore.lab.health.Problem;
 import sandstore.lab.health.Problems;
-import sandstore.lab.process.LabHome;
+import sandstore.lab.process.HomeLog;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -122,7 +122,7 @@ final class CommandOutcomes {
     return new CommandResult(
         BUG,
         command + " failed with an internal error: " + Style.sanitize(ErrorText.of(thrown)),
-        "the details are in " + LabHome.LOG_FILE.in(lab.home()));
+        "the details are in " + HomeLog.FILE.in(lab.home()));
   }
 
   /** The client knows only the node that it asked last. The lab knows the cause. */

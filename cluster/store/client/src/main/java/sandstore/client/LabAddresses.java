@@ -49,7 +49,10 @@ final class LabAddresses implements Supplier<List<NodeId>> {
     } catch (NoSuchFileException e) {
       throw new IOException(down, e);
     } catch (IllegalArgumentException e) {
-      throw new IOException(path + " is damaged; to recreate it, run down and then up", e);
+      throw new IOException(
+          "no cluster is up in %s, or %s is damaged; in the lab, run down and then up"
+              .formatted(home, path),
+          e);
     }
   }
 

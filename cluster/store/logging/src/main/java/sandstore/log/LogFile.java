@@ -4,10 +4,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,19 @@ public final class LogFile {
           if (appender instanceof RollingFileAppender<ILoggingEvent> rolling) {
             rotateWhenFull(rolling, context);
           }
+          return appender;
+        },
+        root);
+    others.forEach(LogFile::level);
+  }
+
+  /** Like {@link #open(Path, boolean, String, Map)}, for a stream. */
+  public static void open(OutputStream out, String root, Map<String, String> others) {
+    LogConfigurator.install(
+        context -> {
+          OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
+          appender.setContext(context);
+          appender.setOutputStream(out);
           return appender;
         },
         root);

@@ -5,17 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.MoreFiles;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.FutureTask;
@@ -30,18 +35,23 @@ import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lessons.catalog.AddedLessons;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.work.PracticeProgress;
 import sandstore.proto.Event;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Runs every command with its defaults. If it makes files in the working folder, the home or the
- * store, the user takes their names for files of her own, and the command runs again. No command
- * may change a file of the user that it does not name as its target.
+ * Runs every command with its defaults, and the long commands to their end. If one makes files in
+ * the working folder or the home, the user edits them, and the command runs again. She also takes
+ * their names, and those in the store, for files of her own. No command may change a file of the
+ * user that it does not name as its target.
  */
 @Tag("slow")
 @Tag("serial")
 class BystandersTest {
   private static final String MINE = "a file of the user\n";
+  private static final String NOTE = "\n# a note of the user\n";
 
   /** A command that takes longer gets Ctrl-C, which must not harm a file either. */
   private static final Duration PATIENCE = Duration.ofMillis(700);
@@ -76,9 +86,62 @@ class BystandersTest {
           "node2.generation-notes.txt",
           "node7/notes.txt");
 
+  /** Each is the user's, and resembles a file of the lab. */
+  private static final Map<String, String> LOOKALIKES =
+      Map.of(
+          "addresses", "# my servers\nnode1=db1.example:7001\nnode2=db2.example:7001\n",
+          "serve.properties", "# my web server\nport=0\nport = 0\n",
+          "lessons.txt", "done chapter-1 2026-03-01\ndone chapter-1 2026-04-07 again\n",
+          "practice.txt", "read\n",
+          "added-lessons/tiny.md", "my draft\n",
+          "lesson-work/tiny/01/notes.txt", "my notes\n",
+          "node2/node.properties", "node=node2\n",
+          "node3.chunks/2026-03-01.txt", "my notes\n");
+
+  /** They take longer than {@link #PATIENCE}, or write files only with options. */
+  private static final List<String> LONG_LINES =
+      List.of(
+          "experiment run one --csv table.csv",
+          "experiment show one --csv one.csv --svg one.svg --html one.html",
+          "lesson export course.md",
+          "lesson grade downloads --report grades.csv",
+          "lesson grade downloads --report class.md",
+          "lesson test tiny.md --report tests.xml --transcript transcripts",
+          "lesson site site tiny.md",
+          "assignment submit work.zip",
+          "assignment grade week.md work.zip --report week.csv --report week.json",
+          "soak --topology replicated --seeds 1 --seconds 5 --rate 5 --nemesis delays");
+
+  private static final String TINY_LESSON =
+      """
+      ---
+      format: 6
+      id: tiny
+      title: One file
+      topology: basic
+      nodes: 1
+      minutes: 1
+      concepts: [file]
+      sources: [none]
+      ---
+      # One file
+
+      ## Store it
+
+      ```try id=store within=10s
+      Store a file.
+      check stored: node('node1').files > 0
+      step stored: put --text a /a
+      ```
+
+      ```hint for=store
+      1. Use put.
+      ```
+      """;
+
   @TempDir Path scratch;
 
-  private final Set<Path> local = new TreeSet<>();
+  private final Map<Path, byte[]> local = new TreeMap<>();
   private final Set<String> stored = new TreeSet<>();
   private final Set<String> everStored = new TreeSet<>();
   private final AtomicLong writes = new AtomicLong();
@@ -89,7 +152,7 @@ class BystandersTest {
     Path work = Files.createDirectories(scratch.toRealPath().resolve("work"));
     Path home = work.resolveSibling("home");
     for (String name : MORE_IN_HOME) {
-      plant(home.resolve(name));
+      plant(home.resolve(name), MINE);
     }
     Set<String> repeated = new TreeSet<>();
     try (Lab lab = new LocalLab(TestNodes.settings(work).withFolders(home, work))) {
@@ -98,8 +161,15 @@ class BystandersTest {
       written.add("/first");
       for (String line : DefaultLines.of(CommandCatalog.load())) {
         runAndCheck(lab, line);
-        List<Boolean> taken = List.of(takeNames(work), takeNames(home), takeStoredNames(lab));
-        if (taken.contains(true)) {
+        List<Path> made = newFiles(work, home);
+        if (!made.isEmpty()) {
+          for (Path file : made) {
+            edit(file);
+          }
+          runAndCheck(lab, line);
+          takeNames(made);
+        }
+        if (takeStoredNames(lab) || !made.isEmpty()) {
           repeated.add(line);
           runAndCheck(lab, line);
         }
@@ -110,44 +180,110 @@ class BystandersTest {
     assertThat(repeated).contains("lesson export course.md", "users start", "export run.html");
   }
 
+  @Test
+  void aLongCommandReplacesItsOwnOutputButNoEditedFile() throws Exception {
+    Path work = Files.createDirectories(scratch.toRealPath().resolve("work"));
+    plant(work.resolve("tiny.md"), TINY_LESSON);
+    plant(work.resolve("week.md"), "lesson tiny.md, 10 points\n");
+    plant(work.resolve("downloads/anna.zip"), "no zip");
+    for (String name : List.of("one", "two")) {
+      plant(work.resolve(name + ".experiment"), "up basic\ntrials 1\n  measure a: mkdir /a\n");
+    }
+    try (Lab lab = new LocalLab(TestNodes.settings(work).withFolders(scratch.resolve("h"), work))) {
+      lab.runOrThrow("assignment start week.md --student anna");
+      for (String line : LONG_LINES) {
+        CommandResult first = lab.run(line, reply -> {});
+        List<Path> made = newFiles(work);
+        assertThat(made).as("the files of %s: %s", line, first.message()).isNotEmpty();
+        assertThat(lab.run(line, reply -> {}).status() == 2)
+            .as("whether %s refuses its own files", line)
+            .isEqualTo(line.startsWith("lesson site"));
+        for (Path file : made) {
+          byte[] written = Files.readAllBytes(file);
+          edit(file);
+          var _ = lab.run(line, reply -> {});
+          assertThat(changedLocally()).as("after %s", line).isEmpty();
+          local.remove(file);
+          Files.write(file, written);
+        }
+        for (Path file : newFiles(work)) {
+          local.put(file, Files.readAllBytes(file));
+        }
+      }
+      for (String line :
+          List.of(
+              "experiment run two --csv table.csv",
+              "puzzle grade downloads --report grades.csv",
+              "assignment grade week.md work.zip --report class.md",
+              "lesson export class.md")) {
+        assertThat(lab.run(line, reply -> {}).message()).as(line).contains("exists already");
+      }
+    }
+    assertThat(changedLocally()).isEmpty();
+  }
+
+  @Test
+  void filesThatLookLikeTheLabsStay() throws Exception {
+    Path home = scratch.toRealPath().resolve("project");
+    for (var file : LOOKALIKES.entrySet()) {
+      plant(home.resolve(file.getKey()), file.getValue());
+    }
+    plant(home.resolve("tiny.md"), TINY_LESSON);
+    for (int start = 1; start <= 2; start++) {
+      try (Lab lab = new LocalLab(TestNodes.settings(home).withFolders(home, home))) {
+        lab.runOrThrow("lesson start tiny.md --again; put --text a /a; lesson quit");
+        lab.runOrThrow("lesson submit " + start + ".zip tiny; up basic; serve s3 --port 0");
+        Sandstore.connect(home).close();
+        new PracticeProgress(home).finish("retry");
+        lab.runOrThrow("down; reset");
+      }
+      assertThat(changedLocally()).as("after start %s", start).isEmpty();
+    }
+    assertThat(new AddedLessons(home).all()).map(Lesson::id).containsExactly("tiny");
+    assertThat(new PracticeProgress(home).finished()).contains("retry");
+  }
+
   private void runAndCheck(Lab lab, String line) throws IOException, InterruptedException {
     run(lab, line);
-    local.removeIf(file -> isTarget(line, file.toString()));
+    local.keySet().removeIf(file -> isTarget(line, file.toString()));
     stored.removeIf(path -> isTarget(line, path));
     assertThat(changedLocally()).as("local files after %s", line).isEmpty();
     assertThat(changedInStore(lab)).as("stored files after %s", line).isEmpty();
   }
 
-  /** Takes the new files of a folder and of its subfolders. Returns whether there was one. */
-  private boolean takeNames(Path folder) throws IOException {
-    int before = local.size();
-    for (Path entry : list(folder)) {
-      if (String.valueOf(entry.getFileName()).matches(IN_USE)) {
-        continue;
-      }
-      if (Files.isDirectory(entry)) {
-        plant(entry.resolve("notes.txt"));
-      }
-      for (Path file : Files.isDirectory(entry) ? list(entry) : List.of(entry)) {
-        if (Files.isRegularFile(file)) {
-          plant(file);
+  /** The files in these folders and their subfolders that the user has not touched. */
+  private List<Path> newFiles(Path... folders) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path folder : folders) {
+      for (Path entry : MoreFiles.listFiles(folder)) {
+        if (!String.valueOf(entry.getFileName()).matches(IN_USE)) {
+          try (Stream<Path> tree = Files.walk(entry)) {
+            tree.filter(file -> Files.isRegularFile(file) && !local.containsKey(file))
+                .forEach(found::add);
+          }
         }
       }
     }
-    return local.size() > before;
+    return found;
   }
 
-  private static List<Path> list(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.toList();
+  private void edit(Path file) throws IOException {
+    Files.writeString(file, NOTE, StandardOpenOption.APPEND);
+    local.put(file, Files.readAllBytes(file));
+  }
+
+  /** Replaces these files, and puts another one beside each. */
+  private void takeNames(List<Path> files) throws IOException {
+    for (Path file : files) {
+      plant(file, MINE);
+      plant(file.resolveSibling("my-notes.txt"), MINE);
     }
   }
 
-  private void plant(Path file) throws IOException {
-    if (local.add(file)) {
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, MINE);
-    }
+  private void plant(Path file, String text) throws IOException {
+    MoreFiles.createParentDirectories(file);
+    Files.writeString(file, text);
+    local.put(file, text.getBytes(UTF_8));
   }
 
   /** A load writes thousands of files into one folder, of which a few are enough. */
@@ -227,9 +363,9 @@ class BystandersTest {
 
   private List<Path> changedLocally() throws IOException {
     List<Path> changed = new ArrayList<>();
-    for (Path file : local) {
+    for (Path file : local.keySet()) {
       if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-          || !MINE.equals(new String(Files.readAllBytes(file), UTF_8))) {
+          || !Arrays.equals(local.get(file), Files.readAllBytes(file))) {
         changed.add(file);
       }
     }

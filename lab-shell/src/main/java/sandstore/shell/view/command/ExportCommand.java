@@ -39,7 +39,7 @@ import sandstore.shell.web.ReplayFile;
       "A .cast file is for asciinema, and covers all events that the lab still has in memory.",
       "A .html file contains all views, and plays offline. The address run.html#t=12.5 opens the",
       "replay at 12.5 seconds.",
-      "The file has no local path. It replaces an earlier export; any other file needs --force.",
+      "The file has no local path. It replaces an unedited export; any other file needs --force.",
       "",
       "  export /tmp/now.png",
       "  export /tmp/story.txt messages --size 160x60",
@@ -101,7 +101,7 @@ public final class ExportCommand implements LabCommand {
   public void run(CommandContext context) throws IOException {
     Path path = context.local(file);
     ViewOptions options = ViewSettings.options(view, theme);
-    OutputFile output = ExportFormat.file(path, force);
+    OutputFile output = ExportFormat.file(path, force, context.lab().home());
     context.lab().cluster().ifPresent(cluster -> cluster.survey().refresh());
     if (ReplayFile.isNameOf(path)) {
       writeReplay(context, output);

@@ -89,13 +89,14 @@ public final class ReplayCommand {
    *
    * @param force whether it may replace an unrelated file
    * @param paths what it must not contain
+   * @param home records the written file, if it exists
    */
-  public record Target(Path file, boolean force, PathRedactor paths) {}
+  public record Target(Path file, boolean force, PathRedactor paths, Path home) {}
 
   /** Writes a picture, a film or a web page. For a page, it prints what is in it. */
   public void export(PrintStream out, Target target, String size, String theme) throws IOException {
     Path to = target.file();
-    OutputFile file = ExportFormat.file(to, target.force());
+    OutputFile file = ExportFormat.file(to, target.force(), target.home());
     if (ReplayFile.isNameOf(to)) {
       var redactor = new EventRedactor(target.paths(), true);
       new ReplayFile(recording, 0, Long.MAX_VALUE, redactor)

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
-import sandstore.lab.chaos.nemesis.SavedSchedules;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.output.PathRedactor;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.record.Recording;
 import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.reply.CommandResult;
@@ -111,24 +111,16 @@ final class WrittenFilesTest {
     assertThat(folder).isDirectoryNotContaining("glob:**.part");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "export FILE, outputs/view.txt",
-    "export FILE, outputs/view.svg",
-    "export FILE, outputs/view.png",
-    "check --html FILE, outputs/verdict.html",
-    "check --save FILE, outputs/history.edn",
-    "check --save FILE, outputs/history.jsonl",
-    "check --save FILE, outputs/history.kv",
-    "check --save FILE, outputs/history.log",
-    "check --save FILE, history.edn",
-    "check --save FILE, history.jsonl"
-  })
-  void theOutputOfAReleasedBuildIsReplaced(String command, String sample) throws IOException {
-    String name = "released-" + sample.replace('/', '-');
-    Path file = Files.copy(RELEASED.resolve(sample), folder.resolve(name));
-    ok(command.replace("FILE", name));
-    assertThat(Files.mismatch(file, RELEASED.resolve(sample))).isNotNegative();
+  @Test
+  void anUnrecordedFileIsReplacedOnlyByEqualBytes() throws IOException {
+    Path history = Files.copy(RELEASED.resolve("history.edn"), folder.resolve("released.edn"));
+    assertRefused("check --save released.edn", history);
+
+    ok("lesson export recorded.md");
+    Path page = Files.copy(folder.resolve("recorded.md"), folder.resolve("unrecorded.md"));
+    LabHome.removeTree(folder.resolve("h/.sandstore/written"));
+    ok("lesson export unrecorded.md");
+    assertThat(page).hasSameBinaryContentAs(folder.resolve("recorded.md"));
   }
 
   @ParameterizedTest
@@ -167,7 +159,6 @@ final class WrittenFilesTest {
   void aScheduleIsCheckedBeforeTheFirstFault() throws IOException {
     Path file = Files.writeString(folder.resolve("plan.json"), "{\"version\": 1}");
     assertRefused("nemesis start partitions --save plan.json", file);
-    assertThat(SavedSchedules.KIND.recognises(RELEASED.resolve("outputs/schedule.json"))).isTrue();
   }
 
   @Test
@@ -218,7 +209,8 @@ final class WrittenFilesTest {
       writer.add(new LabEvent(last + 1, 1, TextFormat.parse(failed, Event.class)));
     }
     Path picture = folder.resolve("old.txt");
-    var target = new ReplayCommand.Target(picture, false, new PathRedactor(List.of(), List.of()));
+    var target =
+        new ReplayCommand.Target(picture, false, new PathRedactor(List.of(), List.of()), folder);
 
     new ReplayCommand(old, "events", "").export(System.out, target, "60x16", "");
 

@@ -23,7 +23,6 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.ClockFaults;
 import sandstore.lab.chaos.nemesis.Nemesis;
-import sandstore.lab.chaos.nemesis.SavedSchedules;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
@@ -32,6 +31,7 @@ import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -135,7 +135,7 @@ public final class NemesisCommand implements LabCommand {
   @Option(names = "--save", paramLabel = "FILE", description = "write the schedule to this file")
   private @Nullable String save;
 
-  @Option(names = "--force", description = "let --save replace an unrelated file")
+  @Option(names = "--force", description = "let --save replace an unrelated or edited file")
   private boolean force;
 
   @Override
@@ -221,8 +221,8 @@ public final class NemesisCommand implements LabCommand {
     session.requireNoNemesis(); // before the file is written
     if (save != null) {
       List<Path> inputs = verb == Verb.REPLAY ? List.of(context.local(names.get(0))) : List.of();
-      OutputFile.of(context.local(save), SavedSchedules.KIND.except(inputs).orAnyIf(force))
-          .write(schedule.json());
+      OutputKind kind = OutputKind.of("nemesis --save", context.lab().home()).orEqual();
+      OutputFile.of(context.local(save), kind.except(inputs).orAnyIf(force)).write(schedule.json());
     }
     session.play(schedule, result -> context.lab().broadcast(new Reply.Note(describe(result))));
     int faults = schedule.steps().size();

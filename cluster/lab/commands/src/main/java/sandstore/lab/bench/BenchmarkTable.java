@@ -4,12 +4,15 @@ package sandstore.lab.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
+import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.cluster.Cluster;
@@ -23,11 +26,13 @@ import sandstore.proto.LinkRule;
  */
 public final class BenchmarkTable {
 
-  /** Recognises such a file. Released builds added no header to an empty file. */
-  public static final OutputKind KIND =
-      OutputKind.beginning(
+  /** A table to which rows can be added. Released builds added no header to an empty file. */
+  private static final Pattern TABLE =
+      Pattern.compile(
           "\uFEFF?work,operation,threads,size_bytes,seconds,"
               + "|(puts|gets|creates|stats|mixed),\\w+,\\d+,\\d+,[\\d.]+,\\d+,\\d+,");
+
+  private static final int HEAD_BYTES = 256;
 
   private static final List<String> MEASURED =
       Splitter.on(',')
@@ -58,10 +63,27 @@ public final class BenchmarkTable {
     return settings;
   }
 
+  /**
+   * Checks the file. A table only gains rows, so all of its bytes stay, also the user's.
+   *
+   * @throws sandstore.lab.syntax.UsageException if another file has the name
+   */
+  public static OutputFile file(Path path, boolean force) throws IOException {
+    return OutputFile.of(path, OutputKind.NONE.orAnyIf(force || isTable(path)));
+  }
+
+  private static boolean isTable(Path file) throws IOException {
+    return Files.isRegularFile(file)
+        && Files.isReadable(file)
+        && TABLE
+            .matcher(MoreFiles.asByteSource(file).slice(0, HEAD_BYTES).asCharSource(UTF_8).read())
+            .lookingAt();
+  }
+
   /** Writes the table again with the new rows, so that a failure leaves no part of a row. */
   public static void append(OutputFile file, BenchmarkResult result, Map<String, String> settings)
       throws IOException {
-    boolean continues = file.replacesFile() && KIND.recognises(file.path());
+    boolean continues = file.replacesFile() && isTable(file.path());
     byte[] before = continues ? Files.readAllBytes(file.path()) : new byte[0];
     String rows = addition(new String(before, UTF_8), result.csv(), settings);
     file.write(out -> out.write(Bytes.concat(before, rows.getBytes(UTF_8))));

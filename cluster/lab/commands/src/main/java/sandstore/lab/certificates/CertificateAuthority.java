@@ -47,6 +47,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.written.WrittenFiles;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 
@@ -60,6 +61,9 @@ public final class CertificateAuthority {
 
   /** Validity starts this much earlier, because clocks differ. */
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+  /** Replaces a key that an interrupted attempt has left. A folder of keys has no home. */
+  private static final OutputKind NEW_KEY = OutputKind.of("certs", WrittenFiles.WITHOUT_HOME);
 
   private final Path folder;
   private final X509Certificate certificate;
@@ -133,9 +137,30 @@ public final class CertificateAuthority {
   public static void requireFree(Path folder, NodeId name) throws IOException {
     TlsCredentials files = TlsCredentials.in(folder, name);
     if (Files.isDirectory(folder)) {
-      var unusedKey =
-          OutputFile.of(files.key(), exists(folder) ? PemFiles.OWN_KEY : OutputKind.NONE);
+      var unusedKey = OutputFile.of(files.key(), exists(folder) ? NEW_KEY : OutputKind.NONE);
       var unusedCertificate = OutputFile.of(files.certificate(), OutputKind.NONE);
+    }
+  }
+
+  /**
+   * Checks a certificate before it is replaced. The signature proves that the lab wrote it.
+   *
+   * @throws UsageException if the file exists with any other bytes
+   */
+  public void requireUnedited(Path file) throws IOException {
+    var _ = OutputFile.of(file, OutputKind.NONE.orAnyIf(isUnedited(file)));
+  }
+
+  private boolean isUnedited(Path file) {
+    try {
+      if (!Files.isRegularFile(file)) {
+        return false;
+      }
+      X509Certificate issued = PemFiles.certificate(file);
+      issued.verify(certificate.getPublicKey());
+      return PemFiles.hasOnly(file, issued);
+    } catch (IOException | GeneralSecurityException notIssued) {
+      return false;
     }
   }
 
@@ -147,7 +172,7 @@ public final class CertificateAuthority {
     KeyPair pair = pair();
     X509Certificate issued = signPeer(name, pair.getPublic(), validity);
     TlsCredentials credentials = TlsCredentials.in(folder, name);
-    PemFiles.write(OutputFile.replacing(credentials.key()), pair.getPrivate());
+    PemFiles.write(OutputFile.of(credentials.key(), NEW_KEY.orAnyIf(true)), pair.getPrivate());
     PemFiles.write(OutputFile.replacing(credentials.certificate()), issued);
   }
 
@@ -229,16 +254,19 @@ public final class CertificateAuthority {
     }
   }
 
-  /** Writes a certificate for an HTTPS server. An existing one is replaced, and keeps its key. */
+  /**
+   * Writes a certificate for an HTTPS server. An existing one is replaced, and keeps its key; see
+   * {@link #requireUnedited}.
+   */
   public void issueServer(TlsCredentials files, List<String> hosts, Duration validity)
       throws IOException {
     PublicKey own;
-    OutputFile certificateFile = OutputFile.of(files.certificate(), this::hasIssued);
+    OutputFile certificateFile = OutputFile.replacing(files.certificate());
     if (Files.exists(files.certificate())) {
       own = PemFiles.certificate(files.certificate()).getPublicKey();
     } else {
       KeyPair pair = pair();
-      PemFiles.write(OutputFile.of(files.key(), PemFiles.OWN_KEY), pair.getPrivate());
+      PemFiles.write(OutputFile.of(files.key(), NEW_KEY), pair.getPrivate());
       own = pair.getPublic();
     }
     PemFiles.write(certificateFile, signServer(own, hosts, validity));

@@ -13,21 +13,12 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import sandstore.lab.output.OutputFile;
-import sandstore.lab.output.OutputKind;
 
 /** Keys and certificates as files (RFC 7468). */
 final class PemFiles {
   private static final int LINE = 64;
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final String KEY = "PRIVATE KEY";
-
-  /**
-   * Recognises a key that Java has made: a key on the curve P-256 without its public half. OpenSSL
-   * and other tools include that half.
-   */
-  static final OutputKind OWN_KEY =
-      OutputKind.beginning(
-          "-----BEGIN PRIVATE KEY-----\nMEECAQAwEwYHKoZIzj0CAQYIKoZIzj0DAQcEJzAlAgEBBC");
 
   private PemFiles() {}
 
@@ -38,6 +29,11 @@ final class PemFiles {
 
   static void write(OutputFile file, X509Certificate certificate) throws IOException {
     file.write(text(certificate));
+  }
+
+  /** Whether the file has this certificate as the lab writes it, and nothing else. */
+  static boolean hasOnly(Path file, X509Certificate certificate) throws IOException {
+    return Files.readString(file, StandardCharsets.ISO_8859_1).equals(text(certificate));
   }
 
   private static String text(X509Certificate certificate) throws IOException {

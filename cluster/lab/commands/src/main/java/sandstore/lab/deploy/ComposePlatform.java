@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,8 +48,21 @@ public final class ComposePlatform implements Platform {
   }
 
   @Override
-  public List<String> generatedFiles() {
-    return List.of("compose.yaml");
+  public List<String> generatedFiles(ClusterFile file, List<NodeId> nodes) {
+    List<String> names = new ArrayList<>(List.of("compose.yaml"));
+    for (NodeId owner : Iterables.concat(nodes, List.of(Deployment.GATEWAY))) {
+      names.add(clusterFileOf(owner));
+      DeployFiles.keysOf(file, owner).forEach(key -> names.add(copyOf(key, owner)));
+    }
+    return names;
+  }
+
+  private static String clusterFileOf(NodeId owner) {
+    return "config/" + owner + "/" + ClusterFile.NAME;
+  }
+
+  private static String copyOf(Path key, NodeId owner) {
+    return "config/" + owner + "/keys/" + key.getFileName();
   }
 
   @Override
@@ -56,13 +70,9 @@ public final class ComposePlatform implements Platform {
     Path folder = file.file().resolveSibling("");
     String inside = DeployFiles.inside(file, NodeId::name, options.port()).text();
     for (NodeId owner : Iterables.concat(options.nodeIds(), List.of(Deployment.GATEWAY))) {
-      Path config = folder.resolve("config").resolve(owner.name());
-      DeployFiles.write(config.resolve(ClusterFile.NAME), inside);
+      DeployFiles.write(folder, clusterFileOf(owner), inside);
       for (Path key : DeployFiles.keysOf(file, owner)) {
-        DeployFiles.write(
-            config.resolve("keys").resolve(key.getFileName()),
-            Files.readAllBytes(key),
-            "rw-------");
+        DeployFiles.write(folder, copyOf(key, owner), Files.readAllBytes(key), DeployFiles.PRIVATE);
       }
     }
     String user =
@@ -95,10 +105,9 @@ public final class ComposePlatform implements Platform {
                   "FORWARDED",
                   options.port() + node.number())));
     }
-    DeployFiles.write(folder.resolve("compose.yaml"), text.toString());
+    DeployFiles.write(folder, "compose.yaml", text.toString());
     if (!Files.exists(folder.resolve(".env"))) { // the user may have added variables
-      DeployFiles.write(
-          folder.resolve(".env"), "COMPOSE_PROJECT_NAME=sandstore-" + file.cluster() + "\n");
+      DeployFiles.write(folder, ".env", "COMPOSE_PROJECT_NAME=sandstore-" + file.cluster() + "\n");
     }
   }
 

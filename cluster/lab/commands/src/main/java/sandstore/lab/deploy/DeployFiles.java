@@ -3,7 +3,6 @@ package sandstore.lab.deploy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.text.ResourceText;
 import sandstore.proto.Address;
 import sandstore.wire.NodeId;
@@ -22,21 +22,28 @@ import sandstore.wire.standalone.ClusterFile;
 
 /** What the platforms have in common. */
 final class DeployFiles {
-  /** Recognises a file for a platform, by the comment at its top. */
-  static final OutputKind GENERATED =
-      OutputKind.beginning("(#.*\n)?#.*lab deploy writes this file again each time");
+  static final String PRIVATE = "rw-------";
 
   private DeployFiles() {}
 
-  /** Replaces a file atomically. Only its owner can read it. */
-  static void write(Path file, String text) throws IOException {
-    write(file, text.getBytes(StandardCharsets.UTF_8), "rw-------");
+  /** Writes a new secret. Only its owner can read it, and the lab never replaces it. */
+  static void writeSecret(Path file, String text) throws IOException {
+    OutputFile.of(file, OutputKind.NONE).withPermissions(PRIVATE).write(text);
   }
 
-  /** Replaces a file atomically, with a mode such as {@code rwx------}. */
-  static void write(Path file, byte[] bytes, String mode) throws IOException {
-    Files.createDirectories(file.resolveSibling(""));
-    OutputFile.replacing(file).withPermissions(mode).write(out -> out.write(bytes));
+  /** Replaces and records a file of the deployment in this folder. Only its owner can read it. */
+  static void write(Path folder, String name, String text) throws IOException {
+    write(folder, name, text.getBytes(StandardCharsets.UTF_8), PRIVATE);
+  }
+
+  /** The same with a mode such as {@code rwx------}. */
+  static void write(Path folder, String name, byte[] bytes, String mode) throws IOException {
+    new OwnFiles(folder)
+        .overwrite(
+            name,
+            bytes,
+            (file, content) ->
+                OutputFile.replacing(file).withPermissions(mode).write(out -> out.write(content)));
   }
 
   /** A template of this package, with each {@code @NAME@} replaced. */

@@ -20,12 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.local.LocalPaths;
-import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
+import sandstore.wire.file.HomeFile;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.FoundingRecord;
 import sandstore.wire.standalone.KeyValueFile;
@@ -44,12 +45,12 @@ public record Deployment(
   /** The name of the gateway's own certificate, as a client of the nodes. */
   public static final NodeId GATEWAY = new NodeId("gateway");
 
-  private static final String OPTIONS_FILE = "deploy.options";
+  static final String OPTIONS_FILE = "deploy.options";
   private static final Duration VALIDITY = Duration.ofDays(365);
   private static final Set<String> COMMON = Set.of("replicas", "port", "gateway-host");
 
   /**
-   * Checks a request, and changes nothing.
+   * Checks a request. It changes no file of the cluster.
    *
    * @param given values by the names of their options
    * @param force whether the cluster may lose nodes, nodes may move, and unrelated files may be
@@ -95,6 +96,7 @@ public record Deployment(
       requireNodesFor(options);
       return new Deployment(platform, root, options, before);
     }
+    ReleasedDeployment.upgrade(root, platform);
     if (!force) {
       requireSamePlace(before.get(), last, options, started);
       requireOwnFiles(platform, before.get(), options);
@@ -108,12 +110,26 @@ public record Deployment(
         Optional.of(options.port() == last.port() ? file : withoutPorts(file)));
   }
 
+  /** Throws {@link UsageException} if {@link #write} would replace a file of the user. */
+  public void requireOwnFiles() throws IOException {
+    if (before.isPresent()) {
+      requireOwnFiles(platform, before.get(), options);
+    }
+  }
+
   private static void requireOwnFiles(Platform platform, ClusterFile file, DeployOptions options)
       throws IOException {
-    for (String name : platform.generatedFiles()) {
-      var unused = OutputFile.of(file.file().resolveSibling(name), DeployFiles.GENERATED);
+    Path folder = file.file().resolveSibling("");
+    for (String name : platform.generatedFiles(file, options.nodeIds())) {
+      if (!new OwnFiles(folder).isFree(name)) {
+        throw new UsageException(
+            Style.sanitize(folder.resolve(name).toString())
+                + " exists already, and is not as lab deploy wrote it; nothing was changed",
+            "move it away, or lab deploy with --force replaces it");
+      }
     }
     CertificateAuthority authority = CertificateAuthority.open(file.keys());
+    authority.requireUnedited(GatewaySecrets.https(file.keys()).certificate());
     for (NodeId owner : ownersOfKeys(options)) {
       if (!authority.has(owner)) {
         CertificateAuthority.requireFree(file.keys(), owner);
@@ -194,7 +210,7 @@ public record Deployment(
     if (!Files.exists(root.resolve(OPTIONS_FILE))) {
       if (Files.exists(root)) {
         try (Stream<Path> files = Files.isDirectory(root) ? Files.list(root) : Stream.of(root)) {
-          if (files.findAny().isPresent()) {
+          if (files.anyMatch(file -> !file.equals(root.resolve(HomeFile.PRIVATE_FOLDER)))) {
             throw new UsageException(root + " has other files", "name a new folder");
           }
         }
@@ -258,6 +274,7 @@ public record Deployment(
   public void write(UnaryOperator<ClusterFile.Settings> adjust) throws IOException {
     LabHome.makeFolder(folder);
     if (isNew()) {
+      ReleasedDeployment.markCurrent(folder);
       writeOptions(); // marks the folder as a deployment
     }
     String id =
@@ -277,15 +294,22 @@ public record Deployment(
             settings,
             platform.entries(id, options, before.map(ClusterFile::nodes).orElse(List.of())));
     writeKeys(file);
-    DeployFiles.write(file.file(), file.text());
+    if (isNew() || !ClusterFile.read(folder).text().equals(file.text())) {
+      writeEditable(ClusterFile.NAME, file.text());
+    }
     platform.write(file, options);
     writeOptions(); // last, so that the same call after a failure plans the same change
   }
 
   private void writeOptions() throws IOException {
     String saved = Joiner.on('\n').withKeyValueSeparator(" = ").join(options.values());
-    DeployFiles.write(
-        folder.resolve(OPTIONS_FILE), "platform = " + platform.name() + "\n" + saved + "\n");
+    writeEditable(OPTIONS_FILE, "platform = " + platform.name() + "\n" + saved + "\n");
+  }
+
+  /** The new text has the user's settings, but not her comments. */
+  private void writeEditable(String name, String text) throws IOException {
+    new OwnFiles(folder).keepIfEdited(name);
+    DeployFiles.write(folder, name, text);
   }
 
   private void writeKeys(ClusterFile file) throws IOException {
@@ -305,7 +329,7 @@ public record Deployment(
       }
     }
     if (!Files.exists(file.tokenFile())) {
-      DeployFiles.write(file.tokenFile(), Token.random().hex() + "\n");
+      DeployFiles.writeSecret(file.tokenFile(), Token.random().hex() + "\n");
     }
     GatewaySecrets.createIfMissing(keys);
     List<String> hosts =

@@ -46,7 +46,7 @@ public record GatewaySecrets(String accessKey, String secretKey, String metricsT
 
   static void createIfMissing(Path keys) throws IOException {
     if (!Files.exists(file(keys))) {
-      DeployFiles.write(
+      DeployFiles.writeSecret(
           file(keys),
           "access-key = SAND%s\nsecret-key = %s\nmetrics-token = %s\n"
               .formatted(random(16).toUpperCase(Locale.ROOT), random(40), random(40)));

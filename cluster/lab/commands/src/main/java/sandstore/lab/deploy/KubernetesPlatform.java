@@ -63,7 +63,7 @@ public final class KubernetesPlatform implements Platform {
   }
 
   @Override
-  public List<String> generatedFiles() {
+  public List<String> generatedFiles(ClusterFile file, List<NodeId> nodes) {
     return List.of(MANIFESTS);
   }
 
@@ -93,7 +93,8 @@ public final class KubernetesPlatform implements Platform {
                 .distinct()
                 .toList()));
     values.put("GATEWAY_KEYS", secret(DeployFiles.keysOf(file, Deployment.GATEWAY)));
-    DeployFiles.write(file.file().resolveSibling(MANIFESTS), DeployFiles.fill(MANIFESTS, values));
+    DeployFiles.write(
+        file.file().resolveSibling(""), MANIFESTS, DeployFiles.fill(MANIFESTS, values));
   }
 
   private static String secret(List<Path> files) throws IOException {

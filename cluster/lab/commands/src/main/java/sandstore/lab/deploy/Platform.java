@@ -4,6 +4,7 @@ package sandstore.lab.deploy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
 
 /** A way to run nodes. A new one is a class with {@code @AutoService(Platform.class)}. */
@@ -27,10 +28,8 @@ public interface Platform {
     return List.of();
   }
 
-  /** Its files beside the cluster file, for which a user may have put a file of her own. */
-  default List<String> generatedFiles() {
-    return List.of();
-  }
+  /** The names of the files that {@link #write} replaces for these nodes, in the folder. */
+  List<String> generatedFiles(ClusterFile file, List<NodeId> nodes);
 
   /** Writes its files beside the cluster file. The keys exist. */
   void write(ClusterFile file, DeployOptions options) throws IOException;

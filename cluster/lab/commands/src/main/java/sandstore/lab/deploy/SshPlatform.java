@@ -29,6 +29,10 @@ public class SshPlatform implements Platform {
   /** The script writes this file before it starts the first node. */
   public static final String STARTED = "started";
 
+  private static final String JAR = "lab/lab.jar";
+  private static final String LAUNCHER = "lab/lab-shell/lab";
+  private static final String NODE_SCRIPT = "lab/lab-shell/node.sh";
+
   @Override
   public String name() {
     return "ssh";
@@ -71,8 +75,8 @@ public class SshPlatform implements Platform {
   }
 
   @Override
-  public List<String> generatedFiles() {
-    return List.of(SCRIPT);
+  public List<String> generatedFiles(ClusterFile file, List<NodeId> nodes) {
+    return List.of(SCRIPT, JAR, LAUNCHER, NODE_SCRIPT);
   }
 
   @Override
@@ -82,24 +86,21 @@ public class SshPlatform implements Platform {
     if (jar.isEmpty()) {
       throw new UsageException("to copy the lab to hosts, start it with the script lab-shell/lab");
     }
-    Path lab = file.file().resolveSibling("lab");
-    DeployFiles.write(lab.resolve("lab.jar"), Files.readAllBytes(Path.of(jar)), "rw-------");
+    Path folder = file.file().resolveSibling("");
+    DeployFiles.write(folder, JAR, Files.readAllBytes(Path.of(jar)), DeployFiles.PRIVATE);
     Path launcher =
         Files.exists(scripts.resolve("lab"))
             ? scripts.resolve("lab")
             : scripts.resolveSibling("lab");
-    DeployFiles.write(lab.resolve("lab-shell/lab"), Files.readAllBytes(launcher), "rwx------");
+    DeployFiles.write(folder, LAUNCHER, Files.readAllBytes(launcher), "rwx------");
     DeployFiles.write(
-        lab.resolve("lab-shell/node.sh"),
-        Files.readAllBytes(scripts.resolve("node.sh")),
-        "rw-------");
+        folder, NODE_SCRIPT, Files.readAllBytes(scripts.resolve("node.sh")), DeployFiles.PRIVATE);
     String nodes = Joiner.on(' ').withKeyValueSeparator('=').join(options.logins());
     String script =
         DeployFiles.fill(
             SCRIPT,
             Map.of("NODES", nodes, "REMOTE", remoteFolder(file.cluster()), "PLATFORM", name()));
-    DeployFiles.write(
-        file.file().resolveSibling(SCRIPT), script.getBytes(StandardCharsets.UTF_8), "rwx------");
+    DeployFiles.write(folder, SCRIPT, script.getBytes(StandardCharsets.UTF_8), "rwx------");
   }
 
   @Override

@@ -3,7 +3,9 @@ package sandstore.lab.deploy;
 
 import com.google.auto.service.AutoService;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -18,11 +20,24 @@ public final class SystemdPlatform extends SshPlatform {
   }
 
   @Override
+  public List<String> generatedFiles(ClusterFile file, List<NodeId> nodes) {
+    return Stream.concat(
+            super.generatedFiles(file, nodes).stream(),
+            nodes.stream().map(node -> unit(file, node)))
+        .toList();
+  }
+
+  private static String unit(ClusterFile file, NodeId node) {
+    return "sandstore-" + file.cluster() + "-" + node + ".service";
+  }
+
+  @Override
   public void write(ClusterFile file, DeployOptions options) throws IOException {
     super.write(file, options);
     for (NodeId node : options.nodeIds()) {
       DeployFiles.write(
-          file.file().resolveSibling("sandstore-" + file.cluster() + "-" + node + ".service"),
+          file.file().resolveSibling(""),
+          unit(file, node),
           DeployFiles.fill(
               "node.service", Map.of("NODE", node, "REMOTE", remoteFolder(file.cluster()))));
     }

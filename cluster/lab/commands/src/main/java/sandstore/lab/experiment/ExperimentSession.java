@@ -48,7 +48,7 @@ public final class ExperimentSession {
     this.files = files;
     this.typedName = typedName;
     units = ExperimentCheck.run(experiment, context.lab());
-    files.check(context);
+    files.check(context, experiment.name(), false);
   }
 
   /** The trials of the last {@link #run} that have failed, although each part has worked. */
@@ -86,6 +86,7 @@ public final class ExperimentSession {
     if (trials != null && trials > Experiment.MAX_TRIALS) {
       throw new UsageException("a variant has at most " + Experiment.MAX_TRIALS + " trials");
     }
+    files.check(context, experiment.name(), true);
     if (!RUNNING.add(context.lab().home())) {
       throw new UsageException(
           "another experiment runs, and the two would disturb each other", "jobs lists it");

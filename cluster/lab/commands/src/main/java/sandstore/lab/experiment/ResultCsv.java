@@ -17,17 +17,10 @@ import java.util.stream.Collectors;
 import sandstore.lab.bench.SettingColumns;
 import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.command.shared.Quantities;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Markup;
 
 /** One row for each trial, with all its settings. The script alone decides the columns. Pure. */
 final class ResultCsv {
-  /** Without the byte-order mark, Excel would not read the file as UTF-8. */
-  private static final String BEGINNING = "\uFEFFexperiment,variant,";
-
-  static final OutputKind KIND =
-      OutputKind.beginning(BEGINNING + ".*,other_load_percent,failure\r\n");
-
   private static final List<String> TRIAL = List.of("trial", "round", "seed", "started", "status");
   private static final Set<String> OTHERS =
       Set.of("experiment", "variant", "other_load", "failure");
@@ -86,6 +79,7 @@ final class ResultCsv {
     columns.put("other_load_percent", trial -> Objects.toString(trial.otherLoad(), ""));
     columns.put("failure", trial -> text(trial.failure()));
     StringJoiner table =
+        // Without the byte-order mark, Excel would not read the file as UTF-8.
         new StringJoiner("\r\n", "\uFEFF", "\r\n").add(String.join(",", columns.keySet()));
     result
         .trials()

@@ -33,7 +33,7 @@ public final class ResultFiles {
       description = "write a report with the charts, the script and the machine")
   private @Nullable String html;
 
-  @Option(names = "--force", description = "let these options replace an unrelated file")
+  @Option(names = "--force", description = "let these options replace an unrelated or edited file")
   private boolean force;
 
   private final Map<OutputFile, Function<ExperimentResult, String>> files = new LinkedHashMap<>();
@@ -43,11 +43,19 @@ public final class ResultFiles {
     return csv == null && svg == null && html == null;
   }
 
-  /** Refuses a file that cannot be written, before the trials run. */
-  void check(CommandContext context) throws IOException {
-    add(context, csv, ResultCsv.KIND, ResultCsv::of);
-    add(context, svg, ResultSvg.KIND, ResultSvg::of);
-    add(context, html, ResultPage.KIND, ResultPage::of);
+  /**
+   * Refuses a file that cannot be written.
+   *
+   * @param experiment its name; it replaces only its own results
+   * @param beforeTrials whether new trials follow, so that no file can have the new bytes already
+   */
+  void check(CommandContext context, String experiment, boolean beforeTrials) throws IOException {
+    OutputKind own = OutputKind.of("experiment " + experiment, context.lab().home());
+    OutputKind kind = beforeTrials ? own : own.orEqual();
+    files.clear();
+    add(context, csv, kind, ResultCsv::of);
+    add(context, svg, kind, ResultSvg::of);
+    add(context, html, kind, ResultPage::of);
   }
 
   private void add(
@@ -73,8 +81,8 @@ public final class ResultFiles {
   }
 
   void write(ExperimentResult result) throws IOException {
-    for (var file : files.entrySet()) {
-      file.getKey().write(file.getValue().apply(result));
-    }
+    Map<OutputFile, String> texts = new LinkedHashMap<>();
+    files.forEach((file, content) -> texts.put(file, content.apply(result)));
+    OutputFile.writeAll(texts);
   }
 }

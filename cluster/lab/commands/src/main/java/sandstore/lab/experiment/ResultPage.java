@@ -5,11 +5,9 @@ import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.chart.DotPlot;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.statistics.Difference;
 
@@ -19,8 +17,6 @@ import sandstore.lab.statistics.Difference;
 final class ResultPage {
   private static final String BEGINNING =
       "<!DOCTYPE html>\n<html lang=\"en\" class=\"sandstore-experiment\">";
-
-  static final OutputKind KIND = OutputKind.beginning(Pattern.quote(BEGINNING));
 
   private static final String HEAD =
       """

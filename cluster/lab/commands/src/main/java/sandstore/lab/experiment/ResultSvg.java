@@ -7,11 +7,9 @@ import com.google.errorprone.annotations.FormatMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sandstore.lab.chart.ChartAxis;
 import sandstore.lab.chart.DotPlot;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.WordWrap;
 
@@ -23,8 +21,6 @@ import sandstore.lab.reply.WordWrap;
 final class ResultSvg {
   private static final String BEGINNING =
       "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sandstore-experiment\"";
-
-  static final OutputKind KIND = OutputKind.beginning(Pattern.quote(BEGINNING));
 
   private static final int WIDTH = 720;
   private static final int LEFT = 76;

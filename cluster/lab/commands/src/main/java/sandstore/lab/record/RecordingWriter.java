@@ -10,16 +10,12 @@ import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.output.OutputDraft;
 import sandstore.lab.output.OutputFile;
-import sandstore.lab.output.OutputKind;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewCodec;
 
 /** Writes a recording. The file appears when the writer is closed. Not thread-safe. */
 public final class RecordingWriter implements Closeable {
-  /** Recognises a recording. */
-  public static final OutputKind RECORDING = OutputKind.beginning("SANDREC\\d\\x00");
-
   private final OutputDraft draft;
   private final DataOutputStream out;
   private long events;

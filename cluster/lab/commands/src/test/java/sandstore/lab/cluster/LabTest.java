@@ -20,6 +20,7 @@ import sandstore.lab.cluster.state.StoredCluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
 /** A lab without a cluster: its home, and what it refuses. */
@@ -75,6 +76,7 @@ class LabTest {
   void resetRemovesTheDataAndNothingElse() throws Exception {
     ClusterSpec spec = ClusterSpec.withDefaults(TopologyKind.RAFT, 3);
     StoredCluster.fresh(spec).write(home.resolve("cluster.properties"));
+    lab.lifecycle().home().nodes().requireUsable(NodeId.of(1));
     Files.createDirectories(home.resolve("node1/chunks"));
     Files.writeString(home.resolve("node1/chunks/a"), "bytes");
     Files.createFile(home.resolve("node1.born"));

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
@@ -43,6 +45,39 @@ final class DeploymentTest {
         .hasMessageContaining("compose.yaml exists already");
     assertThat(own).hasContent("services: {}");
     assertThat(ClusterFile.read(scratch.resolve("d")).nodes()).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"compose.yaml", "config/node2/sandstore.cluster", "keys/gateway.https.pem"})
+  void anEditedFileStopsADeployment(String name) throws IOException {
+    deploy("compose", Map.of());
+    Path file = scratch.resolve("d").resolve(name);
+    String edited = Files.readString(file) + "# mine\n";
+    Files.writeString(file, edited);
+    assertThatThrownBy(() -> deploy("compose", Map.of("nodes", "4")))
+        .hasMessageContaining(name + " exists already");
+    assertThat(file).hasContent(edited);
+    assertThat(ClusterFile.read(scratch.resolve("d")).nodes()).hasSize(3);
+  }
+
+  @Test
+  void commentsInTheClusterFileAreKept() throws IOException {
+    Path file = deploy("compose", Map.of()).file();
+    String edited = Files.readString(file) + "# mine\n";
+    Files.writeString(file, edited);
+    deploy("compose", Map.of());
+    assertThat(file).hasContent(edited);
+    assertThat(deploy("compose", Map.of("nodes", "4")).nodes()).hasSize(4);
+    assertThat(file.resolveSibling("sandstore.cluster.edited")).hasContent(edited);
+  }
+
+  @Test
+  void aDeploymentWithoutRecordsIsUpgraded() throws IOException {
+    deploy("compose", Map.of());
+    LabHome.removeTree(scratch.resolve("d/.sandstore"));
+    assertThat(deploy("compose", Map.of("nodes", "4")).nodes()).hasSize(4);
+    assertThat(scratch.resolve("d")).isDirectoryNotContaining("glob:**.edited");
   }
 
   @Test

@@ -73,7 +73,7 @@ final class HostsScriptTest {
   }
 
   private void write(String file, String text) throws IOException {
-    DeployFiles.write(scratch.resolve(file), text.getBytes(StandardCharsets.UTF_8), "rwx------");
+    DeployFiles.write(scratch, file, text.getBytes(StandardCharsets.UTF_8), "rwx------");
   }
 
   private Path host(int node) {

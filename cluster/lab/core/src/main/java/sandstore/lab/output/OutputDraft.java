@@ -37,10 +37,14 @@ import sandstore.wire.file.DurableFiles;
 public final class OutputDraft implements Closeable {
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** The last test before the file is replaced. */
+  /** The last step before the file is replaced. It throws if that must not happen. */
   @FunctionalInterface
   interface Precondition {
-    void require() throws IOException;
+    /**
+     * @param complete has the new bytes
+     * @param carrier the file whose attributes the result will have
+     */
+    void require(Path complete, Path carrier) throws IOException;
   }
 
   private enum Placement {
@@ -77,7 +81,7 @@ public final class OutputDraft implements Closeable {
   }
 
   static OutputDraft direct(Path file, OutputStream target) {
-    return new OutputDraft(file, null, Placement.RENAME, () -> {}, target);
+    return new OutputDraft(file, null, Placement.RENAME, (_, _) -> {}, target);
   }
 
   /**
@@ -132,7 +136,7 @@ public final class OutputDraft implements Closeable {
       buffer.flush();
       target.close();
       if (temporary != null) {
-        precondition.require();
+        precondition.require(temporary, placement == Placement.OVERWRITE ? file : temporary);
         place(temporary);
       }
       return length;

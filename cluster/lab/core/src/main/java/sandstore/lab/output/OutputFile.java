@@ -3,12 +3,12 @@ package sandstore.lab.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.HashCode;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.written.WrittenFiles;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.FileErrors;
 
@@ -31,7 +32,7 @@ import sandstore.wire.error.FileErrors;
  *
  * <ul>
  *   <li>The file is written whole or not at all; see {@link OutputDraft}.
- *   <li>An existing file is replaced only if it is empty or its {@link OutputKind} recognises it.
+ *   <li>An existing file is replaced only if it is empty or its {@link OutputKind} allows that.
  *       That is tested when this object is created, and again before the file is replaced.
  *   <li>As with {@code cp}: a link is followed, a link to no file is refused, and a replaced file
  *       keeps its permissions, its owner and its hard links. A pipe, a device and {@code
@@ -108,6 +109,11 @@ public final class OutputFile {
     return !STANDARD_STREAMS.containsKey(path) && Files.isRegularFile(path);
   }
 
+  /** Whether the file will be refused after the work, unless it has the new bytes already. */
+  public boolean mustBeEqual() throws IOException {
+    return replacesFile() && replaceable.mustBeEqual(path);
+  }
+
   public Path path() {
     return path;
   }
@@ -149,7 +155,26 @@ public final class OutputFile {
 
   /** Writes a text in UTF-8. */
   public void write(String text) throws IOException {
-    write(out -> out.write(textFilter.apply(text).getBytes(UTF_8)));
+    write(out -> out.write(bytesOf(text)));
+  }
+
+  /**
+   * Writes several texts.
+   *
+   * @throws UsageException if one may not replace its file; then none is written
+   */
+  public static void writeAll(Map<OutputFile, String> texts) throws IOException {
+    for (var each : texts.entrySet()) {
+      OutputFile file = each.getKey();
+      file.requireReplaceableBy(WrittenFiles.hashOf(file.bytesOf(each.getValue())));
+    }
+    for (var each : texts.entrySet()) {
+      each.getKey().write(each.getValue());
+    }
+  }
+
+  private byte[] bytesOf(String text) {
+    return textFilter.apply(text).getBytes(UTF_8);
   }
 
   /** Writes each line with a line end. */
@@ -159,18 +184,14 @@ public final class OutputFile {
 
   private OutputDraft viaTemporary() throws IOException {
     // For a download of many files, each system call counts.
-    boolean exists = (found.isPresent() || replaceable != OutputKind.ANY) && Files.exists(path);
+    boolean exists = (found.isPresent() || !replaceable.replacesAny()) && Files.exists(path);
     Path file = exists ? path.toRealPath() : path;
     try {
       return OutputDraft.viaTemporary(
           file,
           exists,
           permissions == null ? null : PosixFilePermissions.fromString(permissions),
-          () -> {
-            if (replaceable != OutputKind.ANY) {
-              var unused = check(path, replaceable); // the file may have changed during the work
-            }
-          });
+          this::beforeReplacing);
     } catch (FileSystemException e) {
       if (FileErrors.isNoSpace(e)) {
         throw new FileSystemException(path.toString(), null, e.getReason());
@@ -179,6 +200,23 @@ public final class OutputFile {
       throw new UsageException(
           "cannot create a file in " + shown(folderOf(file)) + reason,
           "name a file in another folder");
+    }
+  }
+
+  private void beforeReplacing(Path complete, Path carrier) throws IOException {
+    if (!replaceable.replacesAny()) {
+      var _ = check(path, replaceable); // the file may have changed during the work
+    }
+    if (replaceable.needsHash()) {
+      HashCode content = WrittenFiles.hashOf(complete);
+      requireReplaceableBy(content);
+      replaceable.record(content, carrier);
+    }
+  }
+
+  private void requireReplaceableBy(HashCode content) throws IOException {
+    if (replacesFile() && !replaceable.mayReplace(path, content)) {
+      throw existsAlready(path);
     }
   }
 
@@ -206,20 +244,16 @@ public final class OutputFile {
     if (!Files.isWritable(path)) {
       throw new UsageException("not allowed to write " + shown(path), "give the file another name");
     }
-    if (kind == FileType.FILE && !isReplaceable(path, replaceable)) {
-      throw new UsageException(
-          shown(path) + " exists already, and was not changed",
-          "give another name, or --force replaces it");
+    if (kind == FileType.FILE && !replaceable.mayReplace(path)) {
+      throw existsAlready(path);
     }
     return Optional.of(kind);
   }
 
-  private static boolean isReplaceable(Path file, OutputKind replaceable) throws IOException {
-    try {
-      return replaceable == OutputKind.ANY || Files.size(file) == 0 || replaceable.recognises(file);
-    } catch (AccessDeniedException unreadable) {
-      return false;
-    }
+  private static UsageException existsAlready(Path path) {
+    return new UsageException(
+        shown(path) + " exists already, and was not changed",
+        "give another name, or --force replaces it");
   }
 
   private static void requireCreatable(Path path) throws IOException {

@@ -43,8 +43,8 @@ import sandstore.wire.settings.NodeSettings;
  * The folder with all files of one lab. The lab holds an exclusive lock on it while it is open.
  *
  * <p>The folder can also hold files of the user, under any name. So the lab deletes and replaces
- * only what is in its private folder, a {@link HomeFile} that it has written, and the {@link
- * NodeFolders} that it has made.
+ * only what is in its private folder, its {@link OwnFiles}, and the {@link NodeFolders} that it has
+ * made.
  *
  * <pre>
  * lab.lock            held by the lab; its text is the holder's process id
@@ -60,6 +60,7 @@ import sandstore.wire.settings.NodeSettings;
  *   cluster.clock     the clock that the lab shares with the running nodes
  *   pids              processes that were started and have not been seen to end
  *   history           the typed lines
+ *   own/, written/    the records of the lab's files in the home, and of its outputs
  *   attached.log      the log of the terminal that attached last
  *   trials/           the homes of temporary clusters, as for a lesson
  * </pre>
@@ -72,9 +73,7 @@ public final class LabHome implements AutoCloseable {
   private static final String TOKEN = "token";
   private static final int MAX_PID_BYTES = 19;
 
-  /** The lab's own log. */
-  public static final HomeFile LOG_FILE =
-      new HomeFile("lab.log", "^[-0-9T:. ]+ (TRACE|DEBUG|INFO|WARN|ERROR) +\\[", HomeFile.NONE);
+  static final String CLUSTER_FILE = "cluster.properties";
 
   private final Path root;
   private final FileChannel lock;
@@ -103,10 +102,15 @@ public final class LabHome implements AutoCloseable {
       if (!locked) {
         throw new HomeInUseException(root, holder);
       }
+      ReleasedHome released = new ReleasedHome(root);
+      if (!holder.isEmpty() && !released.wasUsed()) {
+        throw notOwn(lockFile);
+      }
       makePrivateFolder(root);
+      released.upgrade(!holder.isEmpty());
       // These ports belong to a killed lab, or to the lab whose home was copied.
       Files.deleteIfExists(privateFile(root, ATTACH_FILE));
-      Files.deleteIfExists(AddressFile.FILE.in(root));
+      new OwnFiles(root).delete(AddressFile.FILE);
     } catch (IOException | HomeInUseException | RuntimeException e) {
       channel.close();
       throw e;
@@ -226,7 +230,7 @@ public final class LabHome implements AutoCloseable {
   /** Throws {@link UsageException} unless the home {@link #isInPlace}. */
   public Path clusterFile() {
     requireInPlace();
-    return root.resolve("cluster.properties");
+    return root.resolve(CLUSTER_FILE);
   }
 
   /** The data of the cluster. */
@@ -294,12 +298,17 @@ public final class LabHome implements AutoCloseable {
     replaceSecret(privateFile(root, ATTACH_FILE), Integer.toString(port));
   }
 
-  /** Like {@link #replace}, and only its owner can read it. */
+  /** Like {@link #replaceSecret(Path, byte[])}, for one line. */
   public static void replaceSecret(Path file, String line) throws IOException {
+    replaceSecret(file, (line + "\n").getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Like {@link #replace}, and only its owner can read it. */
+  public static void replaceSecret(Path file, byte[] bytes) throws IOException {
     Path temporary = temporary(file);
     Files.deleteIfExists(temporary);
     Files.createFile(temporary, permissions("rw-------"));
-    replace(file, (line + "\n").getBytes(StandardCharsets.US_ASCII));
+    replace(file, bytes);
   }
 
   private static Path temporary(Path file) {

@@ -14,10 +14,12 @@ import sandstore.wire.NodeId;
 import sandstore.wire.file.DurableFiles;
 import sandstore.wire.file.KeptChunks;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.standalone.ClusterFile;
 
 /**
- * The data of a cluster in its home. A name alone does not prove that the lab has made an entry, so
- * each kind has a test of its content. The lab neither uses nor deletes an entry that fails it.
+ * The data of a cluster in its home. The lab records each node for which it has found the names
+ * free. It neither uses nor deletes the entries of another node. Most of a node's entries appear
+ * later, so each must also have the content of its kind.
  *
  * <pre>
  * nodeN/              one node: node.properties, orders, logs/, and what the node keeps
@@ -43,11 +45,12 @@ public record NodeFolders(LabHome home) {
   }
 
   public void markStarted(NodeId node) throws IOException {
+    own().claim(claimOf(node));
     Files.write(beside(node, STARTED_SUFFIX), new byte[0]);
     DurableFiles.forceName(beside(node, STARTED_SUFFIX));
   }
 
-  /** Throws a usage error if a file of the user has a name that this node needs. */
+  /** Claims the names that this node needs. Throws a usage error if a file of the user has one. */
   public void requireUsable(NodeId node) throws IOException {
     for (String suffix : List.of("", STARTED_SUFFIX, KeptChunks.SUFFIX)) {
       Path entry = beside(node, suffix);
@@ -58,16 +61,41 @@ public record NodeFolders(LabHome home) {
         throw LabHome.notOwn(entry);
       }
     }
+    own().claim(claimOf(node));
+  }
+
+  private OwnFiles own() {
+    return new OwnFiles(home.root());
+  }
+
+  private static String claimOf(NodeId node) {
+    return "the folders of " + node;
+  }
+
+  /** A release without records can have added the node, or the user has restored its folder. */
+  private boolean isClaimed(NodeId node) throws IOException {
+    return own().hasClaimed(claimOf(node)) || (hasStarted(node) && hasSettings(node));
+  }
+
+  /** Claims the nodes of a {@link ReleasedHome}. */
+  static void adoptAll(OwnFiles own) throws IOException {
+    for (Path entry : list(own.folder())) {
+      Matcher name = ENTRY.matcher(String.valueOf(entry.getFileName()));
+      if (name.matches()) {
+        own.claim(claimOf(new NodeId(name.group(1))));
+      }
+    }
   }
 
   private boolean isOwn(NodeId node, String suffix) throws IOException {
     Path entry = beside(node, suffix);
-    return switch (suffix) {
-      case "" -> hasStarted(node) || hasSettings(node);
-      case STARTED_SUFFIX -> hasStarted(node);
-      case KeptChunks.SUFFIX -> Files.isDirectory(entry) && hasOnlyChunks(entry);
-      default -> Files.exists(entry.resolve(NodeSettings.RETIRED_FILE));
-    };
+    return isClaimed(node)
+        && switch (suffix) {
+          case "" -> hasStarted(node) || hasSettings(node);
+          case STARTED_SUFFIX -> hasStarted(node);
+          case KeptChunks.SUFFIX -> Files.isDirectory(entry) && hasOnlyChunks(entry);
+          default -> Files.exists(entry.resolve(NodeSettings.RETIRED_FILE));
+        };
   }
 
   /** A copy of another node's folder has that node's settings. */
@@ -158,8 +186,11 @@ public record NodeFolders(LabHome home) {
 
   /** Removes the record of the cluster, and all of its data. The token and the logs stay. */
   public void removeAll() throws IOException {
-    Files.deleteIfExists(home.clusterFile());
-    removeRecoveries();
+    if (Files.exists(home.clusterFile())) {
+      own().keepIfEdited(LabHome.CLUSTER_FILE);
+      removeRecoveries();
+      Files.delete(home.clusterFile());
+    }
     for (Path entry : list(home.root())) {
       Matcher name = ENTRY.matcher(String.valueOf(entry.getFileName()));
       NodeId node = new NodeId(name.matches() ? name.group(1) : "");
@@ -172,6 +203,9 @@ public record NodeFolders(LabHome home) {
       } else if (isOwn(node, suffix)) {
         LabHome.removeTree(entry);
       }
+    }
+    for (int number = 1; number <= ClusterFile.MAX_NODES; number++) {
+      own().release(claimOf(NodeId.of(number)));
     }
   }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.cluster.state.StoredCluster;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.file.HomeFile;
-import sandstore.wire.settings.AddressFile;
+import sandstore.wire.settings.TopologyKind;
 
 /** A home that also holds files of the user, under the names that the lab uses. */
 class ForeignFilesTest {
@@ -50,6 +52,7 @@ class ForeignFilesTest {
       write(name, "mine");
     }
     Path copy = write("node8/node.properties", "node=node1\n");
+    write("token", "0".repeat(64));
     List<Path> labs =
         List.of(
             write("cluster.properties", "format=1"),
@@ -83,33 +86,115 @@ class ForeignFilesTest {
   }
 
   @Test
-  void aForeignLockFileIsNotReplaced() throws IOException {
-    Path file = write("lab.lock", "mine");
+  void aResetDeletesNothingInAFolderThatHadNoCluster() throws Exception {
+    List<Path> lookalikes =
+        List.of(
+            write("node1/node.properties", "node=node1\n"),
+            write("node2.chunks/2026-03-01.txt", "mine"),
+            write("node3.generation1/retired", "mine"),
+            write("node4/notes.txt", "mine"),
+            write("node4.born", ""),
+            write("before-recovery/1/node1/notes.txt", "mine"));
+
+    try (LabHome home = LabHome.open(folder)) {
+      home.nodes().removeAll();
+      assertThatThrownBy(() -> home.nodes().requireUsable(NODE)).isInstanceOf(UsageException.class);
+    }
+
+    assertThat(lookalikes).allMatch(Files::exists);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mine", "4711"})
+  void aForeignLockFileIsNotReplaced(String text) throws IOException {
+    Path file = write("lab.lock", text);
     assertThatThrownBy(() -> LabHome.open(folder)).isInstanceOf(UsageException.class);
-    assertThat(file).hasContent("mine");
+    assertThat(file).hasContent(text);
     assertThat(folder.resolve(HomeFile.PRIVATE_FOLDER)).doesNotExist();
   }
 
   @Test
-  void theLabKeepsItsFileAsideIfTheUserHasTheName() throws IOException {
-    assertThat(AddressFile.FILE.in(folder)).isEqualTo(folder.resolve("addresses"));
-    write("lab.log", "2026-03-01 13:05:09.042 INFO  [main] Cluster: up\n");
-    assertThat(LabHome.LOG_FILE.in(folder)).isEqualTo(folder.resolve("lab.log"));
+  void theLogOfAKilledLabIsReplacedUntilTheUserEditsIt() throws IOException {
+    Path log = folder.resolve("lab.log");
+    try (var killed = new HomeLog(folder)) {
+      killed.write("first\n".getBytes(UTF_8));
+      try (var next = new HomeLog(folder)) {
+        next.write("second\n".getBytes(UTF_8));
+        assertThat(log).hasContent("second");
+        write("lab.log", "second\nmy note\n");
+        next.write("third\n".getBytes(UTF_8));
+      }
+    }
+    assertThat(HomeLog.FILE.in(folder)).hasContent("third");
 
-    Path users = write("lab.log", "Monday: measured the disk");
-    Path aside = LabHome.privateFile(folder, "lab.log");
-    assertThat(LabHome.LOG_FILE.in(folder)).isEqualTo(aside);
+    new HomeLog(folder).close();
+    assertThat(log).hasContent("second\nmy note");
 
-    write(".sandstore/lab.log", "");
-    Files.delete(users);
-    assertThat(LabHome.LOG_FILE.in(folder)).as("it stays with its content").isEqualTo(aside);
+    Files.delete(log);
+    new HomeLog(folder).close();
+    assertThat(HomeLog.FILE.in(folder)).isEqualTo(log);
   }
 
   @Test
-  void aFileThatAnEditorSavedAsUtf16IsStillTheLabs() throws IOException {
-    Files.writeString(folder.resolve("scores"), "right 3 of 4\r\n", StandardCharsets.UTF_16);
-    assertThat(new HomeFile("scores", "3 of 4$", HomeFile.NONE).in(folder))
-        .isEqualTo(folder.resolve("scores"));
+  void aFolderWithAFileOfTheUserIsNotReplaced() throws IOException {
+    OwnFiles own = new OwnFiles(folder);
+    HomeFile pass = new HomeFile("work/01");
+    for (String text : List.of("first", "second")) {
+      own.writeFolder(pass, write("draft/1.rec", text).resolveSibling(""));
+      assertThat(folder.resolve("work/01/1.rec")).hasContent(text);
+    }
+    Path notes = write("work/01/notes.txt", "mine");
+
+    own.writeFolder(pass, write("draft/1.rec", "third").resolveSibling(""));
+
+    assertThat(notes).hasContent("mine");
+    assertThat(pass.in(folder).resolve("1.rec")).hasContent("third");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyAReleasedHomeAdoptsFilesAndOnlyUneditedOnes(boolean released) throws Exception {
+    if (released) {
+      write("lab.lock", "4711");
+    }
+    write("lab.log", "2026-03-01 13:05:09.042 INFO  [main] Cluster: up\n");
+    write("practice.txt", "read\n");
+    write("drill.txt", "# mine\nolder-log 3 of 4\n");
+    Path addresses =
+        write(
+            "addresses",
+            """
+            #where the nodes of this lab listen now
+            #Sun Mar 01 13:05:09 UTC 2026
+            pid=4711
+            """);
+
+    LabHome.open(folder).close();
+    write("plain-lessons", "");
+    LabHome.open(folder).close();
+
+    OwnFiles own = new OwnFiles(folder);
+    assertThat(own.isOwn("lab.log")).isEqualTo(released);
+    assertThat(own.isOwn("practice.txt")).isEqualTo(released);
+    assertThat(Files.exists(addresses)).isEqualTo(!released);
+    assertThat(own.isOwn("drill.txt")).isFalse();
+    assertThat(own.isOwn("plain-lessons")).as("a home is upgraded once").isFalse();
+  }
+
+  @Test
+  void commentsInTheClusterFileAreKept() throws Exception {
+    StoredCluster stored = StoredCluster.fresh(ClusterSpec.withDefaults(TopologyKind.RAFT, 3));
+    try (LabHome home = LabHome.open(folder)) {
+      stored.write(home.clusterFile());
+      String edited = Files.readString(home.clusterFile()) + "# for my thesis\n";
+      write("cluster.properties", edited);
+      stored.write(home.clusterFile());
+      assertThat(home.clusterFile()).hasContent(edited);
+      stored.forOwnRaft().write(home.clusterFile());
+      home.nodes().removeAll();
+      assertThat(folder.resolve("cluster.properties.edited")).hasContent(edited);
+      assertThat(folder.resolve("cluster.properties.edited-2")).doesNotExist();
+    }
   }
 
   @Test

@@ -1,9 +1,7 @@
 package sandstore.lab.serve;
 
-import com.google.common.base.Joiner;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -14,9 +12,9 @@ import java.util.TreeMap;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.http.Exchange;
+import sandstore.lab.process.EditableFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lab.text.TextFile;
 import sandstore.wire.file.HomeFile;
 
 /** The port and the keys of a home. They stay the same from one start to the next. */
@@ -27,20 +25,20 @@ public final class ServerSettings {
   static final List<String> TOKENS =
       List.of("api", "api-reader", "metrics", "mcp", "mcp-act", "web", "web-reader");
 
-  private static final HomeFile FILE =
-      new HomeFile("serve.properties", "(token\\.api|s3\\.main\\.id)\\s*[=:]", "port\\s*[=:].*");
-  private static final int MAX_BYTES = 1 << 16;
+  private static final EditableFile FILE =
+      new EditableFile(
+          new HomeFile("serve.properties"), ServerSettings::areSettings, LabHome::replaceSecret);
 
-  private final Path file;
+  private final Path home;
+  private final Properties saved = new Properties();
   private final Properties values = new Properties();
 
   /** Reads the file, and makes the keys that it lacks. */
   ServerSettings(Path home) throws IOException {
-    file = FILE.in(home);
-    if (Files.exists(file)) {
-      values.load(new StringReader(TextFile.read(file, MAX_BYTES).text().replace("\\", "\\\\")));
-    }
-    values.replaceAll((name, value) -> value.toString().strip());
+    this.home = home;
+    saved.load(new StringReader(String.join("\n", FILE.read(home)).replace("\\", "\\\\")));
+    saved.replaceAll((name, value) -> value.toString().strip());
+    values.putAll(saved);
     for (String pair : PAIRS) {
       require("s3." + pair + ".id", "SAND" + random(8).toUpperCase(Locale.ROOT));
       require("s3." + pair + ".secret", random(20));
@@ -49,6 +47,13 @@ public final class ServerSettings {
     if (!values.getProperty("port", "0").matches("[0-9]{1,5}") || port() > 65_535) {
       throw damaged("port must be a number up to 65535");
     }
+  }
+
+  /** Another program's settings can have a port too, but they have more than that. */
+  private static boolean areSettings(List<String> lines) {
+    return lines.stream()
+            .anyMatch(line -> line.matches("\\s*(token\\.api|s3\\.main\\.id)\\s*[=:].*"))
+        || lines.stream().allMatch(line -> line.matches("\\s*(#.*|port\\s*[=:]\\s*\\d+\\s*)?"));
   }
 
   private void require(String name, String fresh) {
@@ -60,7 +65,8 @@ public final class ServerSettings {
 
   private UsageException damaged(String problem) {
     return new UsageException(
-        file + ": " + problem, "correct that line, or remove it to get a new value");
+        FILE.file().in(home) + ": " + problem,
+        "correct that line, or remove it to get a new value");
   }
 
   private static String random(int bytes) {
@@ -96,7 +102,11 @@ public final class ServerSettings {
 
   void save(int port) throws IOException {
     values.setProperty("port", Integer.toString(port));
-    LabHome.replaceSecret(
-        file, Joiner.on('\n').withKeyValueSeparator('=').join(new TreeMap<>(values)));
+    if (!values.equals(saved)) {
+      FILE.write(
+          home,
+          new TreeMap<>(values)
+              .entrySet().stream().map(line -> line.getKey() + "=" + line.getValue()).toList());
+    }
   }
 }

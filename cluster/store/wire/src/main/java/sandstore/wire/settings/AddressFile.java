@@ -27,8 +27,7 @@ public record AddressFile(
   private static final String HEADING = "where the nodes of this lab listen now";
 
   /** The file in the lab's home. */
-  public static final HomeFile FILE =
-      new HomeFile("addresses", "^#" + HEADING, "pid=[0-9]+|node[0-9]+=\\S+:[0-9]+");
+  public static final HomeFile FILE = new HomeFile("addresses");
 
   private static final Pattern ADDRESS = Pattern.compile("(\\w+)=(\\S+):([1-9][0-9]{0,4})");
 

@@ -138,7 +138,7 @@ public final class SoakCommand implements ImmediateCommand {
 
   @Option(
       names = "--force",
-      description = "replace unrelated files that have the names of the results")
+      description = "replace unrelated or edited files that have the names of the results")
   private boolean force;
 
   /**
@@ -171,7 +171,9 @@ public final class SoakCommand implements ImmediateCommand {
   public void run(CommandContext context) throws InterruptedException, IOException {
     validate(context);
     SoakFolder to =
-        new SoakFolder(new OutputFolder(context.local(folder), force, CallerPaths.of(context)));
+        new SoakFolder(
+            new OutputFolder(context.local(folder), force, CallerPaths.of(context)),
+            context.lab().home());
     to.checkReports();
     for (TrialPlan plan : Iterables.limit(plans(), CHECKED_TRIALS)) {
       to.check(leaseReads ? plan.withLeaseReads() : plan);

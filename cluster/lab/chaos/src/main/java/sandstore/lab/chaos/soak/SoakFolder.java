@@ -4,37 +4,28 @@ package sandstore.lab.chaos.soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import sandstore.lab.chaos.nemesis.SavedSchedules;
-import sandstore.lab.command.history.HistoryFiles;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputFolder;
 import sandstore.lab.output.OutputKind;
-import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.syntax.UsageException;
 
-/** The files of a soak: their names, and how an earlier one is recognised. */
-public record SoakFolder(OutputFolder folder) {
+/**
+ * The files of a soak.
+ *
+ * @param home keeps the record of the written files
+ */
+public record SoakFolder(OutputFolder folder, Path home) {
   static final String PAGE = "report.html";
+  private static final String MARKDOWN = "report.md";
 
-  private static final Map<String, OutputKind> REPORTS =
-      Map.of(
-          "report.md",
-          OutputKind.beginning("# Soak of .*\n\n\\*\\*.*\\*\\*\n\n\\| \\| \\|\n")
-              .and(OutputKind.lines("|[#|*-].*")),
-          PAGE,
-          OutputKind.beginning(
-              "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Soak of "
-                  + "[a-z ]+</title><style>\\s*body\\{font:15px/1\\.45 sans-serif;max-width:62em"));
-
-  private static final OutputKind SCRIPT =
-      OutputKind.beginning("sample \\d+B operator\\.bin\n").and(OutputKind.ending("\nstatus\n"));
-
-  /** Refuses unrelated files with the names of the reports. */
+  /** Refuses unrelated and edited files with the names of the reports. */
   void checkReports() throws IOException {
-    for (var report : REPORTS.entrySet()) {
-      folder.check(report.getKey(), report.getValue());
-    }
+    folder.check(MARKDOWN, kind());
+    folder.check(PAGE, kind());
+  }
+
+  private OutputKind kind() {
+    return OutputKind.of("soak", home);
   }
 
   /**
@@ -49,19 +40,15 @@ public record SoakFolder(OutputFolder folder) {
       }
       return; // the trial is skipped
     }
-    folder.check(plan.name() + ".schedule.json", SavedSchedules.KIND);
-    folder.check(plan.name() + ".history.jsonl", HistoryFiles.HISTORY);
-    folder.check(plan.name() + ".rec", RecordingWriter.RECORDING);
-    folder.check(scriptName(plan.schedule().seed()), SCRIPT);
+    folder.check(plan.name() + ".schedule.json", kind());
+    folder.check(plan.name() + ".history.jsonl", kind());
+    folder.check(plan.name() + ".rec", kind());
+    folder.check(scriptName(plan.schedule().seed()), kind());
   }
 
   void write(SoakReport report) throws IOException {
-    report("report.md").write(report.markdown());
-    report(PAGE).write(report.html());
-  }
-
-  private OutputFile report(String name) throws IOException {
-    return folder.file(name, REPORTS.getOrDefault(name, OutputKind.NONE));
+    folder.file(MARKDOWN, kind()).write(report.markdown());
+    folder.file(PAGE, kind()).write(report.html());
   }
 
   /** Where the result of a trial is, if it has run. */
@@ -74,19 +61,19 @@ public record SoakFolder(OutputFolder folder) {
   }
 
   OutputFile schedule(TrialPlan plan) throws IOException {
-    return folder.file(plan.name() + ".schedule.json", SavedSchedules.KIND);
+    return folder.file(plan.name() + ".schedule.json", kind());
   }
 
   OutputFile history(TrialPlan plan) throws IOException {
-    return folder.file(plan.name() + ".history.jsonl", HistoryFiles.HISTORY);
+    return folder.file(plan.name() + ".history.jsonl", kind());
   }
 
   OutputFile recording(TrialPlan plan) throws IOException {
-    return folder.file(plan.name() + ".rec", RecordingWriter.RECORDING);
+    return folder.file(plan.name() + ".rec", kind());
   }
 
   OutputFile operatorScript(long seed) throws IOException {
-    return folder.file(scriptName(seed), SCRIPT);
+    return folder.file(scriptName(seed), kind());
   }
 
   private static String scriptName(long seed) {

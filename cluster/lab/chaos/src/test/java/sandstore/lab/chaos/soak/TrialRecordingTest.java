@@ -16,7 +16,6 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.PathRedactor;
 import sandstore.lab.record.Recording;
-import sandstore.lab.record.RecordingWriter;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Trace;
 
@@ -31,10 +30,7 @@ final class TrialRecordingTest {
     var log = new EventLog(1024, ClusterView.EMPTY);
     Path file = folder.resolve("trial.rec");
     var recording =
-        new TrialRecording(
-            OutputFile.of(file, RecordingWriter.RECORDING),
-            log,
-            new PathRedactor(List.of(), List.of()));
+        new TrialRecording(OutputFile.replacing(file), log, new PathRedactor(List.of(), List.of()));
     Trace.each(
         new Trace(),
         trace -> {

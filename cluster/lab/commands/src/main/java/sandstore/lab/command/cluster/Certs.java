@@ -98,7 +98,7 @@ public final class Certs implements ImmediateCommand {
 
   @Option(
       names = "--force",
-      description = "replace unrelated files that have the names of new keys or certificates")
+      description = "replace unrelated or edited files that have the names of keys or certificates")
   private boolean force;
 
   /**
@@ -137,9 +137,19 @@ public final class Certs implements ImmediateCommand {
       }
     }
     List<String> names = renew.contains("all") ? known : renew.stream().distinct().toList();
-    authority.renew(names.stream().map(NodeId::new).toList(), Duration.ofDays(days));
+    List<NodeId> owners = names.stream().map(NodeId::new).toList();
     TlsCredentials https = GatewaySecrets.https(path);
-    if (names.contains(Deployment.GATEWAY.name()) && Files.exists(https.certificate())) {
+    boolean withHttps = owners.contains(Deployment.GATEWAY) && Files.exists(https.certificate());
+    if (!force) {
+      for (NodeId owner : owners) {
+        authority.requireUnedited(TlsCredentials.in(path, owner).certificate());
+      }
+      if (withHttps) {
+        authority.requireUnedited(https.certificate());
+      }
+    }
+    authority.renew(owners, Duration.ofDays(days));
+    if (withHttps) {
       authority.issueServer(https, CertificateAuthority.hosts(https), Duration.ofDays(days));
     }
     context.result(

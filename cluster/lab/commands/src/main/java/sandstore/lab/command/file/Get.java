@@ -34,6 +34,7 @@ import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.output.OutputDraft;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
@@ -170,11 +171,8 @@ public final class Get implements LabCommand {
       throw isAFolder(path);
     }
     long fetched;
-    boolean replacesAny = force || range.equals(Range.WHOLE);
-    EarlierRange earlier = new EarlierRange(path, to, Math.min(range.length(), file.getLength()));
-    try (OutputDraft target = OutputFile.of(to, earlier.orAnyIf(replacesAny)).open(context::note)) {
-      OutputStream out =
-          range.equals(Range.WHOLE) ? target.stream() : earlier.observe(target.stream());
+    try (OutputDraft target = OutputFile.of(to, kind(context, path, to)).open(context::note)) {
+      OutputStream out = target.stream();
       Call plain = options.call(context, file.getLength());
       Call call = hashed ? plain.withHash() : plain;
       if (version != null) {
@@ -184,13 +182,25 @@ public final class Get implements LabCommand {
       } else {
         info = client.getRange(path, range, out, source, call, report);
       }
-      earlier.fetched();
       fetched = target.commit();
-      earlier.written();
     }
     String part = range.equals(Range.WHOLE) ? "" : ByteSizes.of(fetched) + " of ";
     String text = part + RemoteFiles.describe(info) + " -> " + to + report.timing();
     context.result(new Fetched(FileFields.of(info), to, report.seconds()), text);
+  }
+
+  /**
+   * A range replaces only an earlier range of the same file. Any other file could be the original,
+   * so it does not become the lab's even if its bytes are equal.
+   */
+  private OutputKind kind(CommandContext context, String path, Path to) throws IOException {
+    if (range.equals(Range.WHOLE)) {
+      return OutputKind.ANY;
+    }
+    OutputKind earlier = OutputKind.of("get --range " + path + " " + to, context.lab().home());
+    return force || !Files.isRegularFile(to) || Files.size(to) == 0 || earlier.wrote(to)
+        ? earlier.orAnyIf(force)
+        : OutputKind.NONE.orEqual();
   }
 
   private static UsageException isAFolder(String path) {

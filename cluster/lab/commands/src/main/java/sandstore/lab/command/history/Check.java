@@ -89,13 +89,6 @@ public final class Check implements ImmediateCommand {
   private static final int MAX_KEYS_SHOWN = 6;
   private static final long PROGRESS_AFTER_NANOS = 1_000_000_000;
 
-  /** Recognises the page of {@code --html}. */
-  private static final OutputKind PAGE =
-      OutputKind.beginning(
-              "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-                  + "<title>(Linearizable|Not linearizable|Unknown): ")
-          .and(OutputKind.ending("beginnings and ends is to scale\\.</p>\\s*</body></html>\n"));
-
   @Parameters(
       paramLabel = "FILE",
       arity = "0..1",
@@ -145,7 +138,9 @@ public final class Check implements ImmediateCommand {
       description = "also write the verdict and a diagram to this HTML file")
   private @Nullable String html;
 
-  @Option(names = "--force", description = "let --save and --html replace an unrelated file")
+  @Option(
+      names = "--force",
+      description = "let --save and --html replace an unrelated or edited file")
   private boolean force;
 
   /** Where the command runs: at the prompt, or in a shell without a lab. */
@@ -154,7 +149,8 @@ public final class Check implements ImmediateCommand {
       boolean json,
       Consumer<Reply> replies,
       int width,
-      Supplier<PathRedactor> paths) {}
+      Supplier<PathRedactor> paths,
+      Path home) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
@@ -164,7 +160,8 @@ public final class Check implements ImmediateCommand {
             context.json(),
             context::reply,
             Math.max(MIN_WIDTH, Math.min(WIDTH, context.lab().columns() - 1)),
-            () -> CallerPaths.of(context));
+            () -> CallerPaths.of(context),
+            context.lab().home());
     if (file != null) {
       if (LocalFiles.isStandardInput(file) || isPipeOrDevice(context.local(file))) {
         throw new UsageException(
@@ -196,8 +193,13 @@ public final class Check implements ImmediateCommand {
     return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
   }
 
-  /** Judges a file without a lab. */
-  public CommandResult examine(Function<String, Path> local, boolean json, Consumer<Reply> replies)
+  /**
+   * Judges a file without a lab.
+   *
+   * @param home records the written files, if it exists
+   */
+  public CommandResult examine(
+      Path home, Function<String, Path> local, boolean json, Consumer<Reply> replies)
       throws InterruptedException, IOException {
     if (file == null) {
       throw new UsageException(
@@ -212,7 +214,8 @@ public final class Check implements ImmediateCommand {
             json,
             replies,
             WIDTH,
-            () -> new PathRedactor(List.of(), List.of(local.apply(".")))));
+            () -> new PathRedactor(List.of(), List.of(local.apply("."))),
+            home));
   }
 
   private CommandResult judgeFile(String path, Caller caller)
@@ -280,7 +283,9 @@ public final class Check implements ImmediateCommand {
     OutputFile page =
         html == null
             ? null
-            : OutputFile.of(caller.local().apply(html), PAGE.orAnyIf(force))
+            : OutputFile.of(
+                    caller.local().apply(html),
+                    OutputKind.of("check --html", caller.home()).orEqual().orAnyIf(force))
                 .without(caller.paths().get());
     String historyFailure = save == null ? "" : save(save, history, start, caller);
     long begun = System.nanoTime();
@@ -346,13 +351,15 @@ public final class Check implements ImmediateCommand {
     boolean folder = named.endsWith("/") || Files.isDirectory(to);
     HistoryFormat usual =
         folder || named.endsWith(".edn") ? HistoryFormat.EDN : HistoryFormat.JSON_LINES;
+    Path input =
+        file == null || LocalFiles.isStandardInput(file)
+            ? Path.of("/dev/stdin")
+            : caller.local().apply(file);
     HistoryFiles files =
         new HistoryFiles(
             start,
             constant(saveFormat, HistoryFormat.values(), HistoryFormat::word).orElse(usual),
-            file == null || LocalFiles.isStandardInput(file)
-                ? List.of(Path.of("/dev/stdin"))
-                : List.of(caller.local().apply(file)));
+            OutputKind.of("check --save", caller.home()).orEqual().except(List.of(input)));
     PathRedactor paths = caller.paths().get();
     try {
       if (folder) {

@@ -1,15 +1,10 @@
 package sandstore.lab.command.history;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.io.ByteSource;
-import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -29,12 +24,9 @@ import sandstore.wire.error.ErrorText;
  * Writes a history into a file, or a file for each key into a folder.
  *
  * @param start the initial value of each key
- * @param inputs the files that the command reads
+ * @param kind says which files it may replace
  */
-public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> inputs) {
-  /** Recognises a history that the lab has saved. */
-  public static final OutputKind HISTORY = SavedHistories.KIND;
-
+public record HistoryFiles(HistoryValue start, HistoryFormat format, OutputKind kind) {
   private static final Map<HistoryFormat, String> EXTENSIONS =
       Map.of(
           HistoryFormat.EDN, ".edn",
@@ -51,7 +43,7 @@ public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> 
    */
   void write(History history, Path to, boolean force, PathRedactor paths) throws IOException {
     String text = text(history);
-    OutputFile.of(to, kind(text).orAnyIf(force)).without(paths).write(text);
+    OutputFile.of(to, kind.orAnyIf(force)).without(paths).write(text);
   }
 
   private String text(History history) throws IOException {
@@ -62,13 +54,6 @@ public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> 
       throw new UsageException("the history cannot be saved: " + ErrorText.of(e));
     }
     return text.toString();
-  }
-
-  /** A converted history may look like that of another tool, but its content is the same again. */
-  private OutputKind kind(String text) {
-    OutputKind same =
-        file -> MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(text.getBytes(UTF_8)));
-    return HISTORY.or(same).except(inputs);
   }
 
   /**
@@ -92,15 +77,17 @@ public record HistoryFiles(HistoryValue start, HistoryFormat format, List<Path> 
         name = plain + "-" + i;
       }
       String text = text(history.of(key));
-      folder.check(name + EXTENSIONS.get(format), kind(text));
+      folder.check(name + EXTENSIONS.get(format), kind);
       texts.put(name + EXTENSIONS.get(format), text);
     }
     if (!Files.isDirectory(folder.path())) {
       Files.createDirectory(folder.path());
     }
+    Map<OutputFile, String> files = new LinkedHashMap<>();
     for (var each : texts.entrySet()) {
-      folder.file(each.getKey(), kind(each.getValue())).write(each.getValue());
+      files.put(folder.file(each.getKey(), kind), each.getValue());
     }
+    OutputFile.writeAll(files);
   }
 
   private static String name(String key) {

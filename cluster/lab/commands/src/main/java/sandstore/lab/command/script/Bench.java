@@ -6,6 +6,7 @@ import static sandstore.lab.Allow.Caller.REMOTE;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,6 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.command.shared.TimingOptions;
-import sandstore.lab.output.OutputFile;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -183,8 +183,10 @@ public final class Bench implements LabCommand {
     }
     Policy policy =
         copies == null ? Policy.getDefaultInstance() : StorageOptions.ofCopies(copies, cluster);
-    OutputFile file =
-        csv == null ? null : OutputFile.of(context.local(csv), BenchmarkTable.KIND.orAnyIf(force));
+    Path table = csv == null ? null : context.local(csv);
+    if (table != null) {
+      var _ = BenchmarkTable.file(table, force); // before the work, and again after it
+    }
     String source = stored == null ? "" : RemoteFiles.path(context.remote(stored));
     if (stored != null) {
       if (work != BenchmarkLoad.Work.GETS) {
@@ -209,8 +211,9 @@ public final class Bench implements LabCommand {
       throw new ExpectationFailedException(
           "the benchmark has run, but has no result: the clock was stopped or slow meanwhile");
     }
-    if (file != null) {
-      BenchmarkTable.append(file, result, BenchmarkTable.settings(cluster, load));
+    if (table != null) {
+      BenchmarkTable.append(
+          BenchmarkTable.file(table, force), result, BenchmarkTable.settings(cluster, load));
     }
     List<String> text = new ArrayList<>();
     String warmUpSeconds =

@@ -28,7 +28,8 @@ final class CheckOutputTest {
             new Check(), "h.edn", "--save", "missing/keys/", "--html", "page.html");
     List<Reply> replies = new ArrayList<>();
 
-    CommandResult result = check.examine(folder::resolve, false, replies::add);
+    CommandResult result =
+        check.examine(folder.resolve("home"), folder::resolve, false, replies::add);
 
     assertThat(result.status()).isEqualTo(1);
     assertThat(((Reply.Result) replies.get(replies.size() - 1)).text())

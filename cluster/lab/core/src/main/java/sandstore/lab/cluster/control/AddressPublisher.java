@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.proto.Address;
 import sandstore.wire.settings.AddressFile;
 
@@ -32,8 +33,9 @@ public final class AddressPublisher {
       String text =
           new AddressFile(ProcessHandle.current().pid(), nodes, certificates, home.identity())
               .format();
-      LabHome.replaceTransient(
-          AddressFile.FILE.in(home.root()), text.getBytes(StandardCharsets.UTF_8));
+      new OwnFiles(home.root())
+          .write(
+              AddressFile.FILE, text.getBytes(StandardCharsets.UTF_8), LabHome::replaceTransient);
       written = nodes;
     } catch (IOException | UncheckedIOException e) {
       LoggerFactory.getLogger(AddressPublisher.class).warn("failed to write the addresses", e);

@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import sandstore.lab.health.LastResort;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.OwnFiles;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
@@ -95,9 +96,8 @@ public record StoredCluster(
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    Properties p = new Properties();
     try {
-      p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
+      Properties p = load(file);
       int format = number(p, "format");
       if (format < 1 || format > QuorumRules.FORMAT) {
         throw new IllegalArgumentException(
@@ -209,9 +209,21 @@ public record StoredCluster(
     spec.chosen().write(p::setProperty);
     nodeList.write(p);
     spec.sites().write(p);
+    OwnFiles own = new OwnFiles(file.toAbsolutePath().resolveSibling(""));
+    String name = String.valueOf(file.getFileName());
+    if (!own.isFree(name) && p.equals(load(file))) {
+      return; // the user's comments stay
+    }
+    own.keepIfEdited(name);
     StringWriter text = new StringWriter();
     p.store(text, "the cluster whose data is in the folders beside");
-    LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    own.overwrite(name, text.toString().getBytes(StandardCharsets.UTF_8), LabHome::replace);
+  }
+
+  private static Properties load(Path file) throws IOException {
+    Properties p = new Properties();
+    p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
+    return p;
   }
 
   /**
