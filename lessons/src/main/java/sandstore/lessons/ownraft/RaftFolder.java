@@ -3,6 +3,7 @@ package sandstore.lessons.ownraft;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -100,16 +101,21 @@ public record RaftFolder(Path path) {
   }
 
   /**
-   * Replaces the saved failure.
+   * Saves a failure. If the learner has written or edited the usual files, it takes the names
+   * {@code raft-failure-2}, and so on.
    *
    * @param home keeps the record of the written files
-   * @throws UsageException if one of the two files is not the lab's; then neither is written
    */
   void save(FailedRun failure, OutputFolder output, Path home) throws IOException {
     OutputKind kind = OutputKind.of("exercise run raft", home);
-    OutputFile recording = output.file(RECORDING, kind);
+    int number = 1;
+    while (!output.force()
+        && !(isFree(numbered(SCRIPT, number), kind) && isFree(numbered(RECORDING, number), kind))) {
+      number++;
+    }
+    OutputFile recording = output.file(numbered(RECORDING, number), kind);
     FailureText text = new FailureText(failure);
-    output.file(SCRIPT, kind).write(text.script());
+    output.file(numbered(SCRIPT, number), kind).write(text.script());
     try (RecordingWriter writer = new RecordingWriter(recording, ClusterView.EMPTY, 0, 0)) {
       for (Event event : text.events()) {
         writer.add(
@@ -118,16 +124,55 @@ public record RaftFolder(Path path) {
     }
   }
 
+  private boolean isFree(String name, OutputKind kind) throws IOException {
+    Path file = path.resolve(name);
+    return !Files.exists(file, LinkOption.NOFOLLOW_LINKS) || kind.wrote(file);
+  }
+
+  private static String numbered(String name, int number) {
+    return number == 1 ? name : name.replace(".", "-" + number + ".");
+  }
+
+  /** The number of the script that was saved last, by the lab or by the learner. */
+  private int latest() {
+    int latest = 1;
+    for (int number = 2; isUsed(number - 1) || isUsed(number); number++) {
+      if (modified(number) > 0 && modified(number) >= modified(latest)) {
+        latest = number;
+      }
+    }
+    return latest;
+  }
+
+  private boolean isUsed(int number) {
+    return Stream.of(SCRIPT, RECORDING)
+        .anyMatch(name -> Files.exists(path.resolve(numbered(name, number))));
+  }
+
+  private long modified(int number) {
+    return path.resolve(numbered(SCRIPT, number)).toFile().lastModified();
+  }
+
+  /** The name of the script of the saved failure. */
+  String script() {
+    return numbered(SCRIPT, latest());
+  }
+
+  /** The recording of the saved failure; it may be missing. */
+  Path recording() {
+    return path.resolve(numbered(RECORDING, latest()));
+  }
+
   Optional<RunScript> savedFailure() throws IOException {
-    if (!Files.exists(path.resolve(SCRIPT))) {
+    if (!Files.exists(path.resolve(script()))) {
       return Optional.empty();
     }
     try {
       return Optional.of(
-          RunScript.parse(TextFile.read(path.resolve(SCRIPT), MAX_SCRIPT_BYTES).lines()));
+          RunScript.parse(TextFile.read(path.resolve(script()), MAX_SCRIPT_BYTES).lines()));
     } catch (IllegalArgumentException e) {
       throw new UsageException(
-          SCRIPT + " cannot be played: " + e.getMessage(), "correct the file, or delete it");
+          script() + " cannot be played: " + e.getMessage(), "correct the file, or delete it");
     }
   }
 
@@ -137,7 +182,7 @@ public record RaftFolder(Path path) {
    */
   public SavedRun savedRun() throws IOException {
     try {
-      return SavedRun.parse(TextFile.read(path.resolve(SCRIPT), MAX_SCRIPT_BYTES).lines());
+      return SavedRun.parse(TextFile.read(path.resolve(script()), MAX_SCRIPT_BYTES).lines());
     } catch (NoSuchFileException | IllegalArgumentException e) {
       return new SavedRun(RaftStage.ELECTION, RunStart.empty(3), List.of());
     }

@@ -18,7 +18,6 @@ import sandstore.lab.output.OutputFolder;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
-import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.PracticeProgress;
 import sandstore.ownraft.contract.ProgramProcess;
 import sandstore.ownraft.paper.PaperRule;
@@ -73,8 +72,9 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       if (isNew) {
         RaftExercise.showTask(context, stage);
       }
+      OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
+      folder.save(failure.get(), output, context.lab().home());
       report(failure.get());
-      save(failure.get());
       if (isNew && failure.get().hasNoFaults()) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
       }
@@ -87,18 +87,6 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
         context.note("no run was saved this time; exercise walk still shows the earlier failure");
       }
       return Optional.of(report(context, e));
-    }
-  }
-
-  /** The learner may have edited the saved run. The verdict holds without a new one. */
-  private void save(FailedRun failure) throws IOException {
-    OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
-    try {
-      folder.save(failure, output, context.lab().home());
-    } catch (UsageException e) {
-      context.note(
-          "this run was not saved for exercise walk: %s; --force replaces it"
-              .formatted(e.getMessage()));
     }
   }
 
@@ -297,7 +285,7 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     }
     lines.add(
         Style.DIM.of(
-            RaftFolder.SCRIPT + " has the JSON of each step; exercise replay uses real processes"));
+            folder.script() + " has the JSON of each step; exercise replay uses real processes"));
     context.result(
         new Failed(
             text.leads(),

@@ -92,6 +92,8 @@ class RaftExerciseTest {
     assertThat(lab.run(1, "exercise run raft --rules 'python3 mistakes.py does-not-compare-logs'"))
         .contains("still fails", state, "node1 committed entries 1 to 20 when it led term 1");
     assertThat(lab.run(0, "exercise walk")).contains(state, "votedFor node1 → node3");
+    assertThat(Files.readAllLines(folder.resolve(RaftFolder.SCRIPT))).hasSize(8);
+    assertThat(folder.resolve("raft-failure-2.txt")).content().contains("stage commit");
   }
 
   @Test

@@ -213,7 +213,7 @@ class BystandersTest {
       for (String line :
           List.of(
               "experiment run two --csv table.csv",
-              "puzzle grade downloads --report grades.csv",
+              "lesson grade work.zip --report table.csv",
               "assignment grade week.md work.zip --report class.md",
               "lesson export class.md")) {
         assertThat(lab.run(line, reply -> {}).message()).as(line).contains("exists already");
