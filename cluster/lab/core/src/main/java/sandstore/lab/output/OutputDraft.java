@@ -41,6 +41,8 @@ public final class OutputDraft implements Closeable {
   @FunctionalInterface
   interface Precondition {
     /**
+     * Tests the file, and may record the new one.
+     *
      * @param complete has the new bytes
      * @param carrier the file whose attributes the result will have
      */
