@@ -50,7 +50,9 @@ final class GradingOptions {
       description = "grade: such as 60% or 30points (default: as in the assignment)")
   @Nullable String passMark;
 
-  @Option(names = "--run-programs", description = "grade, open, check: run the programs of other people without a question")
+  @Option(
+      names = "--run-programs",
+      description = "grade, open, check: run the programs of other people without a question")
   boolean runPrograms;
 
   @Option(

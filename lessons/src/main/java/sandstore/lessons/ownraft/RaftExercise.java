@@ -207,7 +207,7 @@ public record RaftExercise(CommandContext context, RaftOptions options) {
 
   /** A terminal shows the recording in the live views, in place of this text. */
   private void walk() throws IOException, InterruptedException {
-    Path file = folder().path().resolve(RaftFolder.RECORDING);
+    Path file = folder().recording();
     if (!Files.exists(file)) {
       throw RaftFolder.noFailure();
     }

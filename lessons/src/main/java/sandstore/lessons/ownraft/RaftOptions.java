@@ -85,7 +85,9 @@ public final class RaftOptions {
       description = "grade: write the results to this .md or .csv file")
   @Nullable String report;
 
-  @Option(names = "--run-programs", description = "grade, walk, replay: run the programs of other people without a question")
+  @Option(
+      names = "--run-programs",
+      description = "grade, walk, replay: run the programs of other people without a question")
   boolean runPrograms;
 
   @Option(

@@ -61,6 +61,8 @@ import sandstore.wire.settings.NodeSettings;
  *   pids              processes that were started and have not been seen to end
  *   history           the typed lines
  *   own/, written/    the records of the lab's files in the home, and of its outputs
+ *   consent/          the programs that the user has made or accepted
+ *   typed-texts       hashes of the texts that a recording may show
  *   attached.log      the log of the terminal that attached last
  *   trials/           the homes of temporary clusters, as for a lesson
  * </pre>

@@ -64,6 +64,7 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
             Map.of("on", neverStarted ? byPosition() : String.join(",", hosts)),
             neverStarted);
     if (neverStarted) {
+      deployment.requireOwnFiles();
       deployment = afresh(deployment, spec);
     }
     requireKnownHosts(deployment);
