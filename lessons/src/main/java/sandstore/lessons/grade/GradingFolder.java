@@ -50,7 +50,7 @@ public record GradingFolder(TrialFolder trial, ProgramLauncher launcher) {
       writeCommands(toolchain, confinement, bin);
     }
     linkIntoHome(limits.allowed(), confinement.home());
-    if (program.files().keySet().stream().anyMatch(name -> name.endsWith(".go"))) {
+    if (program.hasGo()) {
       limits.languages().copyGoCache(goCache(confinement.temporary()), work);
     }
     limits

@@ -24,7 +24,17 @@ import sandstore.wire.program.ProgramLauncher;
 final class InstalledLanguages {
   /** With their dependencies, these are the packages that a Raft or a part usually imports. */
   private static final List<String> BUILD_GO_LIBRARY =
-      List.of("go", "build", "bufio", "encoding/json", "log", "math/rand", "sort");
+      List.of(
+          "go",
+          "build",
+          "bufio",
+          "crypto/md5",
+          "crypto/sha256",
+          "encoding/json",
+          "hash/fnv",
+          "log",
+          "math/rand",
+          "sort");
 
   private final Map<Interpreter, Optional<Toolchain>> toolchains = new EnumMap<>(Interpreter.class);
   private final Set<List<String>> tested = new HashSet<>();
@@ -82,6 +92,9 @@ final class InstalledLanguages {
     if (!goCacheIsFilled) {
       ProcessBuilder build = new ProcessBuilder(BUILD_GO_LIBRARY);
       build.environment().put("GOCACHE", Files.createDirectories(goCache).toString());
+      // The programs lack the grader's settings, which would give other entries.
+      build.environment().put("GOENV", "off");
+      build.environment().remove("GOFLAGS");
       // After a failure, each program compiles what it needs.
       var _ = Output.of(ProgramLauncher.UNCONFINED, folder, build);
       goCacheIsFilled = true;

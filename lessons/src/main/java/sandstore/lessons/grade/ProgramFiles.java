@@ -145,6 +145,11 @@ public record ProgramFiles(NavigableMap<String, String> files) {
     return new ProgramFiles(files);
   }
 
+  /** Whether any file is in Go, whose first start compiles for long. */
+  public boolean hasGo() {
+    return files.keySet().stream().anyMatch(name -> name.endsWith(".go"));
+  }
+
   /** Writes the files into an empty folder. */
   void writeTo(Path folder) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {

@@ -79,7 +79,8 @@ public final class RaftItem extends ProgramItem {
     List<Share> shares = new ArrayList<>();
     Map<PaperRule, String> warnings = new EnumMap<>(PaperRule.class);
     try (RaftSearch search =
-        new RaftSearch(() -> new ProgramProcess(folder.launcher(), command, folder.work()))) {
+        new RaftSearch(
+            () -> new ProgramProcess(folder.launcher(), command, folder.work(), program.hasGo()))) {
       for (RaftStage stage : stages) {
         RaftSearch.Outcome outcome = options.search(search, stage, _ -> {});
         for (RaftSearch.Warning warning : outcome.warnings()) {

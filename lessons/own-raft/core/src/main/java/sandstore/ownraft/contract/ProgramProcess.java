@@ -27,13 +27,19 @@ public final class ProgramProcess implements RaftProgram, AutoCloseable {
 
   /** Starts a command line of {@code sh} in a folder. */
   public ProgramProcess(ProgramLauncher launcher, String command, Path folder) throws IOException {
-    this(launcher, command, folder, STEP_TIMEOUT);
+    this(launcher, command, folder, command.contains("go run"));
   }
 
-  ProgramProcess(ProgramLauncher launcher, String command, Path folder, Duration timeout)
+  /** The same, for a caller that knows whether the command compiles Go. */
+  public ProgramProcess(ProgramLauncher launcher, String command, Path folder, boolean compilesGo)
       throws IOException {
-    Duration start =
-        timeout.multipliedBy(command.contains("go run") ? GO_START_FACTOR : START_FACTOR);
+    this(launcher, command, folder, STEP_TIMEOUT, compilesGo ? GO_START_FACTOR : START_FACTOR);
+  }
+
+  ProgramProcess(
+      ProgramLauncher launcher, String command, Path folder, Duration timeout, int startFactor)
+      throws IOException {
+    Duration start = timeout.multipliedBy(startFactor);
     program = new LineProgram(launcher, List.of("sh", "-c", command), folder, timeout, start);
   }
 

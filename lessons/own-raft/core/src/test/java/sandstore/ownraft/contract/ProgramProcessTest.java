@@ -72,7 +72,7 @@ seq 300000 >&2 | ended with exit status 0
   @Test
   void aProgramThatHangsIsStopped() throws Exception {
     try (ProgramProcess program =
-        new ProgramProcess(UNCONFINED, "sleep 600", folder, Duration.ofMillis(20))) {
+        new ProgramProcess(UNCONFINED, "sleep 600", folder, Duration.ofMillis(20), 5)) {
       assertThatThrownBy(() -> program.step(REQUEST))
           .hasMessageContaining("did not answer")
           .hasMessageContaining("flush");
@@ -85,7 +85,7 @@ seq 300000 >&2 | ended with exit status 0
   void anOrphanCannotBlockTheCaller() throws Exception {
     String script = "exec 3<&0; (cat <&3 4>&1 >/dev/null &); exit 0";
     try (ProgramProcess program =
-        new ProgramProcess(UNCONFINED, script, folder, Duration.ofMillis(20))) {
+        new ProgramProcess(UNCONFINED, script, folder, Duration.ofMillis(20), 5)) {
       assertThatThrownBy(() -> program.step(REQUEST)).hasMessageContaining("did not answer");
     }
   }
@@ -94,7 +94,7 @@ seq 300000 >&2 | ended with exit status 0
   void anInterruptEndsTheWaitForAnAnswer() throws Exception {
     try (ProgramProcess program =
         new ProgramProcess(
-            UNCONFINED, "read -r line; touch asked; sleep 600", folder, Duration.ofHours(1))) {
+            UNCONFINED, "read -r line; touch asked; sleep 600", folder, Duration.ofHours(1), 5)) {
       FutureTask<RaftProgram.Answer> step = new FutureTask<>(() -> program.step(REQUEST));
       Thread caller = Thread.ofPlatform().start(step);
       await().until(() -> Files.exists(folder.resolve("asked")));
