@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -29,7 +30,7 @@ final class HandedFolder {
   /** Each program of this folder makes this file, and does nothing else. */
   final Path ran;
 
-  private final StringBuffer shown = new StringBuffer();
+  private final List<String> shown = new CopyOnWriteArrayList<>();
 
   HandedFolder(Path parent) throws IOException {
     path = Files.createDirectories(parent.resolve("handed")).toRealPath();
@@ -87,7 +88,7 @@ final class HandedFolder {
   CommandResult run(String line, ConsentDialog dialog) {
     try (Lab lab = new LocalLab(TestNodes.withoutElections(path))) {
       CommandResult result = lab.run(line, this::show, dialog);
-      shown.append(result.message()).append("; ").append(result.hint()).append('\n');
+      shown.add(result.message() + "; " + result.hint());
       return result;
     }
   }
@@ -97,7 +98,7 @@ final class HandedFolder {
     Stream<String> all =
         Stream.concat(Stream.of("--home", home().toString()), Stream.of(arguments));
     LabProcess.Answer answer = new LabProcess(path).run(all.toArray(String[]::new));
-    shown.append(answer.out()).append(answer.err());
+    shown.add(answer.out() + answer.err());
     return answer;
   }
 
@@ -108,12 +109,12 @@ final class HandedFolder {
           case Reply.Note note -> List.of(note.text());
           case Reply.Progress _ -> List.of();
         };
-    lines.forEach(line -> shown.append(line).append('\n'));
+    shown.addAll(lines);
   }
 
   /** All that the labs have printed. */
   String shown() {
-    return shown.toString();
+    return String.join("\n", shown);
   }
 
   /** Whether the labs have printed this text, or have stored it below this folder. */

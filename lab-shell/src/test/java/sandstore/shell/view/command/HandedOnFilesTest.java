@@ -48,7 +48,7 @@ final class HandedOnFilesTest {
 
   private static String printed(Lab lab, String line) {
     List<String> lines = new ArrayList<>();
-    var unused =
+    var _ =
         lab.run(
             line,
             reply -> {

@@ -6,7 +6,7 @@
  * guard: an answer that it refuses, like a crash or a timeout, ends the program and is reported,
  * and the built-in rule decides until the file is saved again.
  *
- * <p>A part is no sandbox. It runs with the user's permissions, so only the user can start one.
+ * <p>Outside grading, a part runs with the user's permissions, so only the user can start one.
  */
 @NullMarked
 package sandstore.lab.part;

@@ -9,11 +9,6 @@ import java.util.List;
  * own.
  */
 public final class DetachedCommand {
-  /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
-  private static final String SCRIPT =
-      "trap '' INT QUIT HUP TSTP %s; [ -z \"$LAB_PORTABLE\" ] &&"
-          + " command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
-
   private DetachedCommand() {}
 
   /**
@@ -22,8 +17,13 @@ public final class DetachedCommand {
    * @param ignored further signals to ignore, such as {@code TERM}
    */
   public static List<String> of(List<String> command, String... ignored) {
-    List<String> whole =
-        new ArrayList<>(List.of("sh", "-c", SCRIPT.formatted(String.join(" ", ignored)), "sh"));
+    // A new child leads no process group, so setsid does not fork, and the id stays.
+    String script =
+        "trap '' INT QUIT HUP TSTP "
+            + String.join(" ", ignored)
+            + "; [ -z \"$LAB_PORTABLE\" ] &&"
+            + " command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
+    List<String> whole = new ArrayList<>(List.of("sh", "-c", script, "sh"));
     whole.addAll(command);
     return whole;
   }
