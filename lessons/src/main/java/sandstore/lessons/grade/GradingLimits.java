@@ -106,7 +106,9 @@ public final class GradingLimits {
         .agreeingIf(agreed)
         .consent()
         .confirm(
-            gaps.isEmpty() ? "grading runs, each within its own folders" : "grading runs",
+            gaps.isEmpty()
+                ? "grading wants to run, each within its own folders"
+                : "grading wants to run",
             List.of("the students' programs in " + String.join(", ", work)));
   }
 
