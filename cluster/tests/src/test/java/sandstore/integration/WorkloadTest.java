@@ -78,22 +78,23 @@ final class WorkloadTest {
   void aReadOfAnUnrecordedFileIsNoViolation() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 1 --chunk-size 64KiB; workload start model --clients 1");
-      await().until(() -> readsAFileOfTheModel(lab));
+      await().until(() -> readsAFileBelow(lab, "/"));
       lab.ok("workload stop; check");
       assertThat(lab.cluster().recorder().history().remarks())
           .anyMatch(remark -> remark.contains("skipped"));
     }
   }
 
-  private static boolean readsAFileOfTheModel(TestLab lab) throws InterruptedException {
+  /** The model can have files only in subfolders for many of its steps. */
+  private static boolean readsAFileBelow(TestLab lab, String parent) throws InterruptedException {
     StoreClient client = lab.cluster().client();
     Call call = new Call(Optional.empty(), Duration.ofSeconds(30), false);
     try {
-      for (FileInfo bucket : client.list("/", "", 0, call).getEntriesList()) {
-        for (FileInfo entry : client.list(bucket.getPath(), "", 0, call).getEntriesList()) {
-          if (!entry.getFolder() && !client.stat(entry.getPath(), call).getInfo().getFolder()) {
-            return true;
-          }
+      for (FileInfo entry : client.list(parent, "", 0, call).getEntriesList()) {
+        if (entry.getFolder()
+            ? readsAFileBelow(lab, entry.getPath())
+            : !client.stat(entry.getPath(), call).getInfo().getFolder()) {
+          return true;
         }
       }
       return false;
