@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
 import sandstore.client.Progress;
+import sandstore.proto.Event;
+import sandstore.proto.ReplicaOutcome;
 import sandstore.wire.NodeId;
 
 /**
@@ -58,7 +62,7 @@ final class SlowNodeTest {
         assertThat(lab.cluster().await(v -> v.slow(slow), BOUND)).isTrue();
       }
       lab.ok("put --text quick /quick");
-      assertThat(replicas(lab)).hasSize(2).doesNotContain(slow.name());
+      assertThat(chainOfPut(lab)).hasSize(2).doesNotContain(slow.name());
 
       // The client learns the verdict with its next report, so the first reads can still be slow.
       await()
@@ -88,6 +92,26 @@ final class SlowNodeTest {
     }
     assertThat(nodes).hasSameSizeAs(files).allMatch(name -> name.startsWith("node"));
     return nodes;
+  }
+
+  /** The nodes to which the first put of /quick has written. Repair may add another at once. */
+  private static List<String> chainOfPut(TestLab lab) {
+    Predicate<Event> done = event -> event.getOperationOk().getPath().equals("/quick");
+    await().until(() -> events(lab).anyMatch(done));
+    return events(lab)
+        .takeWhile(done.negate())
+        .filter(Event::hasChunkWritten)
+        .toList()
+        .getLast()
+        .getChunkWritten()
+        .getReplicasList()
+        .stream()
+        .map(ReplicaOutcome::getNode)
+        .toList();
+  }
+
+  private static Stream<Event> events(TestLab lab) {
+    return lab.cluster().events().snapshot().available().map(at -> at.event());
   }
 
   /** Of the one chunk of /quick. */
