@@ -100,7 +100,14 @@ final class SplitBrainTest {
     var calls = lab.cluster().calls();
     var drain = SetDraining.newBuilder().setNode("node2").setOn(true);
     var unused = calls.startRepair(primary, BeginRequest.newBuilder().setDraining(drain).build());
-    lab.ok("wait 'node2' in drained within 30s");
+    // Not the condition "drained": it follows node3, the primary of the later term, at each count.
+    await("node1 reports that node2 is drained")
+        .until(() ->
+            lab.cluster()
+                .events()
+                .snapshot()
+                .available()
+                .anyMatch(at -> at.event().getNodeDrained().getNode().equals("node2")));
     unused =
         calls.startRepair(
             primary, BeginRequest.newBuilder().setDraining(drain.setOn(false)).build());
