@@ -19,7 +19,7 @@
  *
  * <p><b>Slow nodes.</b> A node can have a slow disk or link while its heartbeats are fast. {@link
  * sandstore.node.membership.SlowNodeDetector} finds such nodes from the latencies of clients. A
- * slow node gets no new chunks.
+ * put avoids a slow node; repair does not.
  *
  * <p><b>Members and voters.</b> Raft's configuration says which nodes <em>vote</em>. The {@link
  * sandstore.node.metadata.MemberTable} says which nodes are <em>members</em>, get chunks and
