@@ -72,9 +72,15 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
       if (isNew) {
         RaftExercise.showTask(context, stage);
       }
-      OutputFolder output = new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
-      folder.save(failure.get(), output, context.lab().home());
+      if (keepsFailure()) {
+        OutputFolder output =
+            new OutputFolder(folder.path(), options.force, CallerPaths.of(context));
+        folder.save(failure.get(), output, context.lab().home());
+      }
       report(failure.get());
+      if (!keepsFailure()) {
+        return Optional.of("the stage " + stage + " has not passed");
+      }
       if (isNew && failure.get().hasNoFaults()) {
         return Optional.of("the stage " + stage + " is your next task; exercise hint helps");
       }
@@ -83,11 +89,16 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
               + stage
               + " has not passed; exercise walk shows this run, and exercise hint helps");
     } catch (ProgramException e) {
-      if (saved.isPresent()) {
+      if (saved.isPresent() && keepsFailure()) {
         context.note("no run was saved this time; exercise walk still shows the earlier failure");
       }
       return Optional.of(report(context, e));
     }
+  }
+
+  /** A confined run works in a temporary copy, so no later command can find its files. */
+  private boolean keepsFailure() {
+    return !context.lab().settings().programs().isConfined();
   }
 
   /** The search found no failure in a stage of a learner's Raft. */
@@ -281,11 +292,15 @@ record RaftVerdict(CommandContext context, RaftOptions options, RaftFolder folde
     text.leads().forEach(lead -> lines.add(Style.WARN.of("unlike the paper: ") + lead));
     if (text.leads().isEmpty() && !failure.crashed()) {
       lines.add(
-          "No step breaks a rule that the lab can check, so follow your own variables in exercise walk.");
+          "No step breaks a rule that the lab can check"
+              + (keepsFailure() ? ", so follow your own variables in exercise walk." : "."));
     }
     lines.add(
         Style.DIM.of(
-            folder.script() + " has the JSON of each step; exercise replay uses real processes"));
+            keepsFailure()
+                ? folder.script()
+                    + " has the JSON of each step; exercise replay uses real processes"
+                : "a confined run saves no file; the same command shows these steps again"));
     context.result(
         new Failed(
             text.leads(),

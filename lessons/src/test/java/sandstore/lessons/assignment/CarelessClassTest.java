@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.OnProcesses;
 import sandstore.RequiredTool;
@@ -158,9 +159,10 @@ class CarelessClassTest {
 
   @BeforeEach
   void open() throws IOException {
-    Assumptions.assumeTrue(
+    Assumptions.assumeTrue(OS.LINUX.isCurrentOs(), "only Linux can confine programs");
+    RequiredTool.check(
         Confinement.gaps().filter(gaps -> gaps.contains("your files")).isEmpty(),
-        "needs a kernel with Landlock");
+        "the kernel lacks Landlock, or its Landlock cannot protect files");
     lab = new ClassroomLab(folder);
     lab.write("class/grades.csv", "last week\n");
     Files.createDirectories(folder.resolve("class/downloads"));
@@ -258,6 +260,18 @@ class CarelessClassTest {
     write(Map.of("raft.py", PYTHON));
     assertThat(lab.run(1, LOOK)).contains(DONE);
     assertThat(folder.resolve("class/grades.csv")).exists();
+  }
+
+  @Test
+  void aConfinedRunAdvisesNoCommandThatNeedsASavedFailure() throws Exception {
+    require("python3");
+    lab.run(0, "exercise start raft --language python");
+
+    assertThat(lab.run(1, LOOK))
+        .contains("the stage election has not passed", "saves no file")
+        .doesNotContain("exercise walk", "exercise replay", "raft-failure");
+    assertThat(lab.run(2, "exercise walk")).contains("no saved failure");
+    assertThat(lab.run(1, "exercise run raft")).contains("raft-failure.txt", "exercise replay");
   }
 
   @Test

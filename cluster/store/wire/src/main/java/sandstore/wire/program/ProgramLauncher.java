@@ -61,6 +61,11 @@ public final class ProgramLauncher {
         confinement.map(own -> own.with(List.of(), List.of(), ports)), obstacle);
   }
 
+  /** Whether its programs belong to another person, and run in a temporary copy. */
+  public boolean isConfined() {
+    return confinement.isPresent();
+  }
+
   /** The flags that give a JVM the program's own folders. */
   public List<String> javaFlags() {
     return confinement.map(Confinement::javaFlags).orElse(List.of());
