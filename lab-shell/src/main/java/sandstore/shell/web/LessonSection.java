@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.common.collect.Maps;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +16,8 @@ import sandstore.lab.SessionExtension;
 import sandstore.lab.card.Card;
 import sandstore.lab.card.CardPicture;
 import sandstore.lab.card.CardPiece;
+import sandstore.lab.output.PathRedactor;
+import sandstore.lab.reply.Markup;
 import sandstore.lessons.page.MarkdownTree;
 import sandstore.shell.view.PageState;
 
@@ -38,9 +42,34 @@ final class LessonSection {
     return lab.extension().front().map(SessionExtension::polls).orElse(List.of());
   }
 
+  /** Returns the card without the private contents that the evidence of its verdict quotes. */
+  static Card redact(Card card, PathRedactor redactor) {
+    if (card.verdict().isEmpty()) {
+      return card;
+    }
+    Card.Judgement verdict = card.verdict().get();
+    String evidence =
+        verdict.evidence().lines().map(line -> redact(line, redactor)).collect(joining("\n"));
+    return card.toBuilder()
+        .verdict(
+            new Card.Judgement(
+                verdict.ruling(),
+                verdict.headline(),
+                evidence,
+                verdict.question(),
+                verdict.votes(),
+                verdict.answers()))
+        .build();
+  }
+
+  private static String redact(String markdown, PathRedactor redactor) {
+    String plain = markdown.replaceAll("\\\\(\\p{Punct})", "$1");
+    String redacted = redactor.removeContentsFrom(plain);
+    return redacted.equals(plain) ? markdown : Markup.markdown(redacted);
+  }
+
   /** Returns whether anything has changed. */
-  boolean update(PageState state) {
-    Card card = lab.card();
+  boolean update(PageState state, Card card) {
     List<ClassPoll> polls = polls(lab);
     List<Object> now =
         List.of(

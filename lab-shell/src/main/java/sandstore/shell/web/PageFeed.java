@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
+import sandstore.lab.card.Card;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventTimeline;
+import sandstore.lab.output.PathRedactor;
+import sandstore.lab.serve.WebPage.Permission;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.action.FreePaths;
 import sandstore.shell.view.action.LabAction;
@@ -24,7 +27,7 @@ import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Records the lab's cluster as frames, and sends them to the viewers. It makes each frame once. A
- * new cluster begins a new run.
+ * new cluster begins a new run. Each key has its own feed, because they see different contents.
  */
 final class PageFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PageFeed.class);
@@ -43,6 +46,7 @@ final class PageFeed implements AutoCloseable {
   final Broadcast viewers = new Broadcast();
   final JobOutput jobs = new JobOutput();
   private final Lab lab;
+  private final Permission audience;
   private final LessonSection lesson;
   private final Thread thread = new DaemonThreads("web-feed").newThread(this::record);
   private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
@@ -51,15 +55,26 @@ final class PageFeed implements AutoCloseable {
   private FrameWriter writer = newWriter(System.nanoTime());
   private String run = UUID.randomUUID().toString();
   private @Nullable Cluster cluster;
+  private Optional<PathRedactor> redactor;
   private long jobRepliesSent;
   private long clockSentNanos = System.nanoTime();
   private long lessonReadNanos = System.nanoTime() - POLL.toNanos();
 
-  PageFeed(Lab lab) {
+  PageFeed(Lab lab, Permission audience) {
     this.lab = lab;
+    this.audience = audience;
+    redactor = newRedactor();
     lesson = new LessonSection(lab);
     advance();
     thread.start();
+  }
+
+  /** Only the acting key sees private contents. */
+  private Optional<PathRedactor> newRedactor() {
+    return audience == Permission.ACT
+        ? Optional.empty()
+        : Optional.of(
+            new PathRedactor(List.of(lab.home()), List.of(lab.settings().workingFolder())));
   }
 
   private FrameWriter newWriter(long originNanos) {
@@ -106,6 +121,7 @@ final class PageFeed implements AutoCloseable {
     if (up != null && begins) {
       history = new FrameHistory(HISTORY_BYTES);
       paths = new FreePaths();
+      redactor = newRedactor();
       writer = newWriter(up.events().originNanos());
       run = UUID.randomUUID().toString();
     } else if (up == null && cluster != null) {
@@ -113,14 +129,18 @@ final class PageFeed implements AutoCloseable {
       writer.end(System.nanoTime());
     }
     cluster = up;
+    // A card can quote an event, so the redactor must get that event before the card.
+    boolean cardIsDue = begins || System.nanoTime() - lessonReadNanos >= POLL.toNanos();
+    Card card = cardIsDue ? lab.card() : Card.NONE;
     if (up != null) {
       up.survey().start();
       addEvents(up.events());
     }
     long now = System.nanoTime();
-    if (begins || now - lessonReadNanos >= POLL.toNanos()) {
+    if (cardIsDue) {
       lessonReadNanos = now;
-      if (lesson.update(writer.state)) {
+      if (lesson.update(
+          writer.state, redactor.map(own -> LessonSection.redact(card, own)).orElse(card))) {
         writer.writeAt(now);
       }
     }
@@ -139,7 +159,8 @@ final class PageFeed implements AutoCloseable {
     }
   }
 
-  private void addEvents(EventTimeline events) {
+  private void addEvents(EventTimeline original) {
+    EventTimeline events = redactor.map(own -> own.removeFrom(original)).orElse(original);
     for (long last = events.last(); writer.order() < last; ) {
       writer
           .next(events)

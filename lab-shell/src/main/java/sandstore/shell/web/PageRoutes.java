@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.lab.Lab;
@@ -39,6 +40,11 @@ public final class PageRoutes implements WebPage {
   private final byte[] page = PageDocument.live();
   private final Semaphore streams = new Semaphore(MAX_STREAMS);
 
+  /** The feed of the read-only key. It starts with that key's first request. */
+  private @Nullable PageFeed redactedFeed;
+
+  private boolean closed;
+
   /** Lets {@code serve} find the page. */
   @AutoService(WebPage.Factory.class)
   public static final class Provider implements WebPage.Factory {
@@ -50,7 +56,7 @@ public final class PageRoutes implements WebPage {
 
   private PageRoutes(Lab lab) {
     this.lab = lab;
-    feed = new PageFeed(lab);
+    feed = new PageFeed(lab, Permission.ACT);
     completion = new PageCompletion(lab);
   }
 
@@ -89,8 +95,8 @@ public final class PageRoutes implements WebPage {
     Map<String, String> query = UriText.query(exchange.rawQuery());
     switch (route) {
       case "GET /web/access" -> exchange.send(200, JSON, PageJson.line(Map.of("act", act)));
-      case "GET /web/frames" -> stream(exchange);
-      case "GET /web/past" -> past(exchange, query);
+      case "GET /web/frames" -> stream(exchange, feedOf(act));
+      case "GET /web/past" -> past(exchange, query, feedOf(act));
       case "GET /web/chunks" ->
           exchange.send(
               200,
@@ -119,7 +125,21 @@ public final class PageRoutes implements WebPage {
     }
   }
 
-  private void stream(Exchange exchange) throws IOException, InterruptedException {
+  private PageFeed feedOf(boolean act) {
+    return act ? feed : redactedFeed();
+  }
+
+  private synchronized PageFeed redactedFeed() {
+    if (closed) {
+      throw new UsageException("the server has stopped");
+    }
+    if (redactedFeed == null) {
+      redactedFeed = new PageFeed(lab, Permission.LOOK);
+    }
+    return redactedFeed;
+  }
+
+  private void stream(Exchange exchange, PageFeed feed) throws IOException, InterruptedException {
     if (!feed.isRunning() || !streams.tryAcquire()) {
       RestApi.refuse(
           exchange,
@@ -145,7 +165,8 @@ public final class PageRoutes implements WebPage {
     }
   }
 
-  private void past(Exchange exchange, Map<String, String> query) throws IOException {
+  private static void past(Exchange exchange, Map<String, String> query, PageFeed feed)
+      throws IOException {
     boolean byTime = query.containsKey("t");
     long value = Long.parseLong(query.getOrDefault(byTime ? "t" : "n", ""));
     var segment = feed.segment(query.getOrDefault("run", ""), byTime, value);
@@ -181,7 +202,11 @@ public final class PageRoutes implements WebPage {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     feed.close();
+    if (redactedFeed != null) {
+      redactedFeed.close();
+    }
   }
 }

@@ -1,20 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sandstore.shell.web.WebLab.key;
 import static sandstore.shell.web.WebLab.send;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.TestNodes;
+import sandstore.lab.card.Card;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.output.PathRedactor;
+import sandstore.proto.Event;
+import sandstore.proto.OperationOk;
 
 /** Who may see the page, and who may act. */
 @Tag("slow")
 final class PageAccessTest {
+  private static final String PIN = "pin-4711-xyz";
+
   @TempDir Path folder;
 
   @Test
@@ -77,6 +98,67 @@ final class PageAccessTest {
         assertThat(send(at, request, key(web.looking))).contains("403", "only for /web");
       }
     }
+  }
+
+  private static InputStream get(String link, String target) throws IOException {
+    URLConnection connection = URI.create(link).resolve(target).toURL().openConnection();
+    connection.setRequestProperty("Authorization", "Bearer " + key(link));
+    return connection.getInputStream();
+  }
+
+  /** The live frames up to the one that has a text, and the past frames. */
+  private static String framesUpTo(String link, String text) throws IOException {
+    StringBuilder seen = new StringBuilder();
+    try (var frames = new BufferedReader(new InputStreamReader(get(link, "/web/frames"), UTF_8))) {
+      while (seen.indexOf(text) < 0) {
+        seen.append(Objects.requireNonNull(frames.readLine()));
+      }
+    }
+    Matcher run = Pattern.compile("\"run\":\"([\\w-]{36})\"").matcher(seen);
+    String id = run.results().toList().getLast().group(1);
+    for (Matcher number = Pattern.compile("\"n\":(\\d+)").matcher(seen.toString());
+        number.find(); ) {
+      try (var past =
+          new GZIPInputStream(get(link, "/web/past?n=" + number.group(1) + "&run=" + id))) {
+        seen.append(new String(past.readAllBytes(), UTF_8));
+      }
+    }
+    return seen.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"basic", "leaderless"})
+  void theReadOnlyKeySeesOnlyTypedContents(String topology) throws IOException {
+    Files.writeString(folder.resolve("note.txt"), PIN);
+    try (WebLab web =
+        new WebLab(TestNodes.withoutElections(folder).withFolders(folder.resolve("h"), folder))) {
+      web.ok("up " + topology + "; put note.txt /k; cat /k; put --text tea-1 /j; cat /j");
+      assertThat(framesUpTo(web.looking, "tea-1")).doesNotContain(PIN);
+
+      String room = web.links("serve web --bind 127.0.0.1 --plain --port 0").getFirst();
+      web.ok("put note.txt /later; cat /later; put --text tea-2 /i; cat /i");
+      assertThat(framesUpTo(room, "tea-2")).contains("/later").doesNotContain(PIN);
+      assertThat(framesUpTo(web.acting, "tea-2")).contains(PIN);
+    }
+  }
+
+  @Test
+  void theEvidenceOfAVerdictLosesOnlyPrivateContents() {
+    PathRedactor redactor = new PathRedactor(List.of(), List.of());
+    Event.Builder typed =
+        Event.newBuilder().setOperationOk(OperationOk.newBuilder().setShown("a*b").setTyped(true));
+    var _ = redactor.removeFrom(new LabEvent(1, 0, typed.build()));
+    String kept = "a read of /j returned \"a\\*b\"\n";
+    Card card =
+        Card.builder(Card.Kind.VERDICT)
+            .verdict(
+                new Card.Judgement(Card.Ruling.RIGHT, "Right.", kept + "/k has \"" + PIN + '"'))
+            .build();
+
+    assertThat(LessonSection.redact(card, redactor).verdict().orElseThrow().evidence())
+        .startsWith(kept)
+        .contains("removed")
+        .doesNotContain("4711");
   }
 
   @Test

@@ -137,7 +137,7 @@ final class ContentRedactor {
   }
 
   /** A content can have quotes itself, so all from the first quote to the last one is removed. */
-  private String sentence(String text) {
+  synchronized String sentence(String text) {
     if (COMPARISON.matcher(text).matches()) {
       return REMOVED;
     }

@@ -169,6 +169,11 @@ public final class PathRedactor {
     return result;
   }
 
+  /** Removes each quoted content that has not stayed in an earlier event, and each hash. */
+  public String removeContentsFrom(String sentence) {
+    return contents.get().sentence(sentence);
+  }
+
   public LabEvent removeFrom(LabEvent at) {
     Event event = (Event) contents.get().removeFrom(at.event());
     String kind = event.getOperationFailed().getKind() + event.getOperationUnknown().getKind();
