@@ -60,6 +60,9 @@ class BystandersTest {
   private static final String CHANGES_ITS_TARGET =
       "(get|put|append|cp|mv|rm|restore|corrupt|s3) .*";
 
+  /** They need {@code --force} even for their own output. */
+  private static final String NEVER_REPLACES = "(lesson site|assignment autograder) .*";
+
   private static final String STARTS_LOAD = "(users|workload) start.*";
 
   /** The user's cluster, and the files that the lab has open. */
@@ -192,23 +195,7 @@ class BystandersTest {
     try (Lab lab = new LocalLab(TestNodes.settings(work).withFolders(scratch.resolve("h"), work))) {
       lab.runOrThrow("assignment start week.md --student anna");
       for (String line : LONG_LINES) {
-        CommandResult first = lab.run(line, reply -> {});
-        List<Path> made = newFiles(work);
-        assertThat(made).as("the files of %s: %s", line, first.message()).isNotEmpty();
-        assertThat(lab.run(line, reply -> {}).status() == 2)
-            .as("whether %s refuses its own files", line)
-            .isEqualTo(line.startsWith("lesson site"));
-        for (Path file : made) {
-          byte[] written = Files.readAllBytes(file);
-          edit(file);
-          var _ = lab.run(line, reply -> {});
-          assertThat(changedLocally()).as("after %s", line).isEmpty();
-          local.remove(file);
-          Files.write(file, written);
-        }
-        for (Path file : newFiles(work)) {
-          local.put(file, Files.readAllBytes(file));
-        }
+        editEachOutputAndRepeat(lab, line, work);
       }
       for (String line :
           List.of(
@@ -220,6 +207,23 @@ class BystandersTest {
       }
     }
     assertThat(changedLocally()).isEmpty();
+  }
+
+  /** The command only copies the lab and its Java, so small files stand for both. */
+  @Test
+  void anAutograderReplacesNoEditedFile() throws Exception {
+    Path work = Files.createDirectories(scratch.toRealPath().resolve("work"));
+    plant(work.resolve("week.md"), "puzzle no-leader, 10 points\n");
+    plant(work.resolve("runtime/bin/java"), "\177ELF\2" + "\0".repeat(13) + ">\0"); // for x86-64
+    plant(work.resolve("lab.jar"), "");
+    System.setProperty("lab.jar", work.resolve("lab.jar").toString());
+    try (Lab lab = new LocalLab(TestNodes.settings(work).withFolders(scratch.resolve("h"), work))) {
+      for (String target : List.of("grader.zip --java runtime", "classroom --for classroom50")) {
+        editEachOutputAndRepeat(lab, "assignment autograder week.md " + target, work);
+      }
+    } finally {
+      System.clearProperty("lab.jar");
+    }
   }
 
   @Test
@@ -241,6 +245,26 @@ class BystandersTest {
     }
     assertThat(new AddedLessons(home).all()).map(Lesson::id).containsExactly("tiny");
     assertThat(new PracticeProgress(home).finished()).contains("retry");
+  }
+
+  private void editEachOutputAndRepeat(Lab lab, String line, Path work) throws IOException {
+    CommandResult first = lab.run(line, reply -> {});
+    List<Path> made = newFiles(work);
+    assertThat(made).as("the files of %s: %s", line, first.message()).isNotEmpty();
+    assertThat(lab.run(line, reply -> {}).status() == 2)
+        .as("whether %s refuses its own files", line)
+        .isEqualTo(line.matches(NEVER_REPLACES));
+    for (Path file : made) {
+      byte[] written = Files.readAllBytes(file);
+      edit(file);
+      var _ = lab.run(line, reply -> {});
+      assertThat(changedLocally()).as("after %s", line).isEmpty();
+      local.remove(file);
+      Files.write(file, written);
+    }
+    for (Path file : newFiles(work)) {
+      local.put(file, Files.readAllBytes(file));
+    }
   }
 
   private void runAndCheck(Lab lab, String line) throws IOException, InterruptedException {
