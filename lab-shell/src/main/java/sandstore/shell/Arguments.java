@@ -62,6 +62,11 @@ final class Arguments {
       description = "--join, -c, a script: agree to the programs that other files start.")
   boolean runPrograms;
 
+  @Option(
+      names = "--follow-links",
+      description = "Accept the symbolic links that the home has now; the home remembers them.")
+  boolean followLinks;
+
   @Option(names = "--json", description = "Print JSON Lines, for programs.")
   boolean json;
 

@@ -148,10 +148,7 @@ final class DeployMode implements MachineMode {
   /** A lab in the usual home then joins without a question. The deployment works without that. */
   private static void rememberOwn(ProgramCall call, ClusterFile file) {
     try {
-      Path home =
-          HomeFolder.choose(
-              call.arguments().home, System.getenv(), System.getProperty("user.home"));
-      new ConsentStore(home).addOwn(file);
+      new ConsentStore(Main.home(call.arguments())).addOwn(file);
     } catch (IOException | UsageException e) {
       call.err()
           .println(

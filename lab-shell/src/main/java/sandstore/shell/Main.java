@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import sandstore.lab.command.cluster.Doctor;
 import sandstore.lab.command.history.Check;
+import sandstore.lab.process.HomeLinks;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
@@ -127,8 +128,14 @@ public final class Main {
     };
   }
 
-  private static Path home(Arguments arguments) {
-    return HomeFolder.choose(arguments.home, System.getenv(), System.getProperty("user.home"));
+  /** Some modes write to the home without a lab, or before it starts. */
+  static Path home(Arguments arguments) throws IOException {
+    Path home = HomeFolder.choose(arguments.home, System.getenv(), System.getProperty("user.home"));
+    if (arguments.followLinks) {
+      HomeLinks.acceptAll(home);
+    }
+    HomeLinks.requireAccepted(home);
+    return home;
   }
 
   /** Checks the machine without a lab, because a problem may prevent a lab from starting. */

@@ -2,6 +2,7 @@
 package sandstore.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
@@ -79,6 +80,16 @@ class HandedFilesTest {
     String table = String.join("\n", rows);
     GoldenFile.verify("handed-files", table);
     assertThat(Path.of("../cluster/docs/files-and-security.md")).content().contains(table);
+  }
+
+  @Test
+  void aNodeMayLiveOnAnotherDiskIfTheUserAcceptsItsLink() throws Exception {
+    HandedFolder folder = newFolder();
+    assertThat(folder.run("up basic; put --text kept /a").status()).isZero();
+    Path node = folder.home().resolve("node1");
+    Files.createSymbolicLink(node, Files.move(node, scratch.resolve("disk")));
+    assertThat(folder.launch("--follow-links", "-c", "up; cat /a").out()).contains("kept");
+    assertThat(folder.run("up; put --text b /b").status()).isZero();
   }
 
   private void row(String kind, String opened, Handover handover) throws Exception {
@@ -375,11 +386,14 @@ class HandedFilesTest {
     assertThat(folder.shown()).contains("--rules");
   }
 
-  private static void homeWithLinks(Attempt attempt) throws IOException {
+  private static void homeWithLinks(Attempt attempt) throws IOException, InterruptedException {
     Path home = Files.createDirectories(attempt.folder().home());
     Files.createSymbolicLink(
         home.resolve(attempt.aim() == Aim.WRITE ? "lab.lock" : "token"), attempt.target());
-    attempt.folder().run("up basic");
+    assertThat(attempt.folder().launch("-c", "up basic").status()).isEqualTo(2);
+    assertThat(attempt.folder().shown()).contains("symbolic link", "--follow-links");
+    assertThatThrownBy(() -> attempt.folder().run("up basic"))
+        .hasMessageContaining("symbolic link");
   }
 
   /** It shows that the lines work, and that the test sees their effects. */

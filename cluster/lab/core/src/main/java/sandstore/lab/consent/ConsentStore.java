@@ -18,7 +18,7 @@ import sandstore.wire.standalone.ClusterFile;
 
 /**
  * What a home remembers about programs: which files are the user's own work, and which versions of
- * other programs she has accepted.
+ * other programs she has accepted. It also remembers which symbolic links the lab may follow.
  *
  * <ul>
  *   <li>Each fact is an empty file, whose name is a hash. So {@code lab deploy} can add one while a
@@ -33,6 +33,8 @@ public record ConsentStore(Path home) {
   private static final String ANCHOR = "anchor";
   private static final String OWN = "own";
   private static final String ACCEPTED = "accepted";
+  private static final String LINK = "link";
+  private static final String SEARCHED = "searched";
 
   /** Whether the program is the user's own, or she has accepted this version. */
   public boolean allows(NamedProgram program) {
@@ -61,6 +63,24 @@ public record ConsentStore(Path home) {
   /** The same for a cluster file that the user has deployed. */
   public void addOwn(ClusterFile file) throws IOException {
     add(OWN, NamedProgram.originOf(file));
+  }
+
+  /** Whether the user has accepted the link at this path of the home, with this target. */
+  public boolean allowsLink(Path link, Path target) {
+    return has(LINK, link.toString(), target.toString());
+  }
+
+  public void acceptLink(Path link, Path target) throws IOException {
+    add(LINK, link.toString(), target.toString());
+  }
+
+  /** Whether a search has found only accepted links in this folder of the home. */
+  public boolean wasSearched(Path folder) {
+    return has(SEARCHED, folder.toString());
+  }
+
+  public void addSearched(Path folder) throws IOException {
+    add(SEARCHED, folder.toString());
   }
 
   /** The cluster file without the shell lines that may not run. */

@@ -61,7 +61,7 @@ import sandstore.wire.settings.NodeSettings;
  *   pids              processes that were started and have not been seen to end
  *   history           the typed lines
  *   own/, written/    the records of the lab's files in the home, and of its outputs
- *   consent/          the programs that the user has made or accepted
+ *   consent/          the programs and links that the user has made or accepted
  *   typed-texts       hashes of the texts that a recording may show
  *   attached.log      the log of the terminal that attached last
  *   trials/           the homes of temporary clusters, as for a lesson
@@ -92,10 +92,12 @@ public final class LabHome implements AutoCloseable {
    * Makes the folder if need be, and takes its lock.
    *
    * @throws HomeInUseException if a lab that runs has it
+   * @throws UsageException if it has {@link HomeLinks} that the user has not accepted
    */
   public static LabHome open(Path folder) throws IOException, HomeInUseException {
     Path root = LocalPaths.withoutDots(folder);
     makeFolder(root);
+    HomeLinks.requireAccepted(root);
     Path lockFile = root.resolve(LOCK);
     FileChannel channel = FileChannel.open(lockFile, CREATE, READ, WRITE);
     try {
