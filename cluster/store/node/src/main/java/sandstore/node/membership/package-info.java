@@ -18,8 +18,8 @@
  * lose data.
  *
  * <p><b>Slow nodes.</b> A node can have a slow disk or link while its heartbeats are fast. {@link
- * sandstore.node.membership.SlowNodeDetector} finds such nodes from the latencies of clients. A
- * put avoids a slow node; repair does not.
+ * sandstore.node.membership.SlowNodeDetector} finds such nodes from the latencies of clients. A put
+ * avoids a slow node; repair does not.
  *
  * <p><b>Members and voters.</b> Raft's configuration says which nodes <em>vote</em>. The {@link
  * sandstore.node.metadata.MemberTable} says which nodes are <em>members</em>, get chunks and

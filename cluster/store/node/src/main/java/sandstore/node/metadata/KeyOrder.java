@@ -1,6 +1,8 @@
 package sandstore.node.metadata;
 
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ final class KeyOrder {
       new PriorityQueue<>(Map.Entry.comparingByKey(FolderEntries::byCodePoints));
   private final Iterator<Map.Entry<String, Inode>> names;
 
+  private final List<String> withoutKey = new ArrayList<>();
+
   /** The last plain name that was read. All further keys come after it. */
   private String read = "";
 
@@ -38,6 +42,9 @@ final class KeyOrder {
       String part = ObjectKeys.decode(entry.getKey());
       if (part != null) {
         add(part, entry.getValue());
+      } else if (!entry.getKey().equals(ObjectKeys.SELF)
+          && !(entry.getValue() instanceof Folder folder && folder.files() == 0)) {
+        withoutKey.add(entry.getKey());
       }
     }
     for (int end = 1;
@@ -64,6 +71,11 @@ final class KeyOrder {
     } else if (inode != null) {
       ready.add(Map.entry(part, inode));
     }
+  }
+
+  /** The names of files, and of folders with files, for which there is no key. */
+  List<String> withoutKey() {
+    return withoutKey;
   }
 
   /** The next key and what it names; null after the last. */

@@ -5,9 +5,12 @@ import static sandstore.node.metadata.FolderEntries.byCodePoints;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.Failure;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListedObject;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * Collects one page of keys. It does not enter folders that lie before the page, or inside a group.
@@ -42,8 +45,19 @@ final class ObjectListing {
   private void walk(Folder folder, String base) {
     String from = start.startsWith(base) ? start.substring(base.length()).split("/", 2)[0] : "";
     KeyOrder entries = new KeyOrder(folder.entries(), from);
+    entries.withoutKey().forEach(name -> refuseIfWanted(base, name));
     for (var entry = entries.next(); entry != null && !finished; entry = entries.next()) {
       visit(base + entry.getKey(), entry.getValue());
+    }
+  }
+
+  /** A backup must not miss a file in silence. */
+  private void refuseIfWanted(String base, String name) {
+    if ((base + name).startsWith(request.getPrefix())) {
+      throw new DefiniteFailure(
+          Failure.Code.BAD_REQUEST,
+          "the listing would miss %s%s, whose name is no key; rename it to %s with the lab's mv"
+              .formatted(base, name, ObjectKeys.encode(name)));
     }
   }
 

@@ -1,6 +1,7 @@
 package sandstore.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ListObjectsRequest;
@@ -78,6 +80,18 @@ final class ObjectListingTest {
     assertThat(namespace.recomputeHash()).isEqualTo(namespace.stateHash());
     List.copyOf(keys).forEach(this::remove);
     assertThat(namespace.folders()).as("only the bucket is left").isOne();
+  }
+
+  @Test
+  void aListingFailsIfItWouldMissAFileWithoutAKey() {
+    trace.run("open me 100000\nmkdir /b\nmkdir /b/d\nmkdir /b/%empty");
+    namespace = trace.namespace;
+    put("a");
+    assertThat(apply(trace.operation("put", "/b/d/%x", "-", "0").toBuilder()).hasFile()).isTrue();
+    var request = ListObjectsRequest.newBuilder().setBucket("/b").setLimit(9);
+    assertThatThrownBy(() -> namespace.listObjects(request.build()))
+        .hasMessageContainingAll("d/%x", "rename it to %25x");
+    compare(request.setPrefix("a").addAttributes("key").build());
   }
 
   private static String text(Random random, int pieces) {
