@@ -10,25 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
-import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.output.OutputKind;
-import sandstore.lab.process.ReleasedHome;
 import sandstore.lab.reply.ByteSizes;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.CommandLineParser;
-import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.command.LessonOutput;
-import sandstore.lessons.command.SubmissionActions;
-import sandstore.lessons.grade.Grader;
-import sandstore.lessons.grade.GradingLimits;
-import sandstore.lessons.grade.HandIn;
-import sandstore.lessons.grade.SavedVerdicts;
-import sandstore.lessons.grade.SubmissionFinder;
 import sandstore.wire.text.English;
 
 /**
@@ -106,92 +96,6 @@ record AssigningActions(CommandContext context, boolean force) {
             + zip.path()
             + ", without solutions. A student can read the answers to its questions.",
         "the students type: " + Style.NODE.of("assignment start " + typed(to) + " --student ID"));
-  }
-
-  void grade(String file, List<String> work, List<String> students, GradingOptions options)
-      throws IOException, InterruptedException {
-    Assignment written = AssignmentFiles.open(context, file);
-    Assignment assignment =
-        options.passMark == null
-            ? written
-            : written.withPassMark(Points.passMark(options.passMark, written.points()));
-    Roster roster = roster(students, options);
-    Map<OutputFile, GradeFormat> reports = reports(assignment, options);
-    List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
-    reports.keySet().forEach(report -> classFiles.add(report.path()));
-    GradingLimits limits =
-        new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
-    if (assignment.runsPrograms()) {
-      context.requireRightToRunPrograms();
-      GradingLimits.requireConsent(context, options.runPrograms, work);
-    }
-    for (OutputFile report : reports.keySet()) {
-      output().announceRefusal(report);
-    }
-    Gradebook book;
-    try (SubmissionFinder finder = new SubmissionFinder()) {
-      List<HandIn> found = SubmissionActions.find(finder, context, work);
-      if (options.service().isPresent() && !roster.single() && found.size() > 1) {
-        throw new UsageException(
-            "a service takes the grade of one student", "name one submission, or add --student");
-      }
-      SavedVerdicts saved = SavedVerdicts.in(context.lab().home(), !options.again);
-      book =
-          Gradebook.of(assignment, roster, found, new Grader(context, saved, Optional.of(limits)));
-    }
-    List<String> text = GradeTable.lines(book);
-    Map<OutputFile, String> texts = new LinkedHashMap<>();
-    for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
-      texts.put(report.getKey(), report.getValue().text(book));
-    }
-    OutputFile.writeAll(texts);
-    texts.keySet().forEach(report -> text.add("wrote " + report.path()));
-    context.result(book, text);
-    requirePassed(book);
-  }
-
-  private Roster roster(List<String> students, GradingOptions options) throws IOException {
-    if (options.roster != null && !students.isEmpty()) {
-      throw new UsageException("give either --roster or --student");
-    }
-    return options.roster != null
-        ? Roster.read(context.local(options.roster))
-        : students.isEmpty() ? Roster.NONE : Roster.ofOne(students);
-  }
-
-  private Map<OutputFile, GradeFormat> reports(Assignment assignment, GradingOptions options)
-      throws IOException {
-    if (options.service().isPresent() && options.reports.size() != 1) {
-      throw new UsageException(
-          "--for needs one --report", "--for gradescope --report results.json");
-    }
-    OutputKind kind =
-        output()
-            .kind("assignment grade " + assignment.title())
-            .formerly(ReleasedHome.GRADES)
-            .orEqual();
-    Map<OutputFile, GradeFormat> reports = new LinkedHashMap<>();
-    for (String name : options.reports) {
-      GradeFormat format = options.service().orElseGet(() -> GradeFormat.of(name));
-      reports.put(output().file(name, kind), format);
-    }
-    return reports;
-  }
-
-  private void requirePassed(Gradebook book) {
-    long failed = book.count(StudentGrade.FAILED);
-    long undecided = book.count(StudentGrade.UNDECIDED);
-    String all = " of " + book.students().size();
-    if (failed > 0) {
-      throw new ExpectationFailedException("below the pass mark: " + failed + all);
-    }
-    if (undecided > 0) {
-      context.propagateFailure(
-          new CommandResult(
-              3,
-              undecided + all + " may reach the pass mark, by points that the lab cannot decide",
-              ""));
-    }
   }
 
   void autograder(String file, String to, GradingOptions options)

@@ -18,6 +18,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.command.LessonOutput;
 
 /** It runs students' programs, so neither a lesson nor a network interface can use it. */
 @AutoService(LabCommand.class)
@@ -42,6 +43,8 @@ import sandstore.lab.syntax.UsageException;
       "  pack FILE ZIP    packs it with your own lessons and experiments, without solutions",
       "  grade FILE WORK  grades a submission, or the folder or zip file of a class. The status is 0",
       "                   if all reach the pass mark, 1 if one does not, and 3 if you must decide",
+      "  review [WHAT]    numbers what waits for you after grade; or all of a student, item or question",
+      "  decide N VALUE [COMMENT]  gives points to entries of the review, or says whose a file is",
       "  autograder FILE OUT  writes the zip file for Gradescope, or a folder for Classroom 50",
       "A graded program is confined to its own folders. The lab says if this system cannot do that.",
       "",
@@ -51,6 +54,7 @@ import sandstore.lab.syntax.UsageException;
       "  assignment; assignment open",
       "  assignment submit",
       "  assignment grade week1.md downloads --roster class.csv --report grades.csv --run-programs",
+      "  assignment review; assignment decide 1 2.5 \"Name the copies too.\"",
       "  assignment autograder week1.md autograder.zip",
       "",
       "Related words: gradescope, classroom, roster, points, marks, grading."
@@ -71,7 +75,9 @@ public final class AssignmentCommand implements ImmediateCommand {
         "week1.md downloads",
         2,
         Integer.MAX_VALUE,
-        "--student --roster --report --for --pass-mark --run-programs --allow --time-limit --again --force"),
+        "--student --roster --report --decisions --for --pass-mark --run-programs --allow --time-limit --again --force"),
+    REVIEW("why", 0, Integer.MAX_VALUE, ""),
+    DECIDE("1 2.5 \"a comment\"", 2, Integer.MAX_VALUE, ""),
     AUTOGRADER("week1.md autograder.zip", 2, 2, "--for --java --force");
 
     private final String example;
@@ -157,7 +163,10 @@ public final class AssignmentCommand implements ImmediateCommand {
       case LINT -> teacher.lint(words.getFirst());
       case PACK -> teacher.pack(words.getFirst(), words.getLast());
       case GRADE ->
-          teacher.grade(words.getFirst(), words.subList(1, words.size()), students, grading);
+          new GradeAction(new LessonOutput(context, force), grading, students)
+              .grade(words.getFirst(), words.subList(1, words.size()));
+      case REVIEW -> new ReviewActions(context).review(first.map(_ -> String.join(" ", words)));
+      case DECIDE -> new ReviewActions(context).decide(words);
       case AUTOGRADER -> teacher.autograder(words.getFirst(), words.getLast(), grading);
     }
   }

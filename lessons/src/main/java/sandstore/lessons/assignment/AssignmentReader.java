@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -234,9 +235,12 @@ final class AssignmentReader {
     var assignment =
         new Assignment(
             title.isEmpty() ? MoreFiles.getNameWithoutExtension(Path.of(file)) : title,
+            !title.isEmpty(),
             String.join("\n", introduction).strip(),
             idRule,
             0,
+            Optional.empty(),
+            AttemptRule.BEST,
             entries,
             text,
             catalog.ownLessons(),

@@ -137,7 +137,13 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
             ? Share.earned("the run")
             : new Share("the run", Outcome.OWED, "not finished"));
     for (FencedQuestion question : fenced) {
-      shares.add(share(question, notes, run));
+      ScreenPart.Question asked = question.read(experiment, (_, _) -> 1);
+      String said =
+          notes.all(ANSWER + " " + asked.id()).stream()
+              .filter(asked::accepts)
+              .findFirst()
+              .orElse("");
+      shares.add(share(question, said, run).answering(asked.text(), said, ""));
     }
     ItemResult result = ItemResult.of(shares);
     return run.map(found ->
@@ -156,14 +162,9 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
         .orElse(result);
   }
 
-  private Share share(FencedQuestion fence, WorkNotes notes, Optional<ExperimentResult> run) {
+  private Share share(FencedQuestion fence, String said, Optional<ExperimentResult> run) {
     ScreenPart.Question question = fence.read(experiment, (_, _) -> 1);
     String name = "question " + question.id();
-    String said =
-        notes.all(ANSWER + " " + question.id()).stream()
-            .filter(question::accepts)
-            .findFirst()
-            .orElse("");
     if (said.isEmpty()) {
       return new Share(name, Outcome.OWED, "not answered");
     }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.assignment.StudentGrade.ItemGrade;
 
 /** The files in which grades can be written. */
 enum GradeFormat {
@@ -67,6 +66,7 @@ enum GradeFormat {
       Stream.of("", ": hints", ": why")
           .forEach(column -> table.append(',').append(Markup.spreadsheet(item.item() + column)));
     }
+    table.append(book.due().isEmpty() ? "" : ",handed in,time from,days late,penalty");
     for (StudentGrade student : book.students()) {
       StringJoiner row = new StringJoiner(",", "\r\n", "");
       row.add(id(student.student()))
@@ -80,6 +80,11 @@ enum GradeFormat {
         row.add(item.points() == 0 && item.unknown() > 0 ? "" : Points.text(item.points()));
         row.add(Objects.toString(item.hints(), ""))
             .add(Markup.spreadsheet(String.join("; ", item.explanation())));
+      }
+      if (!book.due().isEmpty()) {
+        StudentGrade.Lateness time = student.handedIn();
+        row.add(time.time()).add(Markup.spreadsheet(time.source()));
+        row.add(Long.toString(time.daysLate())).add(Points.text(time.penalty()));
       }
       table.append(row);
     }
@@ -97,9 +102,12 @@ enum GradeFormat {
     page.append(
         "%s points, %s to pass. %s\n"
             .formatted(Points.text(book.points()), Points.text(book.passMark()), NO_PROOF));
+    book.leftOut().forEach(line -> page.append("\nLeft out: " + Markup.markdown(line) + "\n"));
     for (StudentGrade student : book.students()) {
       String who = Markup.markdown((student.who() + " " + student.name()).strip());
       page.append("\n## %s: %s, %s\n\n".formatted(who, student.shown(), student.result()));
+      GradeTable.handedIn(student)
+          .ifPresent(line -> page.append("- " + Markup.markdown(line) + "\n"));
       student.remarks().forEach(remark -> page.append("- **" + Markup.markdown(remark) + "**\n"));
       for (ItemGrade item : student.items()) {
         page.append(

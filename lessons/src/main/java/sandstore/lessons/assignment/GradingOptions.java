@@ -37,6 +37,12 @@ final class GradingOptions {
   List<String> reports = List.of();
 
   @Option(
+      names = "--decisions",
+      paramLabel = "FILE",
+      description = "grade: the file of your decisions (default: week1.decisions beside week1.md)")
+  @Nullable String decisions;
+
+  @Option(
       names = "--for",
       paramLabel = "SERVICE",
       completionCandidates = Services.class,

@@ -46,6 +46,11 @@ final class Points {
     return Math.round(points * 100) / 100.0;
   }
 
+  /** Such as {@code 5}, {@code 5+?} or {@code ?}. */
+  static String shown(double points, double unknown) {
+    return unknown == 0 ? text(points) : points == 0 ? "?" : text(points) + "+?";
+  }
+
   /** Such as {@code 7.5} and {@code 10}. */
   static String text(double points) {
     return BigDecimal.valueOf(round(points)).stripTrailingZeros().toPlainString();

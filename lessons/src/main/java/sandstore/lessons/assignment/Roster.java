@@ -4,10 +4,11 @@ package sandstore.lessons.assignment;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -56,15 +56,24 @@ record Roster(List<Member> members, boolean single) {
           ids.getFirst(), name, ids.stream().map(Student::of).collect(Collectors.toSet()));
     }
 
-    /**
-     * Whether a file or folder has this student's id or name. A platform joins them with {@code _}.
-     */
-    boolean isNamedBy(String part) {
-      return Stream.concat(Stream.of(part), Splitter.on('_').splitToStream(part))
-          .map(Student::of)
-          .anyMatch(
-              word -> word.isKnown() && (ids.contains(word) || word.equals(Student.of(name))));
+    /** Such as {@code Anna Adler (4711)}. */
+    String label() {
+      return name.isEmpty() ? id : name + " (" + id + ")";
     }
+  }
+
+  static Roster of(List<Member> members) {
+    return new Roster(members, false);
+  }
+
+  /** The rows that are no student, each with the reason. */
+  List<String> leftOut() {
+    return List.of();
+  }
+
+  /** When the student has handed in her work, if the platform's list says so. */
+  Optional<ZonedDateTime> timeOf(Member member, ZoneId zone) {
+    return Optional.empty();
   }
 
   /** The class of an autograder. Each id is one of its only student, or of her group. */
@@ -178,25 +187,6 @@ record Roster(List<Member> members, boolean single) {
         .filter(i -> column.matcher(header.get(i)).matches() && !row.get(i).isEmpty())
         .mapToObj(row::get)
         .toList();
-  }
-
-  /**
-   * Who has handed in a file: the one student whom its path names, or else the one whose id is in
-   * it.
-   *
-   * @param name the part of the path that differs from those of the others
-   */
-  Optional<Member> owner(String name, Student claimed) {
-    if (single) {
-      return Optional.of(members.getFirst());
-    }
-    for (String part : Splitter.on('/').split(name)) {
-      List<Member> named = members.stream().filter(member -> member.isNamedBy(part)).toList();
-      if (named.size() == 1) {
-        return Optional.of(named.getFirst());
-      }
-    }
-    return withId(claimed);
   }
 
   Optional<Member> withId(Student id) {

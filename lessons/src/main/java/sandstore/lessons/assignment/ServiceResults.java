@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import sandstore.lessons.assignment.StudentGrade.ItemGrade;
 
 /**
  * One student's grade in the formats of Gradescope and Classroom 50. Both need a number, so unknown

@@ -25,7 +25,6 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
-import sandstore.lessons.assignment.StudentGrade.ItemGrade;
 import sandstore.lessons.catalog.AddedLessons;
 import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.engine.driver.LessonSession;
@@ -175,16 +174,22 @@ record StudentActions(CommandContext context) {
   private void show(Assignment assignment, Optional<GradingLimits> limits, List<String> preface)
       throws IOException, InterruptedException {
     boolean open = hasUnsavedScreen();
-    SubmissionDraft draft = SubmissionDraft.of(context, assignment.items());
+    SubmissionDraft draft = SubmissionDraft.of(context, assignment.items(), assignment.cover());
     List<ItemResult> results =
         Streams.zip(
                 assignment.items().stream(),
                 results(assignment, draft, limits).stream(),
-                Item::forStudent)
+                (item, result) -> item.forStudent(result).withoutAnswers())
             .toList();
     String id = draft.student().id();
     StudentGrade grade =
-        StudentGrade.of(assignment, Roster.Member.of(List.of(id), ""), "", results, List.of());
+        StudentGrade.of(
+            assignment,
+            Roster.Member.of(List.of(id), ""),
+            "",
+            Streams.zip(assignment.entries().stream(), results.stream(), ItemGrade::of).toList(),
+            List.of(),
+            StudentGrade.Lateness.NONE);
     List<String> owed =
         IntStream.range(0, results.size())
             .filter(i -> isOwed(results.get(i)))
@@ -272,7 +277,10 @@ record StudentActions(CommandContext context) {
     CommandContext own = context.inFront();
     if (chosen.isEmpty()) {
       List<ItemResult> results =
-          results(assignment, SubmissionDraft.of(own, assignment.items()), Optional.empty());
+          results(
+              assignment,
+              SubmissionDraft.of(own, assignment.items(), assignment.cover()),
+              Optional.empty());
       chosen =
           IntStream.range(0, results.size())
               .filter(i -> isOwed(results.get(i)))
@@ -326,7 +334,8 @@ record StudentActions(CommandContext context) {
     leaveLesson();
     StudentActions own = new StudentActions(context.inFront());
     own.show(assignment, Optional.empty(), List.of());
-    SubmissionDraft draft = SubmissionDraft.of(own.context(), assignment.items());
+    SubmissionDraft draft =
+        SubmissionDraft.of(own.context(), assignment.items(), assignment.cover());
     long bytes = zip.write(draft::writeTo);
     List<String> text =
         new ArrayList<>(List.of("wrote " + zip.path() + " (" + ByteSizes.of(bytes) + "), with:"));

@@ -23,6 +23,7 @@ import sandstore.lessons.grade.Grader;
 import sandstore.lessons.grade.HandIn;
 import sandstore.lessons.grade.LessonItem;
 import sandstore.lessons.grade.SavedVerdicts;
+import sandstore.lessons.grade.Submission;
 import sandstore.lessons.grade.SubmissionDraft;
 import sandstore.lessons.grade.SubmissionFinder;
 import sandstore.lessons.page.MarkdownText;
@@ -76,7 +77,7 @@ public final class SubmissionActions {
     Map<String, Integer> screens = new LinkedHashMap<>();
     lessons.forEach(lesson -> screens.put(lesson, passes.passFile(lesson).size()));
     List<LessonItem> items = lessons.stream().map(id -> LessonItem.anyWork(id, List.of())).toList();
-    long bytes = zip.write(SubmissionDraft.of(context, items)::writeTo);
+    long bytes = zip.write(SubmissionDraft.of(context, items, Submission.Cover.NONE)::writeTo);
     if (LessonSession.isUnfinished(context.lab())) {
       context.note("the current screen is not included yet");
     }

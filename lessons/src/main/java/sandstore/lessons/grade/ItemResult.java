@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.work.HelpTaken;
 
@@ -17,6 +18,7 @@ import sandstore.lessons.work.HelpTaken;
  * @param command shows a failure, in the folder of the unpacked submission; may be empty
  * @param fingerprints by which copies are found
  * @param screens the passes of a lesson or puzzle
+ * @param chart of the student's own run, as an element of SVG; may be empty
  */
 public record ItemResult(
     List<Share> shares,
@@ -24,7 +26,8 @@ public record ItemResult(
     List<String> notes,
     String command,
     List<Fingerprint> fingerprints,
-    List<ScreenOutcome> screens)
+    List<ScreenOutcome> screens,
+    String chart)
     implements ItemReading {
   /** Begins a remark that describes no failure. */
   public static final String WARNING = "warning: ";
@@ -40,11 +43,29 @@ public record ItemResult(
   }
 
   /**
+   * A question with a student's answer.
+   *
+   * @param question its text, in Markdown
+   * @param said empty if she gave none
+   * @param expected the right answer, and why it is right; empty if the lab does not know it
+   */
+  public record Answer(String question, String said, String expected) {}
+
+  /**
    * A task, a question or a stage.
    *
    * @param reason why it is not earned; empty if it is
+   * @param answer null if it is no question
    */
-  public record Share(String name, Outcome outcome, String reason) {
+  public record Share(String name, Outcome outcome, String reason, @Nullable Answer answer) {
+    /** Begins the reason of a sentence, which follows it. */
+    public static final String TO_READ = "for the teacher to read: ";
+
+    /** A share that is no question. */
+    public Share(String name, Outcome outcome, String reason) {
+      this(name, outcome, reason, null);
+    }
+
     /** A share without a reason. */
     public static Share earned(String name) {
       return new Share(name, Outcome.EARNED, "");
@@ -52,8 +73,17 @@ public record ItemResult(
 
     /** A share that the teacher grades. */
     public static Share toRead(String name, String sentence) {
-      return new Share(
-          name, Outcome.UNKNOWN, "for the teacher to read: " + Style.sanitize(sentence));
+      return new Share(name, Outcome.UNKNOWN, TO_READ + Style.sanitize(sentence));
+    }
+
+    /** The same share with another outcome. */
+    public Share as(Outcome other, String why) {
+      return new Share(name, other, why, answer);
+    }
+
+    /** The same share, as the result of this answer. */
+    public Share answering(String question, String said, String expected) {
+      return new Share(name, outcome, reason, new Answer(question, Style.sanitize(said), expected));
     }
   }
 
@@ -70,7 +100,7 @@ public record ItemResult(
 
   /** A result that has only these shares. */
   public static ItemResult of(List<Share> shares) {
-    return new ItemResult(shares, List.of(), List.of(), "", List.of(), List.of());
+    return new ItemResult(shares, List.of(), List.of(), "", List.of(), List.of(), "");
   }
 
   /** The whole item has one outcome. */
@@ -80,7 +110,7 @@ public record ItemResult(
 
   /** The same result, with a command that shows its failure. */
   public ItemResult shownBy(String line) {
-    return new ItemResult(shares, remarks, notes, line, fingerprints, screens);
+    return new ItemResult(shares, remarks, notes, line, fingerprints, screens, chart);
   }
 
   /** The same result, but each share that is not earned is unknown, for this further reason. */
@@ -90,14 +120,30 @@ public record ItemResult(
             .map(share ->
                 share.outcome() == Outcome.EARNED
                     ? share
-                    : new Share(share.name(), Outcome.UNKNOWN, share.reason() + "; " + doubt))
+                    : share.as(Outcome.UNKNOWN, share.reason() + "; " + doubt))
             .toList();
-    return new ItemResult(unknown, remarks, notes, command, fingerprints, screens);
+    return withShares(unknown);
+  }
+
+  /** The same work with other shares. */
+  public ItemResult withShares(List<Share> others) {
+    return new ItemResult(others, remarks, notes, command, fingerprints, screens, chart);
+  }
+
+  /** The same result with the chart of its run. */
+  public ItemResult withChart(String svg) {
+    return new ItemResult(shares, remarks, notes, command, fingerprints, screens, svg);
+  }
+
+  /** The same result without the right answers, for a student who is still working. */
+  public ItemResult withoutAnswers() {
+    return withShares(
+        shares.stream().map(one -> new Share(one.name(), one.outcome(), one.reason())).toList());
   }
 
   /** The same result for this work. */
   public ItemResult with(Fingerprint fingerprint) {
-    return new ItemResult(shares, remarks, notes, command, List.of(fingerprint), screens);
+    return new ItemResult(shares, remarks, notes, command, List.of(fingerprint), screens, chart);
   }
 
   /** The part of the item that has this outcome, from 0 to 1. */

@@ -149,7 +149,8 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
         List.of(),
         command,
         fingerprints(screens.values()),
-        List.copyOf(screens.values()));
+        List.copyOf(screens.values()),
+        "");
   }
 
   private static boolean isLost(Share share) {
@@ -195,7 +196,11 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
         shares.add(
             outcome
                 .map(o -> share(name, question, o.prediction(question.id())))
-                .orElse(new Share(name, Outcome.OWED, whyNone)));
+                .orElse(new Share(name, Outcome.OWED, whyNone))
+                .answering(
+                    question.text(),
+                    outcome.flatMap(o -> o.prediction(question.id()).said()).orElse(""),
+                    ""));
       }
     }
     return shares;

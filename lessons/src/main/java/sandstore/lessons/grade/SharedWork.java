@@ -7,6 +7,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lessons.grade.ItemResult.Fingerprint;
@@ -55,7 +56,10 @@ public final class SharedWork {
     for (int other : Iterables.limit(shared.keySet(), MAX_NAMED)) {
       remarks.add(
           "the same %s as %s's of %s"
-              .formatted(kind, names.get(other), String.join(", ", shared.get(other))));
+              .formatted(
+                  kind,
+                  names.get(other),
+                  String.join(", ", new LinkedHashSet<>(shared.get(other)))));
     }
     if (shared.keySet().size() > MAX_NAMED) {
       remarks.add("the same %s in %s more".formatted(kind, shared.keySet().size() - MAX_NAMED));

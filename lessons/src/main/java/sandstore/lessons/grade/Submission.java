@@ -1,6 +1,11 @@
 package sandstore.lessons.grade;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.Streams;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sandstore.lab.record.Recording;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
@@ -21,7 +28,7 @@ import sandstore.lessons.work.WorkNotes;
  * A learner's work in one zip file.
  *
  * <pre>
- * submission.txt               the format, the student, and the edition of each lesson
+ * submission.txt               the format, the student, the assignment, the time, and editions
  * elections/02/1.rec           a pass through a screen: one recording for each cluster
  * notes/exercise-raft.rec      what the student did in an item without screens
  * programs/raft/raft.py
@@ -32,11 +39,57 @@ import sandstore.lessons.work.WorkNotes;
  * @param hints by lesson. Only format 1 has them here, as the learner's lab counted
  */
 public record Submission(
-    FileTree tree, String folder, Student student, Optional<Map<String, Integer>> hints) {
+    FileTree tree,
+    String folder,
+    Student student,
+    Optional<Map<String, Integer>> hints,
+    Cover cover) {
   static final String NAME = "submission.txt";
   static final String TITLE = "sandstore submission 2";
   static final String STUDENT = "student ";
 
+  /**
+   * What a submission says about itself. Those of version 1.3.0 and before say nothing.
+   *
+   * @param assignment its title; may be empty
+   * @param items the titles of that assignment's items
+   * @param time of the student's clock
+   */
+  public record Cover(String assignment, List<String> items, Optional<Instant> time) {
+    public static final Cover NONE = new Cover("", List.of(), Optional.empty());
+
+    private static final String ASSIGNMENT = "assignment ";
+    private static final String ITEM = "item ";
+    private static final String TIME = "submitted ";
+
+    static Cover in(List<String> lines) throws UngradableException {
+      try {
+        return new Cover(
+            values(lines, ASSIGNMENT).findFirst().orElse(""),
+            values(lines, ITEM).toList(),
+            values(lines, TIME).findFirst().map(time -> OffsetDateTime.parse(time).toInstant()));
+      } catch (DateTimeParseException _) {
+        throw new UngradableException("is damaged: " + NAME);
+      }
+    }
+
+    private static Stream<String> values(List<String> lines, String key) {
+      return lines.stream()
+          .filter(line -> line.startsWith(key))
+          .limit(MOST_COVER_LINES)
+          .map(line -> Ascii.truncate(Style.sanitize(line.substring(key.length())), 2_000, ""));
+    }
+
+    List<String> lines() {
+      return Streams.concat(
+              Stream.of(ASSIGNMENT + assignment).filter(_ -> !assignment.isEmpty()),
+              items.stream().map(item -> ITEM + item),
+              time.stream().map(at -> TIME + at))
+          .toList();
+    }
+  }
+
+  private static final int MOST_COVER_LINES = 100;
   private static final String FIRST_TITLE = "sandstore submission 1";
   private static final Pattern PASS =
       Pattern.compile("([a-z0-9-]{1,64}/[0-9]{2,3})/(marks\\.txt|1\\.rec)");
@@ -67,7 +120,11 @@ public record Submission(
       }
     }
     return new Submission(
-        tree, folder, student, Optional.of(hints).filter(_ -> lines.contains(FIRST_TITLE)));
+        tree,
+        folder,
+        student,
+        Optional.of(hints).filter(_ -> lines.contains(FIRST_TITLE)),
+        Cover.in(lines));
   }
 
   /** The folders of its passes, in order: {@code elections/02}. */

@@ -20,22 +20,26 @@ import sandstore.lessons.work.WorkNotes;
 public final class SubmissionDraft {
   private final CommandContext context;
   private final Student student;
+  private final Submission.Cover cover;
   private final Set<String> lines = new LinkedHashSet<>();
   private final SortedMap<String, byte[]> files = new TreeMap<>();
 
-  private SubmissionDraft(CommandContext context) {
+  private SubmissionDraft(CommandContext context, Submission.Cover cover) {
+    this.cover = cover;
     this.context = context;
     student = Student.in(context.lab().home());
     lines.add(Submission.TITLE);
     if (student.isKnown()) {
       lines.add(Submission.STUDENT + student.id());
     }
+    lines.addAll(cover.lines());
   }
 
   /** The work on these items, from the lab's home and its working folder. */
-  public static SubmissionDraft of(CommandContext context, List<? extends Item> items)
+  public static SubmissionDraft of(
+      CommandContext context, List<? extends Item> items, Submission.Cover cover)
       throws IOException {
-    SubmissionDraft draft = new SubmissionDraft(context);
+    SubmissionDraft draft = new SubmissionDraft(context, cover);
     for (Item item : items) {
       item.collect(draft);
     }
@@ -73,7 +77,7 @@ public final class SubmissionDraft {
   /** The submission as a grader will find it. */
   public HandIn asHandIn() {
     return HandIn.of(
-        List.of(""), new Submission(FileTree.of(files), "", student, Optional.empty()));
+        List.of(""), new Submission(FileTree.of(files), "", student, Optional.empty(), cover));
   }
 
   /** Writes the zip file, and closes the stream. */

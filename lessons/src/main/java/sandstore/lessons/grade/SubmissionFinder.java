@@ -38,7 +38,8 @@ public final class SubmissionFinder implements Closeable {
 
   /** What platforms, teachers and tools put beside the submissions. */
   private static final Pattern NO_WORK =
-      Pattern.compile("(?i)(^|.*/)\\..*|[^/]*\\.(md|csv|tsv|json|xml|ya?ml|html|experiment)");
+      Pattern.compile(
+          "(?i)(^|.*/)\\..*|[^/]*\\.(md|csv|tsv|json|xml|ya?ml|html|experiment|decisions)");
 
   private final Closer open = Closer.create();
   private final List<HandIn> found = new ArrayList<>();

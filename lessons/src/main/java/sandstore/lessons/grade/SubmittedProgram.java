@@ -82,6 +82,7 @@ record SubmittedProgram(String command, Map<String, String> files) {
       contents.put(item.folder() + item.name() + ".sh", command.getBytes(UTF_8));
     }
     contents.put(Submission.notesOf(item), new WorkNotes(Student.NONE, List.of()).toBytes());
-    return new Submission(FileTree.of(contents), "", Student.NONE, Optional.empty());
+    return new Submission(
+        FileTree.of(contents), "", Student.NONE, Optional.empty(), Submission.Cover.NONE);
   }
 }

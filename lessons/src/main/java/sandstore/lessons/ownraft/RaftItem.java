@@ -125,7 +125,7 @@ public final class RaftItem extends ProgramItem {
   private ItemResult result(
       ProgramFiles program, List<Share> shares, List<String> remarks, List<String> notes) {
     return new ItemResult(
-        shares, remarks, notes, "", List.of(program.fingerprint(name())), List.of());
+        shares, remarks, notes, "", List.of(program.fingerprint(name())), List.of(), "");
   }
 
   private static String lastOf(List<String> details) {

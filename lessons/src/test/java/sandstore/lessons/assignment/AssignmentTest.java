@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import sandstore.OnProcesses;
 import sandstore.lab.reply.JsonLines;
-import sandstore.lessons.assignment.StudentGrade.ItemGrade;
 import sandstore.lessons.script.Puzzle;
 import sandstore.lessons.work.Student;
 

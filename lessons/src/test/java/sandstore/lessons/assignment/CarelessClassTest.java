@@ -28,7 +28,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.OnProcesses;
 import sandstore.RequiredTool;
-import sandstore.lessons.assignment.StudentGrade.ItemGrade;
 import sandstore.wire.program.Confinement;
 
 /**

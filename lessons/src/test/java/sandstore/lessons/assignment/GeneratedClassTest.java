@@ -100,10 +100,7 @@ class GeneratedClassTest {
       for (int student = 0; student < STUDENTS; student++) {
         String id = id(student);
         StudentGrade row = Iterables.find(rows, one -> one.student().equals(id));
-        assertThat(
-                row.items().stream()
-                    .map(StudentGrade.ItemGrade::shown)
-                    .collect(Collectors.joining(" ")))
+        assertThat(row.items().stream().map(ItemGrade::shown).collect(Collectors.joining(" ")))
             .as("%s", row)
             .isEqualTo(Kind.of(student).points);
         assertThat(row.items().toString()).contains(Kind.of(student).reason);

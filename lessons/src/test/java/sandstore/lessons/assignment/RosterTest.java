@@ -34,9 +34,7 @@ class RosterTest {
     assertThat(roster.members())
         .extracting(Roster.Member::name)
         .containsExactly("Anna Müller", "Ben Ito");
-    assertThat(roster.owner("x", Student.of("Anna@X.org"))).contains(roster.members().getFirst());
-    assertThat(roster.owner("Ben Ito/anna@x.org", Student.of("anna@x.org")))
-        .contains(roster.members().getLast());
+    assertThat(roster.withId(Student.of("Anna@X.org"))).contains(roster.members().getFirst());
   }
 
   @Test

@@ -65,7 +65,11 @@ class ProgramSubmissionsTest {
   void noFileIsWrittenOutsideTheFolder(String name) {
     var submission =
         new Submission(
-            FileTree.of(Map.of("p/" + name, new byte[0])), "", Student.NONE, Optional.empty());
+            FileTree.of(Map.of("p/" + name, new byte[0])),
+            "",
+            Student.NONE,
+            Optional.empty(),
+            Submission.Cover.NONE);
     assertThatThrownBy(() -> ProgramFiles.in(submission, "p/")).hasMessageContaining("leads out");
   }
 

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.assignment;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import sandstore.lab.CommandContext;
+import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
+import sandstore.lab.process.ReleasedHome;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lessons.command.LessonOutput;
+import sandstore.lessons.command.SubmissionActions;
+import sandstore.lessons.grade.Grader;
+import sandstore.lessons.grade.GradingLimits;
+import sandstore.lessons.grade.HandIn;
+import sandstore.lessons.grade.SavedVerdicts;
+import sandstore.lessons.grade.SubmissionFinder;
+import sandstore.wire.text.English;
+
+/**
+ * The action {@code assignment grade}.
+ *
+ * @param students the ids of {@code --student}
+ */
+record GradeAction(LessonOutput output, GradingOptions options, List<String> students) {
+  private CommandContext context() {
+    return output.context();
+  }
+
+  void grade(String file, List<String> work) throws IOException, InterruptedException {
+    CommandContext context = context();
+    Assignment written = AssignmentFiles.open(context, file);
+    Assignment assignment =
+        options.passMark == null
+            ? written
+            : written.withPassMark(Points.passMark(options.passMark, written.points()));
+    Roster roster = roster();
+    Path decisionFile = decisionFile(file);
+    DecisionFile decisions = DecisionFile.read(decisionFile);
+    Map<OutputFile, GradeFormat> reports = reports(assignment);
+    List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
+    reports.keySet().forEach(report -> classFiles.add(report.path()));
+    classFiles.add(decisionFile);
+    GradingLimits limits =
+        new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
+    if (assignment.runsPrograms()) {
+      context.requireRightToRunPrograms();
+      GradingLimits.requireConsent(context, options.runPrograms, work);
+    }
+    for (OutputFile report : reports.keySet()) {
+      output.announceRefusal(report);
+    }
+    GradedClass graded;
+    try (SubmissionFinder finder = new SubmissionFinder()) {
+      List<HandIn> found = SubmissionActions.find(finder, context, work);
+      if (options.service().isPresent() && !roster.single() && found.size() > 1) {
+        throw new UsageException(
+            "a service takes the grade of one student", "name one submission, or add --student");
+      }
+      SavedVerdicts saved = SavedVerdicts.in(context.lab().home(), !options.again);
+      graded =
+          new ClassGrading(assignment, roster, decisions)
+              .grade(found, new Grader(context, saved, Optional.of(limits)));
+    }
+    keepForReview(graded, decisionFile);
+    Gradebook book = graded.book();
+    List<String> text = GradeTable.lines(book, context.lab().columns());
+    if (decisions.size() > 0) {
+      text.add(
+          "read %s from %s"
+              .formatted(
+                  English.count(decisions.size(), "decision"),
+                  Style.sanitize(decisionFile.toString())));
+    }
+    Map<OutputFile, String> texts = new LinkedHashMap<>();
+    for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
+      texts.put(report.getKey(), report.getValue().text(book));
+    }
+    OutputFile.writeAll(texts);
+    texts.keySet().forEach(report -> text.add("wrote " + report.path()));
+    long open =
+        graded.entries().stream()
+            .filter(
+                entry -> entry.open() && decisions.about(entry.kind(), entry.subject()).isEmpty())
+            .count();
+    if (open > 0) {
+      text.add(
+          Style.NODE.of("assignment review")
+              + " shows "
+              + English.count(open, "entry that waits", "entries that wait")
+              + " for your decision");
+    }
+    context.result(book, text);
+    requirePassed(book);
+  }
+
+  /** The decisions about {@code week1.md} and about its pack are in {@code week1.decisions}. */
+  private Path decisionFile(String assignment) {
+    String beside = assignment.replaceFirst("(?i)\\.(md|zip)$", "") + DecisionFile.ENDING;
+    return context().local(Objects.requireNonNullElse(options.decisions, beside)).toAbsolutePath();
+  }
+
+  private void keepForReview(GradedClass graded, Path decisionFile) throws IOException {
+    Map<String, String> ids = new HashMap<>();
+    for (GradedClass.GradedStudent student : graded.students()) {
+      student.who().ids().forEach(id -> ids.put(id.id(), student.who().id()));
+    }
+    ids.remove("");
+    String command = "assignment " + String.join(" ", context().typed());
+    new LastGrading(
+            graded.book().assignment(), decisionFile.toString(), command, ids, graded.entries())
+        .save(context().lab().home(), LastGrading.Kept.GRADED);
+  }
+
+  private Roster roster() throws IOException {
+    if (options.roster != null && !students.isEmpty()) {
+      throw new UsageException("give either --roster or --student");
+    }
+    return options.roster != null
+        ? Roster.read(context().local(options.roster))
+        : students.isEmpty() ? Roster.NONE : Roster.ofOne(students);
+  }
+
+  private Map<OutputFile, GradeFormat> reports(Assignment assignment) throws IOException {
+    if (options.service().isPresent() && options.reports.size() != 1) {
+      throw new UsageException(
+          "--for needs one --report", "--for gradescope --report results.json");
+    }
+    OutputKind kind =
+        output
+            .kind("assignment grade " + assignment.title())
+            .formerly(ReleasedHome.GRADES)
+            .orEqual();
+    Map<OutputFile, GradeFormat> reports = new LinkedHashMap<>();
+    for (String name : options.reports) {
+      GradeFormat format = options.service().orElseGet(() -> GradeFormat.of(name));
+      reports.put(output.file(name, kind), format);
+    }
+    return reports;
+  }
+
+  private void requirePassed(Gradebook book) {
+    long failed = book.count(StudentGrade.FAILED);
+    long undecided = book.count(StudentGrade.UNDECIDED);
+    String all = " of " + book.students().size();
+    if (failed > 0) {
+      throw new ExpectationFailedException("below the pass mark: " + failed + all);
+    }
+    if (undecided > 0) {
+      context()
+          .propagateFailure(
+              new CommandResult(
+                  3,
+                  undecided
+                      + all
+                      + " may reach the pass mark, by points that the lab cannot decide",
+                  ""));
+    }
+  }
+}
