@@ -51,13 +51,14 @@ final class ClassGrading {
         new SharedWork(
             students.stream().map(files -> files.who().label()).toList(),
             students.stream().map(this::workOf).toList());
-    entries.addAll(owners.entries());
+    owners.entries().stream().filter(ReviewEntry::open).forEach(entries::add);
     List<GradedClass.GradedStudent> rows = new ArrayList<>();
     for (int i = 0; i < students.size(); i++) {
       List<String> copies = new ArrayList<>(shared.remarks(i, ItemResult.Fingerprint.RECORDING));
       copies.addAll(shared.remarks(i, ItemResult.Fingerprint.PROGRAM));
       rows.add(row(students.get(i), copies));
     }
+    owners.entries().stream().filter(entry -> !entry.open()).forEach(entries::add);
     rows.sort(Comparator.comparing(row -> row.grade().who(), String.CASE_INSENSITIVE_ORDER));
     List<String> leftOut = new ArrayList<>(roster.leftOut());
     leftOut.addAll(owners.leftOut());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,7 +121,9 @@ final class DecidedItem {
     List<ReviewEntry> entries = new ArrayList<>();
     boolean open =
         alone.shares().stream().anyMatch(share -> share.unknown() > 0 && share.answer() == null);
-    entries.add(entry(who, Decision.ALL, "", alone.explanation(), alone.shown(), open));
+    ItemGrade ofShares =
+        ItemGrade.of(entry, result, Maps.filterKeys(applied, part -> !part.equals(Decision.ALL)));
+    entries.add(entry(who, Decision.ALL, "", ofShares.explanation(), ofShares.shown(), open));
     for (ItemGrade.ShareGrade share : alone.shares()) {
       ItemResult.Answer answer = share.answer();
       if (answer != null) {

@@ -53,7 +53,7 @@ final class GradingOptions {
   @Option(
       names = "--pass-mark",
       paramLabel = "MARK",
-      description = "grade: such as 60% or 30points (default: as in the assignment)")
+      description = "grade: such as 60%% or 30points (default: as in the assignment)")
   @Nullable String passMark;
 
   @Option(

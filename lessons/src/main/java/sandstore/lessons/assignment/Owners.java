@@ -94,11 +94,11 @@ final class Owners {
 
   private void addSubmission(Upload upload) {
     String id = upload.student().id();
+    Set<Roster.Member> named = roster.single() ? Set.copyOf(roster.members()) : names.in(upload);
     Optional<String> mapped = decided(Decision.Kind.ID, id);
-    Optional<String> given = decided(Decision.Kind.FILE, upload.key());
+    Optional<String> given = decided(Decision.Kind.FILE, upload.key(named));
     Roster.Member owner =
         withId(given.or(() -> mapped).filter(to -> !to.equals(Decision.NONE)).orElse(id));
-    Set<Roster.Member> named = roster.single() ? Set.copyOf(roster.members()) : names.in(upload);
     boolean unlisted = !roster.members().isEmpty() && !isListed(owner);
     boolean foreign = !named.isEmpty() && !named.contains(owner);
     Set<Roster.Member> concerned =
@@ -112,7 +112,7 @@ final class Owners {
     boolean doubted = foreign && given.isEmpty() && !(unlisted && mapped.isPresent());
     add(
         Decision.Kind.FILE,
-        upload.key(),
+        upload.key(named),
         concerned,
         upload.name(),
         "has the id " + id + (foreign ? ", and its path names " + labels(named) : ""),

@@ -61,16 +61,16 @@ sealed interface PlatformName {
     return place.stream().flatMap(part -> of(part).stream()).findFirst();
   }
 
-  /** A student's own file name follows the platform's part, and may have another's form. */
+  /** Canvas's form comes last, because the others can contain it by chance. */
   private static Optional<PlatformName> of(String part) {
     Matcher moodle = Moodle.FORM.matcher(part);
     Matcher blackboard = Blackboard.FORM.matcher(part);
     Matcher canvas = Canvas.FORM.matcher(part);
-    int canvasEnd = canvas.matches() ? canvas.end(3) : Integer.MAX_VALUE;
-    if (moodle.matches() && moodle.end(2) < canvasEnd) {
+    boolean late = canvas.matches() && canvas.group(1) != null;
+    if (!late && moodle.matches()) {
       return Optional.of(new Moodle(moodle.group(1), moodle.group(2)));
     }
-    if (blackboard.matches() && blackboard.start(2) < canvasEnd) {
+    if (!late && blackboard.matches()) {
       try {
         var time = LocalDateTime.parse(blackboard.group(2), Blackboard.TIME);
         return Optional.of(new Blackboard(blackboard.group(1), time));
@@ -79,8 +79,7 @@ sealed interface PlatformName {
       }
     }
     return canvas.matches()
-        ? Optional.of(
-            new Canvas(canvas.group(2), Long.parseLong(canvas.group(3)), canvas.group(1) != null))
+        ? Optional.of(new Canvas(canvas.group(2), Long.parseLong(canvas.group(3)), late))
         : Optional.empty();
   }
 }

@@ -5,6 +5,8 @@ import com.google.common.collect.Streams;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import sandstore.lessons.grade.HandIn;
 import sandstore.lessons.grade.Submission;
 import sandstore.lessons.work.Student;
@@ -32,13 +34,18 @@ record Upload(HandIn handIn, String name, Optional<PlatformName> platform) {
     return submission().map(Submission::student).orElse(Student.NONE);
   }
 
-  /** Identifies the file in a decision. Unlike the name, it does not depend on the other files. */
-  String key() {
+  /**
+   * Identifies the file in a decision. Unlike the name, it does not depend on the other files.
+   *
+   * @param named the students whom its path names. They tell a copy from its original
+   */
+  String key(Set<Roster.Member> named) {
     return Decision.keyOf(
         List.of(
             student().id(),
             submission().flatMap(one -> one.cover().time()).map(Instant::toString).orElse(""),
             platform.map(PlatformName::account).orElse(""),
+            named.stream().map(Roster.Member::id).sorted().collect(Collectors.joining(" ")),
             handIn.place().getLast()));
   }
 

@@ -43,7 +43,7 @@ class GeneratedClassTest {
   private enum Kind {
     GOOD("10 10 20", ""),
     PARTIAL("5 0 0", "question three: skipped"),
-    COPIED("0 0 0", "is the work of"),
+    COPIED("? ? ?", "the teacher decides"),
     EDITED_ID("0 0 0", "was recorded by"),
     EDITED_RECORDING("0 10 20", "does not match its checksum"),
     DAMAGED("0 0 0", "is not a zip file"),
