@@ -1,5 +1,7 @@
 package sandstore.lab.condition;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
@@ -30,12 +32,25 @@ record CompiledExpression(
     List<UsedName> uses,
     List<SeenExpression> seenCalls) {
 
+  /** Grading compiles the same checks for each student of a class. */
+  private static final Cache<String, CompiledExpression> COMPILED =
+      CacheBuilder.newBuilder().maximumSize(500).build();
+
   /**
    * Compiles the text.
    *
    * @throws ConditionException if it is not a valid expression
    */
   static CompiledExpression of(String typed) throws ConditionException {
+    CompiledExpression compiled = COMPILED.getIfPresent(typed);
+    if (compiled == null) {
+      compiled = compile(typed);
+      COMPILED.put(typed, compiled);
+    }
+    return compiled;
+  }
+
+  private static CompiledExpression compile(String typed) throws ConditionException {
     ConditionErrorText.checkLength(typed);
     String text = TypographicCharacters.condition(typed);
     SeenExpressions seen = SeenExpressions.in(text);
