@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 record GradedAttempt(
     Optional<Upload> upload, HandInTime time, List<DecidedItem> items, StudentGrade grade) {
 
+  private static final int MAX_NAMED = 8;
+
   /**
    * An undecided attempt may still be the best, so it counts until the teacher has decided. Then
    * another can come first.
@@ -52,6 +54,7 @@ record GradedAttempt(
                 obstacle.map(why -> ", because " + why).orElse(""),
                 all.stream()
                     .sorted(byTime)
+                    .filter(one -> all.size() <= MAX_NAMED || one.equals(chosen))
                     .map(one -> one.text() + (one.equals(chosen) ? ", counts)" : ")"))
                     .collect(Collectors.joining(", ")));
     return new Choice(chosen, Optional.of(remark));
