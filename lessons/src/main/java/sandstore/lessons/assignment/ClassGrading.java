@@ -164,7 +164,9 @@ final class ClassGrading {
   private GradedAttempt attempt(StudentFiles files, Upload upload) {
     ZoneId zone =
         assignment.deadline().map(one -> one.due().getZone()).orElseGet(ZoneId::systemDefault);
-    HandInTime time = HandInTime.of(upload, roster.timeOf(files.who(), zone), zone);
+    Roster.Member who = files.who();
+    HandInTime time =
+        HandInTime.of(upload, roster.timeOf(who, zone).filter(_ -> who.fits(upload)), zone);
     return attempt(files, Optional.of(upload), upload.name(), time, resultsOf(upload));
   }
 

@@ -44,13 +44,17 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
         options.passMark == null
             ? written
             : written.withPassMark(Points.passMark(options.passMark, written.points()));
-    Roster roster = roster();
+    RosterFile listed = roster();
+    Roster roster = listed.roster();
     Path decisionFile = decisionFile(file);
     DecisionFile decisions = DecisionFile.read(decisionFile);
     Map<OutputFile, GradeFormat> reports = reports(assignment);
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
     reports.keySet().forEach(report -> classFiles.add(report.path()));
     classFiles.add(decisionFile);
+    Optional<ReturnedGrades> returned =
+        ReturnedGrades.of(output, options, listed, assignment, classFiles);
+    returned.ifPresent(grades -> classFiles.add(grades.file().path()));
     GradingLimits limits =
         new GradingLimits(context, options.timeLimit, options.allowances, classFiles);
     if (assignment.runsPrograms()) {
@@ -75,6 +79,7 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     keepForReview(graded, decisionFile);
     Gradebook book = graded.book();
     List<String> text = GradeTable.lines(book, context.lab().columns());
+    listed.summary().ifPresent(line -> text.add("read " + line));
     if (decisions.size() > 0) {
       text.add(
           "read %s from %s"
@@ -85,6 +90,11 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     Map<OutputFile, String> texts = new LinkedHashMap<>();
     for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
       texts.put(report.getKey(), report.getValue().text(book));
+    }
+    if (returned.isPresent()) {
+      ReturnedGrades.Filled filled = returned.get().fill(graded.students());
+      texts.put(returned.get().file(), filled.text());
+      text.addAll(filled.notes());
     }
     OutputFile.writeAll(texts);
     texts.keySet().forEach(report -> text.add("wrote " + report.path()));
@@ -122,13 +132,16 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
         .save(context().lab().home(), LastGrading.Kept.GRADED);
   }
 
-  private Roster roster() throws IOException {
+  private RosterFile roster() throws IOException {
     if (options.roster != null && !students.isEmpty()) {
       throw new UsageException("give either --roster or --student");
     }
+    if (options.roster == null && !options.idColumns.isEmpty()) {
+      throw new UsageException("--id-column needs --roster");
+    }
     return options.roster != null
-        ? Roster.read(context().local(options.roster))
-        : students.isEmpty() ? Roster.NONE : Roster.ofOne(students);
+        ? RosterFile.read(context().local(options.roster), options.idColumns)
+        : RosterFile.of(students.isEmpty() ? Roster.NONE : Roster.ofOne(students));
   }
 
   private Map<OutputFile, GradeFormat> reports(Assignment assignment) throws IOException {

@@ -30,6 +30,18 @@ final class GradingOptions {
   @Nullable String roster;
 
   @Option(
+      names = "--id-column",
+      paramLabel = "TITLE",
+      description = "grade: the roster's column of ids, in any language; can be repeated")
+  List<String> idColumns = List.of();
+
+  @Option(
+      names = "--return",
+      paramLabel = "FILE",
+      description = "grade: write the roster with the grades, for the import of Canvas or Moodle")
+  @Nullable String returned;
+
+  @Option(
       names = "--report",
       paramLabel = "FILE",
       description =

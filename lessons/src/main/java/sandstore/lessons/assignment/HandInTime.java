@@ -23,13 +23,13 @@ record HandInTime(Optional<ZonedDateTime> time, String source, Optional<Boolean>
    * @param zone of the assignment
    */
   static HandInTime of(Upload upload, Optional<ZonedDateTime> listed, ZoneId zone) {
+    if (listed.isPresent()) {
+      return new HandInTime(listed, "the platform's list", Optional.empty());
+    }
     PlatformName platform = upload.platform().orElse(null);
     if (platform instanceof PlatformName.Blackboard(_, LocalDateTime time)) {
       return new HandInTime(
           Optional.of(time.atZone(zone)), "Blackboard's file name", Optional.empty());
-    }
-    if (listed.isPresent()) {
-      return new HandInTime(listed, "the platform's list", Optional.empty());
     }
     Optional<ZonedDateTime> own =
         upload.submission().flatMap(one -> one.cover().time()).map(at -> at.atZone(zone));

@@ -28,12 +28,14 @@ final class NamedStudents {
   private final Roster roster;
   private final SetMultimap<String, Roster.Member> byId = LinkedHashMultimap.create();
   private final SetMultimap<String, Roster.Member> byName = LinkedHashMultimap.create();
+  private final SetMultimap<String, Roster.Member> byParticipant = LinkedHashMultimap.create();
 
   NamedStudents(Roster roster) {
     this.roster = roster;
     for (Roster.Member member : roster.members()) {
       member.ids().forEach(id -> byId.put(id.id(), member));
       byName.put(inAnyOrder(member.name()), member);
+      byParticipant.put(member.participant(), member);
     }
     var _ = byName.removeAll("");
   }
@@ -65,7 +67,10 @@ final class NamedStudents {
             IntStream.range(1, words.size())
                 .mapToObj(from -> String.join("_", words.subList(from, words.size()))));
       }
-      case PlatformName.Moodle(String fullName, _) -> byName.get(inAnyOrder(fullName));
+      case PlatformName.Moodle(String fullName, String participant) ->
+          byParticipant.containsKey(participant)
+              ? byParticipant.get(participant)
+              : byName.get(inAnyOrder(fullName));
     };
   }
 

@@ -29,6 +29,20 @@ public record Student(String id) {
 
   private static final int MAX_LENGTH = 200;
 
+  /** Blanks, invisible characters, and the dot that {@link #of} puts in place of some of them. */
+  private static final CharMatcher AROUND =
+      CharMatcher.whitespace()
+          .or(CharMatcher.anyOf("\u00b7"))
+          .or(CharMatcher.forPredicate(c -> Character.getType(c) == Character.FORMAT));
+
+  /**
+   * Removes what is invisible around an id, for a comparison with a roster. {@link #of} must keep
+   * it, because it is part of the id that has selected the variants of a recording.
+   */
+  public static String trim(String id) {
+    return AROUND.trimFrom(id);
+  }
+
   /** Ids that differ only in case, in blanks or in the encoding of an accent are equal. */
   public static Student of(String typed) {
     String plain = Style.sanitize(Normalizer.normalize(typed, Normalizer.Form.NFKC));
