@@ -4,10 +4,6 @@ package sandstore.lessons.assignment;
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.output.OutputFile;
@@ -15,11 +11,9 @@ import sandstore.lab.output.OutputKind;
 import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lab.reply.Style;
-import sandstore.lab.reply.TextTable;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.command.LessonOutput;
-import sandstore.wire.text.English;
 
 /**
  * The actions of {@code assignment} for teachers.
@@ -30,14 +24,6 @@ record AssigningActions(CommandContext context, boolean force) {
   /** {@code assignment new}, {@code pack} and {@code autograder}. */
   @ResultKind("assignment-file")
   record WrittenFile(Path file) {}
-
-  /**
-   * {@code assignment lint}.
-   *
-   * @param items with their points
-   */
-  @ResultKind("assignment-items")
-  record Listing(String assignment, Map<String, Double> items, double points, double passMark) {}
 
   private LessonOutput output() {
     return new LessonOutput(context, force);
@@ -55,34 +41,6 @@ record AssigningActions(CommandContext context, boolean force) {
         new WrittenFile(markdown.path()),
         "wrote " + markdown.path() + "; change its items and points in your editor",
         "  " + Style.NODE.of("assignment lint " + typed(file)) + " checks it");
-  }
-
-  void lint(String file) throws IOException {
-    Assignment assignment = AssignmentFiles.open(context, file);
-    Map<String, Double> items = new LinkedHashMap<>();
-    assignment.entries().forEach(entry -> items.put(entry.item().title(), entry.points()));
-    List<String> text = new ArrayList<>(List.of(Style.STRONG.of(assignment.title())));
-    for (Assignment.Entry entry : assignment.entries()) {
-      String questions =
-          entry.item() instanceof ExperimentItem item
-              ? ", " + English.count(item.fenced().size(), "question")
-              : "";
-      text.add(
-          TextTable.row("%7s  %s%s", Points.text(entry.points()), entry.item().title(), questions));
-    }
-    text.add(
-        TextTable.row(
-            "%7s  in all; %s to pass",
-            Points.text(assignment.points()), Points.text(assignment.passMark())));
-    boolean alone = assignment.ownLessons().isEmpty() && assignment.ownExperiments().isEmpty();
-    text.add(
-        alone || file.endsWith(".zip")
-            ? "the students type: "
-                + Style.NODE.of("assignment start " + typed(file) + " --student ID")
-            : "it needs your own files, so hand out what this writes: "
-                + Style.NODE.of("assignment pack " + typed(file) + " handout.zip"));
-    context.result(
-        new Listing(assignment.title(), items, assignment.points(), assignment.passMark()), text);
   }
 
   void pack(String file, String to) throws IOException {

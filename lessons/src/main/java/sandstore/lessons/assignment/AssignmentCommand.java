@@ -39,7 +39,7 @@ import sandstore.lessons.command.LessonOutput;
       "",
       "For teachers:",
       "  new NAME         writes an example, or a copy of raft, placement or quorums",
-      "  lint FILE        checks the file, and lists its items",
+      "  lint FILE        checks the file, and lists all that the lab has understood",
       "  pack FILE ZIP    packs it with your own lessons and experiments, without solutions",
       "  grade FILE WORK  grades a submission, or the folder or zip file of a class. The status is 0",
       "                   if all reach the pass mark, 1 if one does not, and 3 if you must decide",
@@ -160,7 +160,7 @@ public final class AssignmentCommand implements ImmediateCommand {
       case CHECK -> student.check(grading.allowances);
       case SUBMIT -> student.submit(first, force);
       case NEW -> teacher.create(words.getFirst());
-      case LINT -> teacher.lint(words.getFirst());
+      case LINT -> new LintAction(context).lint(words.getFirst());
       case PACK -> teacher.pack(words.getFirst(), words.getLast());
       case GRADE ->
           new GradeAction(new LessonOutput(context, force), grading, students)

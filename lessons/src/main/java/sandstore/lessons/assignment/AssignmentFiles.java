@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import sandstore.lab.CommandContext;
 import sandstore.lab.TrialFolder;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.ResourceText;
@@ -53,13 +54,29 @@ final class AssignmentFiles {
    * @throws UsageException if there is no such assignment, or it has a mistake
    */
   static Assignment open(CommandContext context, String typed) throws IOException {
+    AssignmentReader.Reading reading = read(context, typed);
+    reading.findings().requireNoneMisread();
+    return reading.assignment();
+  }
+
+  /** Reads the copy of an assignment that was accepted before. */
+  static Assignment open(CommandContext context, Path file) throws IOException {
+    return read(context, file).assignment();
+  }
+
+  /** Where a home keeps the assignment that its student has started. */
+  static Path copyIn(Path home) {
+    return LabHome.privateFile(home, "assignment.zip");
+  }
+
+  static AssignmentReader.Reading read(CommandContext context, String typed) throws IOException {
     Optional<Path> file =
         Stream.of(typed, typed + ".md")
             .map(context::local)
             .filter(Files::isRegularFile)
             .findFirst();
     if (file.isPresent()) {
-      return open(context, file.get());
+      return read(context, file.get());
     }
     if (!SHIPPED.contains(typed)) {
       throw new UsageException(
@@ -70,7 +87,8 @@ final class AssignmentFiles {
         new TextFile(typed, starter(typed)), new ItemCatalog(context, context.local(".")));
   }
 
-  static Assignment open(CommandContext context, Path file) throws IOException {
+  private static AssignmentReader.Reading read(CommandContext context, Path file)
+      throws IOException {
     if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".zip")) {
       return AssignmentReader.read(
           TextFile.read(file, MAX_BYTES),
@@ -90,7 +108,7 @@ final class AssignmentFiles {
         left -= bytes.length;
         Files.write(folder.path().resolve(entry), bytes);
       }
-      return open(context, folder.path().resolve(MAIN));
+      return read(context, folder.path().resolve(MAIN));
     } catch (ZipException | UngradableException e) {
       throw new UsageException(name + " is damaged, or larger than 64 MiB", "download it again");
     }

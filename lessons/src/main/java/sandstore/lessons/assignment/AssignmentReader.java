@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +35,7 @@ import sandstore.lessons.script.LessonException;
 final class AssignmentReader {
   private static final int MAX_ITEMS = 100;
   private static final int MAX_LINE = 2_000;
-  private static final String DEFAULT_PASS_MARK = "50 %";
+  private static final String NO_ITEM = "this line looks like an item, but is none";
   private static final String EXAMPLE = "write an item like this: ## lesson elections, 10 points";
 
   private static final Parser MARKDOWN =
@@ -53,12 +52,27 @@ final class AssignmentReader {
       Pattern.compile(
           "(?i)(" + KIND + ":? \\S+" + BETWEEN + "|^\\S+ \\S+ ?[,:;(\u2013\u2014-] ?)" + AMOUNT);
   private static final Pattern HAS_POINTS = Pattern.compile("(?i)[0-9] ?" + Points.WORD);
-  private static final Pattern SETTING =
-      Pattern.compile("(?i)(pass(?:ing)?[ -]?(?:mark|grade|score)|student[ -]?id) ?[:=] ?(.*)");
-  private static final Pattern NEAR_SETTING =
-      Pattern.compile("(?i)pass(ing)?([ -]?(mark|grade|score))?\\W{1,3}[0-9].*");
+  private static final Pattern NAMES_ITEM =
+      Pattern.compile("(?i)\\b" + KIND + "s?\\W{1,3}([\\w-]+(?:\\.\\w+)?)");
+  private static final Pattern NUMBER_NEXT =
+      Pattern.compile("(?i)( up to [\\w ]+?)?\\W+(worth|points?|pts|marks?)?\\W*[0-9].*");
+  private static final Pattern OTHER_POINTS =
+      Pattern.compile(
+          "(?i)\\S+ \\S+"
+              + BETWEEN
+              + "(points?\\W+[0-9.,]+"
+              + "|[0-9.,]+ ?(p|pkt|pnts?|p[io]{2}n\\w*|pu?o?n[kt]\\w*|credits?))\\W*");
+  private static final Pattern ANSWER =
+      Pattern.compile("(?im)^ *answer *: *(\\{|sentence *$|[a-z] *$|[0-9].*\\+-)");
   private static final Pattern LINE_START =
-      Pattern.compile("^(?:[#>|+-] ?|\\[[ x]\\] |[0-9]{1,3}[.)] )+");
+      Pattern.compile(
+          "^(?:[#>|+\\-\u2022\u00b7\u25e6\u25aa\u25cf\u2013\u2014\uf0b7] ?|\\[[ x]\\] |[0-9]{1,3}[.)] )+");
+
+  /** An assignment, and what {@code lint} says beyond it. */
+  record Reading(Assignment assignment, boolean hasPassMark, Findings findings) {}
+
+  /** A line that names an item. It is a mistake unless another line gives that item its points. */
+  private record Mention(int line, String name) {}
 
   /** An item's line, and what follows it. */
   private record Section(
@@ -76,14 +90,16 @@ final class AssignmentReader {
   private final List<String> introduction = new ArrayList<>();
   private final List<Section> sections = new ArrayList<>();
   private String title = "";
-  private String idRule = "";
-  private String passMark = "";
-  private int passMarkLine = 1;
+  private final List<Mention> mentions = new ArrayList<>();
+  private final Findings findings;
+  private final AssignmentSettings settings;
 
   private AssignmentReader(TextFile text, ItemCatalog catalog) {
     this.file = text.name();
     this.lines = text.lines();
     this.catalog = catalog;
+    findings = new Findings(file);
+    settings = new AssignmentSettings(findings);
     MARKDOWN
         .parse(text.text())
         .accept(
@@ -101,7 +117,7 @@ final class AssignmentReader {
    *
    * @throws UsageException with the line of the first mistake
    */
-  static Assignment read(TextFile text, ItemCatalog catalog) throws IOException {
+  static Reading read(TextFile text, ItemCatalog catalog) throws IOException {
     AssignmentReader reader = new AssignmentReader(text, catalog);
     for (int index = 0; index < reader.lines.size(); index++) {
       reader.readLine(index);
@@ -118,11 +134,17 @@ final class AssignmentReader {
     } else if (block instanceof HtmlBlock html
         && html.getLiteral().stripLeading().startsWith("<!--")) {
       requireClosed(html, index);
+      if (raw.contains("-->") && raw.length() <= MAX_LINE) {
+        String after = raw.substring(raw.lastIndexOf("-->") + 3).strip();
+        if (!after.isEmpty()) {
+          readProse(after, index + 1, after.startsWith("#"));
+        }
+      }
     } else if (block instanceof FencedCodeBlock || raw.length() > MAX_LINE) {
       if (block instanceof FencedCodeBlock fence && fence.getClosingFenceLength() == null) {
         throw mistake(index + 1, "this block of code has no end", "close it with ```");
       }
-      text().add(raw);
+      addText(raw, index + 1);
     } else {
       readProse(raw, index + 1, block instanceof Heading || raw.startsWith("#"));
     }
@@ -138,7 +160,8 @@ final class AssignmentReader {
     String spaced =
         CharMatcher.whitespace()
             .trimAndCollapseFrom(
-                Style.strip(raw).replaceAll("[\\p{Cf}*`\"\u201c\u201d]|\\b_+|_+\\b", ""), ' ');
+                Style.strip(raw).replaceAll("<!--.*?-->|[\\p{Cf}*`\"\u201c\u201d]|\\b_+|_+\\b", ""),
+                ' ');
     String plain =
         LINE_START
             .matcher(spaced)
@@ -148,7 +171,6 @@ final class AssignmentReader {
             .strip();
     boolean listed = !spaced.startsWith(plain);
     Matcher item = ITEM.matcher(plain);
-    Matcher setting = SETTING.matcher(plain);
     if (item.matches()) {
       String kind = item.group(1).toLowerCase(Locale.ROOT);
       sections.add(
@@ -159,21 +181,50 @@ final class AssignmentReader {
               Points.read(item.group(3)),
               new ArrayList<>(),
               new ArrayList<>()));
-    } else if (setting.matches()) {
-      set(setting.group(1), setting.group(2), line);
-    } else if (NEAR_SETTING.matcher(plain).matches()) {
-      throw mistake(line, "this looks like a pass mark", "write it like this: Pass mark: 60 %");
+    } else if (!settings.add(plain, line)) {
+      return;
     } else if (heading
         && title.isEmpty()
         && sections.isEmpty()
+        && !settings.isOn(line)
         && !BEGINS_AS_ITEM.matcher(plain).matches()
         && (raw.startsWith("# ") || !NEAR_ITEM.matcher(plain).find())) {
       title = Style.sanitize(plain);
+      noteMention(plain, line, !raw.startsWith("# "), true);
+    } else if (settings.isOn(line)) {
+      text().add(raw + "\n"); // a paragraph of its own
     } else if (resemblesItem(plain, heading || listed)) {
-      throw mistake(line, "this line looks like an item, but is none", EXAMPLE);
+      throw mistake(line, NO_ITEM, EXAMPLE);
     } else if (!heading || !plain.matches("[=-]*")) {
-      text().add(raw);
+      noteMention(plain, line, heading, heading || listed);
+      addText(raw, line);
     }
+  }
+
+  /** A heading may not begin with an item, and no line may give one a number. */
+  private void noteMention(String plain, int line, boolean heading, boolean standsOut) {
+    Matcher named = NAMES_ITEM.matcher(plain);
+    while (named.find()) {
+      boolean first = named.start() == 0;
+      boolean numbered = NUMBER_NEXT.matcher(plain.substring(named.end())).matches();
+      String name = named.group(2).toLowerCase(Locale.ROOT);
+      if (((heading && first) || (numbered && (first || standsOut))) && ItemCatalog.isName(name)) {
+        mentions.add(new Mention(line, name));
+      }
+    }
+    if (standsOut && OTHER_POINTS.matcher(plain).matches()) {
+      findings.misread(line, NO_ITEM, EXAMPLE);
+    }
+  }
+
+  private void addText(String raw, int line) {
+    if (!sections.isEmpty()
+        && sections.getLast().kind().equals("experiment")
+        && ANSWER.matcher(raw).find()) {
+      findings.unclear(
+          line, "this answer is in no question", "a question begins with ```ask id=NAME");
+    }
+    text().add(raw);
   }
 
   /** A sentence of a paragraph may speak of points. A heading or an entry of a list may not. */
@@ -181,17 +232,6 @@ final class AssignmentReader {
     return NEAR_ITEM.matcher(plain).find()
         || ((standsOut || plain.matches("(?i)" + KIND + "\\b.*"))
             && (HAS_POINTS.matcher(plain).find() || BEGINS_AS_ITEM.matcher(plain).matches()));
-  }
-
-  private void set(String key, String value, int line) {
-    if (key.toLowerCase(Locale.ROOT).startsWith("student")) {
-      idRule = Style.sanitize(value);
-    } else if (passMark.isEmpty()) {
-      passMark = value.isEmpty() ? "?" : value;
-      passMarkLine = line;
-    } else {
-      throw mistake(line, "there is a pass mark in line " + passMarkLine + " already", "");
-    }
   }
 
   private List<String> text() {
@@ -217,7 +257,7 @@ final class AssignmentReader {
         .add(new FencedQuestion(index + 1, fence.getInfo(), fence.getLiteral()));
   }
 
-  private Assignment finish(String text) throws IOException {
+  private Reading finish(String text) throws IOException {
     if (sections.isEmpty() || sections.size() > MAX_ITEMS) {
       throw new UsageException(
           file + " must have 1 to " + MAX_ITEMS + " items, and has " + sections.size(), EXAMPLE);
@@ -226,31 +266,49 @@ final class AssignmentReader {
     Set<String> seen = new HashSet<>();
     for (Section section : sections) {
       Item item = item(section);
+      if (item instanceof ExperimentItem experiment) {
+        experiment
+            .graded()
+            .forEach(
+                one -> one.doubt().ifPresent(doubt -> findings.unclear(one.line(), doubt, "")));
+      }
       if (!seen.add(item.title().replaceFirst(" up to .*", ""))) {
         throw mistake(section.line(), item.title() + " is there twice", "");
       }
       entries.add(
           new Assignment.Entry(item, section.points(), String.join("\n", section.text()).strip()));
     }
+    for (Mention mention : mentions) {
+      if (sections.stream()
+          .noneMatch(one ->
+              (one.name().toLowerCase(Locale.ROOT) + " ").startsWith(mention.name() + " "))) {
+        findings.misread(mention.line(), NO_ITEM, EXAMPLE);
+      }
+    }
+    double total = Points.round(sections.stream().mapToDouble(Section::points).sum());
     var assignment =
         new Assignment(
             title.isEmpty() ? MoreFiles.getNameWithoutExtension(Path.of(file)) : title,
             !title.isEmpty(),
-            String.join("\n", introduction).strip(),
-            idRule,
-            0,
-            Optional.empty(),
-            AttemptRule.BEST,
+            introduction(),
+            settings.idRule(),
+            settings.passMark(total),
+            settings.deadline(total),
+            settings.attempts(),
             entries,
             text,
             catalog.ownLessons(),
             catalog.ownExperiments());
-    try {
-      return assignment.withPassMark(
-          Points.passMark(passMark.isEmpty() ? DEFAULT_PASS_MARK : passMark, assignment.points()));
-    } catch (UsageException e) {
-      throw mistake(passMarkLine, String.valueOf(e.getMessage()), e.hint());
-    }
+    settings.checkProse();
+    return new Reading(assignment, settings.hasPassMark(), findings);
+  }
+
+  /** The students see each setting at the start, also one that stands below an item. */
+  private String introduction() {
+    settings.linesForStudents().stream()
+        .filter(line -> line > sections.getFirst().line())
+        .forEach(line -> introduction.add("\n" + lines.get(line - 1).strip()));
+    return String.join("\n", introduction).strip();
   }
 
   private Item item(Section section) throws IOException {
@@ -267,6 +325,6 @@ final class AssignmentReader {
   }
 
   private UsageException mistake(int line, String message, String hint) {
-    return new UsageException(file + ":" + line + ": " + Style.sanitize(message), hint);
+    return findings.mistake(line, message, hint);
   }
 }

@@ -4,16 +4,20 @@ package sandstore.lessons.assignment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
+import sandstore.lab.chart.ChartUnit;
 import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.experiment.Experiment;
 import sandstore.lab.experiment.ExperimentResult;
+import sandstore.lab.experiment.ExperimentScripts;
 import sandstore.lab.experiment.ExperimentSession;
 import sandstore.lab.experiment.ResultFiles;
 import sandstore.lab.experiment.SeededRun;
@@ -37,14 +41,31 @@ import sandstore.lessons.work.WorkNotes;
  * An experiment with questions. The finished run is one share, and so is each question. The
  * student's id selects the seed. An answer can be changed, so a student does not see its grade.
  */
-record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implements Item {
+record ExperimentItem(
+    Experiment experiment, Map<String, ChartUnit> units, List<ExperimentQuestion> graded)
+    implements Item {
+  static final String THE_RUN = "the run";
+
+  private static final String SCRIPT = "script";
+  private static final String SEED = "seed";
   private static final String RUN = "run";
   private static final String ANSWER = "answer";
   private static final String HIDDEN = "answered; your teacher's lab grades it";
 
+  /** Checks the lines of the script, and the questions. */
+  static ExperimentItem of(
+      CommandContext context, Experiment experiment, List<FencedQuestion> fenced)
+      throws IOException {
+    var units = new ExperimentSession(context, experiment, new ResultFiles(), "").units();
+    return new ExperimentItem(
+        experiment,
+        units,
+        fenced.stream().map(fence -> new ExperimentQuestion(fence, experiment, units)).toList());
+  }
+
   /** The questions as a student reads them. */
   List<ScreenPart.Question> questions() {
-    return fenced.stream().map(question -> question.read(experiment, (_, _) -> 1)).toList();
+    return graded.stream().map(ExperimentQuestion::asked).toList();
   }
 
   @Override
@@ -52,8 +73,8 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
     return "experiment " + experiment.name();
   }
 
-  private SeededRun runOf(Student student) {
-    return new SeededRun(experiment, student.variant(title(), Integer.MAX_VALUE));
+  SeededRun runOf(Student student) {
+    return new SeededRun(experiment, units, student.variant(title(), Integer.MAX_VALUE));
   }
 
   private WorkHistory history(Path home) {
@@ -94,7 +115,14 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
       String given =
           history(home)
               .value(question.id())
-              .map(said -> "   you said: " + Style.sanitize(said))
+              .map(said ->
+                  "   you said: "
+                      + Style.sanitize(said)
+                      + question
+                          .number()
+                          .map(number -> " " + number.unit())
+                          .orElse("")
+                          .stripTrailing())
               .orElse("");
       text.add(
           Style.NODE.of("  assignment answer " + question.id() + " " + placeholder(question))
@@ -106,7 +134,7 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
   private static String placeholder(ScreenPart.Question question) {
     return switch (question.kind()) {
       case CHOICE -> "LETTER";
-      case NUMBER -> "NUMBER";
+      case NUMBER -> ("NUMBER " + question.number().orElseThrow().unit()).strip();
       case SENTENCE -> "\"YOUR SENTENCE\"";
     };
   }
@@ -116,9 +144,13 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
     Path home = draft.context().lab().home();
     PathRedactor paths = CallerPaths.of(draft.context());
     List<String> notes = new ArrayList<>();
-    runOf(draft.student())
-        .linesIn(home)
-        .forEach(line -> notes.add(RUN + " " + paths.removeFrom(line)));
+    SeededRun run = runOf(draft.student());
+    List<String> lines = run.linesIn(home);
+    lines.forEach(line -> notes.add(RUN + " " + paths.removeFrom(line)));
+    if (run.read(lines).isPresent()) { // for experiment show
+      notes.add(SEED + " " + run.seed());
+      experiment.text().lines().forEach(line -> notes.add(SCRIPT + " " + line));
+    }
     for (ScreenPart.Question question : questions()) {
       history(home)
           .value(question.id())
@@ -130,22 +162,33 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
   @Override
   public ItemResult read(Submission submission) throws IOException, UngradableException {
     WorkNotes notes = submission.notes(this).orElse(new WorkNotes(submission.student(), List.of()));
-    Optional<ExperimentResult> run = runOf(submission.student()).read(notes.all(RUN));
-    List<Share> shares = new ArrayList<>();
-    shares.add(
+    SeededRun own = runOf(submission.student());
+    Optional<ExperimentResult> run = own.read(notes.all(RUN));
+    Share ofRun =
         run.isPresent()
-            ? Share.earned("the run")
-            : new Share("the run", Outcome.OWED, "not finished"));
-    for (FencedQuestion question : fenced) {
-      ScreenPart.Question asked = question.read(experiment, (_, _) -> 1);
+            ? Share.earned(THE_RUN)
+            : own.changeSince(notes.all(RUN))
+                .map(change -> new Share(THE_RUN, Outcome.UNKNOWN, "finished, but " + change))
+                .orElse(new Share(THE_RUN, Outcome.OWED, "not finished"));
+    List<Share> shares = new ArrayList<>(List.of(ofRun));
+    for (ExperimentQuestion question : graded) {
+      ScreenPart.Question asked = question.asked();
       String said =
           notes.all(ANSWER + " " + asked.id()).stream()
               .filter(asked::accepts)
               .findFirst()
               .orElse("");
-      shares.add(share(question, said, run).answering(asked.text(), said, ""));
+      shares.add(question.grade(said, run, ofRun));
     }
-    ItemResult result = ItemResult.of(shares);
+    boolean hasScript = !notes.all(SCRIPT).isEmpty() || (run.isPresent() && isShipped(experiment));
+    boolean disputed =
+        ofRun.outcome() == Outcome.UNKNOWN
+            || shares.stream().anyMatch(share -> share.outcome() == Outcome.MISSED);
+    ItemResult result =
+        ItemResult.of(shares)
+            .withChart(run.map(SeededRun::chartOf).orElse(""))
+            .shownBy(
+                hasScript && disputed ? "lab experiment show " + Submission.notesOf(this) : "");
     return run.map(found ->
             result.with(
                 new ItemResult.Fingerprint(
@@ -162,31 +205,29 @@ record ExperimentItem(Experiment experiment, List<FencedQuestion> fenced) implem
         .orElse(result);
   }
 
-  private Share share(FencedQuestion fence, String said, Optional<ExperimentResult> run) {
-    ScreenPart.Question question = fence.read(experiment, (_, _) -> 1);
-    String name = "question " + question.id();
-    if (said.isEmpty()) {
-      return new Share(name, Outcome.OWED, "not answered");
+  private static boolean isShipped(Experiment experiment) {
+    return ExperimentScripts.SHIPPED.contains(experiment.name())
+        && ExperimentScripts.shipped(experiment.name()).text().equals(experiment.text());
+  }
+
+  /** The run in a student's notes, by the script that she had; empty if they have none. */
+  static Optional<ExperimentResult> runIn(CommandContext context, String name, WorkNotes notes)
+      throws IOException {
+    List<String> script = notes.all(SCRIPT);
+    if (script.isEmpty() && !ExperimentScripts.SHIPPED.contains(name)) {
+      return Optional.empty();
     }
-    if (question.kind() == ScreenPart.Question.Kind.SENTENCE) {
-      return Share.toRead(name, said);
-    }
-    if (fence.needsRun()) {
-      if (run.isEmpty()) {
-        return new Share(name, Outcome.OWED, "it is about a run that is not finished");
-      }
-      try {
-        question =
-            fence.read(
-                experiment, (measure, variant) -> run.get().samples(measure, variant).median());
-      } catch (FencedQuestion.MistakeException noNumber) {
-        return new Share(
-            name, Outcome.UNKNOWN, "answered " + said + ", but all its trials have failed");
-      }
-    }
-    return question.isRight(said).orElse(false)
-        ? Share.earned(name)
-        : new Share(name, Outcome.MISSED, "the answer " + said + " is wrong");
+    Experiment hers =
+        script.isEmpty()
+            ? ExperimentScripts.shipped(name)
+            : ExperimentScripts.parse(name, String.join("\n", script));
+    ExperimentItem item = of(context, hers, List.of());
+    long seed =
+        notes.all(SEED).stream()
+            .flatMap(number -> Stream.ofNullable(Longs.tryParse(number)))
+            .findFirst()
+            .orElse(item.runOf(notes.student()).seed());
+    return new SeededRun(hers, item.units(), seed).read(notes.all(RUN));
   }
 
   @Override

@@ -2,12 +2,12 @@
 package sandstore.lessons.assignment;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.function.ToDoubleBiFunction;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.experiment.Experiment;
+import sandstore.lab.experiment.ExperimentResult;
 import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LessonReader;
 import sandstore.lessons.script.LintError;
@@ -34,7 +34,7 @@ record FencedQuestion(int line, String info, String body) {
       ## Question
       """;
   private static final Pattern MEDIAN = Pattern.compile("\\{ *([\\w-]+)(?: +of +([^{}]*?))? *}");
-  private static final Pattern ANSWER = Pattern.compile("(?im)^ *answer *:.*");
+  private static final Pattern ANSWER = Pattern.compile("(?im)^ *answer *:(.*)");
 
   /** The question cannot be read. */
   static final class MistakeException extends RuntimeException {
@@ -51,12 +51,23 @@ record FencedQuestion(int line, String info, String body) {
   }
 
   /**
-   * The question for one run of the experiment.
+   * A {@code {MEASURE of VARIANT}} in the answer.
    *
-   * @param medians by the name of a measure and the number of a variant
+   * @param variant its number, from 0
+   */
+  record Median(String written, String measure, int variant) {
+    /** NaN if each trial has failed. */
+    double in(ExperimentResult run) {
+      return run.samples(measure, variant).median();
+    }
+  }
+
+  /**
+   * The question, with a number in place of each median.
+   *
    * @throws MistakeException if it has an error, or names what the experiment lacks
    */
-  ScreenPart.Question read(Experiment experiment, ToDoubleBiFunction<String, Integer> medians) {
+  ScreenPart.Question read(Experiment experiment, Function<Median, String> numbers) {
     String filled =
         ANSWER
             .matcher(body)
@@ -64,7 +75,7 @@ record FencedQuestion(int line, String info, String body) {
                 Matcher.quoteReplacement(
                     MEDIAN
                         .matcher(answer.group())
-                        .replaceAll(named -> median(named, experiment, medians))));
+                        .replaceAll(named -> numbers.apply(median(named, experiment)))));
     try {
       return LessonReader.read("question", LESSON + "```" + info + "\n" + filled + "```\n")
           .questions()
@@ -79,13 +90,17 @@ record FencedQuestion(int line, String info, String body) {
     }
   }
 
-  /** Whether its answer depends on the student's run. */
-  boolean needsRun() {
-    return ANSWER.matcher(body).results().anyMatch(answer -> MEDIAN.matcher(answer.group()).find());
+  /** What follows {@code answer:}. */
+  String answer() {
+    return ANSWER.matcher(body).results().map(line -> line.group(1).strip()).findFirst().orElse("");
   }
 
-  private String median(
-      MatchResult named, Experiment experiment, ToDoubleBiFunction<String, Integer> medians) {
+  /** Those that its answer needs from the student's run. */
+  List<Median> medians(Experiment experiment) {
+    return MEDIAN.matcher(answer()).results().map(named -> median(named, experiment)).toList();
+  }
+
+  private Median median(MatchResult named, Experiment experiment) {
     List<String> variants = experiment.variantNames();
     int variant =
         named.group(2) == null && variants.size() == 1
@@ -98,7 +113,6 @@ record FencedQuestion(int line, String info, String body) {
               .formatted(
                   named.group(), English.or(experiment.measureNames()), English.or(variants)));
     }
-    // Three decimals could be read as a thousand.
-    return String.format(Locale.ROOT, "%.4f", medians.applyAsDouble(named.group(1), variant));
+    return new Median(named.group(), named.group(1), variant);
   }
 }

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.experiment.Experiment;
 import sandstore.lab.experiment.ExperimentScripts;
-import sandstore.lab.experiment.ExperimentSession;
-import sandstore.lab.experiment.ResultFiles;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.catalog.LessonCatalog;
@@ -50,6 +48,7 @@ final class ItemCatalog {
   private final Path folder;
   private final List<Lesson> ownLessons = new ArrayList<>();
   private final List<Experiment> ownExperiments = new ArrayList<>();
+  private final Set<String> questionIds = new HashSet<>();
 
   /** Takes the folder of the assignment's file. */
   ItemCatalog(CommandContext context, Path folder) {
@@ -63,6 +62,16 @@ final class ItemCatalog {
 
   List<Experiment> ownExperiments() {
     return List.copyOf(ownExperiments);
+  }
+
+  /** Whether an item of any kind could have this name, which is in lower case. */
+  static boolean isName(String name) {
+    return LessonCatalog.isFile(name)
+        || name.endsWith(SCRIPT)
+        || ExperimentScripts.SHIPPED.contains(name)
+        || parts().contains(name)
+        || exercises().contains(name)
+        || LessonCatalog.graded().stream().anyMatch(lesson -> lesson.id().equals(name));
   }
 
   /**
@@ -135,16 +144,13 @@ final class ItemCatalog {
     Experiment experiment =
         own ? ExperimentScripts.read(beside(name)) : ExperimentScripts.shipped(name);
     if (own) {
-      var _ = new ExperimentSession(context, experiment, new ResultFiles(), ""); // checks its lines
       ownExperiments.add(experiment);
     }
-    ExperimentItem item = new ExperimentItem(experiment, questions);
-    Set<String> ids = new HashSet<>();
-    List<ScreenPart.Question> read = item.questions();
-    for (int i = 0; i < read.size(); i++) {
-      if (!ids.add(read.get(i).id())) {
+    ExperimentItem item = ExperimentItem.of(context, experiment, questions);
+    for (ExperimentQuestion question : item.graded()) {
+      if (!questionIds.add(question.asked().id())) { // assignment answer takes only the id
         throw new FencedQuestion.MistakeException(
-            questions.get(i).line(), "another question has the id " + read.get(i).id());
+            question.line(), "another question has the id " + question.asked().id());
       }
     }
     return item;
@@ -163,15 +169,15 @@ final class ItemCatalog {
     return PartKind.named(name)
         .<Item>map(PartItem::new)
         .or(() -> MissingRule.named(name).map(MissingRuleItem::new))
-        .orElseThrow(() ->
-            unknown(
-                "exercise",
-                name,
-                Streams.concat(
-                        Stream.of("raft"),
-                        Exercise.CATALOG.names().stream(),
-                        Stream.of(MissingRule.values()).map(String::valueOf))
-                    .toList()));
+        .orElseThrow(() -> unknown("exercise", name, exercises()));
+  }
+
+  private static List<String> exercises() {
+    return Streams.concat(
+            Stream.of("raft"),
+            Exercise.CATALOG.names().stream(),
+            Stream.of(MissingRule.values()).map(String::valueOf))
+        .toList();
   }
 
   private static List<String> parts() {

@@ -2,6 +2,7 @@
 package sandstore.lessons.assignment;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.syntax.UsageException;
@@ -14,8 +15,10 @@ final class Points {
   /** The word after such a number. */
   static final String WORD = "(?:points?|pts?|marks?)\\b\\.?";
 
-  private static final Pattern MARK =
-      Pattern.compile("(?i)(" + NUMBER + ") ?(%|percent|per cent|" + WORD + ")\\.?");
+  /** That word, or the sign for a part of the total. */
+  static final String UNIT = "(?:%|percent|per cent|" + WORD + ")";
+
+  private static final Pattern AMOUNT = Pattern.compile("(?i)(" + NUMBER + ") ?(" + UNIT + ")\\.?");
 
   private Points() {}
 
@@ -29,17 +32,29 @@ final class Points {
    * @throws UsageException if it is neither, or more than the total
    */
   static double passMark(String typed, double total) {
-    Matcher mark = MARK.matcher(typed.strip());
-    if (!mark.matches()) {
-      throw new UsageException(
-          "a pass mark needs a number and its unit", "such as 30 points or 60 %");
-    }
-    boolean relative = mark.group(2).matches("(?i)%|per.*");
-    double points = round(read(mark.group(1)) * (relative ? total / 100 : 1));
+    double points =
+        amount(typed, total)
+            .orElseThrow(() ->
+                new UsageException(
+                    "a pass mark needs a number and its unit", "such as 30 points or 60 %"));
     if (points > total) {
       throw new UsageException("the pass mark is above the total of " + text(total) + " points");
     }
     return points;
+  }
+
+  /** The points of {@code 60 %} or {@code 30 points}; empty if it is neither. */
+  static Optional<Double> amount(String typed, double total) {
+    Matcher amount = AMOUNT.matcher(typed.strip());
+    if (!amount.matches()) {
+      return Optional.empty();
+    }
+    boolean relative = amount.group(2).matches("(?i)%|per.*");
+    return Optional.of(round(read(amount.group(1)) * (relative ? total / 100 : 1)));
+  }
+
+  static boolean isAmountIn(String text) {
+    return AMOUNT.matcher(text).find();
   }
 
   static double round(double points) {

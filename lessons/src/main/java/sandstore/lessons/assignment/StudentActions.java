@@ -79,7 +79,7 @@ record StudentActions(CommandContext context) {
   }
 
   private Path copy() {
-    return LabHome.privateFile(home(), "assignment.zip");
+    return AssignmentFiles.copyIn(home());
   }
 
   private Assignment current() throws IOException {

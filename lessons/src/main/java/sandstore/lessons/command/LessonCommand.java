@@ -34,8 +34,11 @@ import sandstore.lessons.catalog.CourseTranscript;
 import sandstore.lessons.catalog.LearnerProgress;
 import sandstore.lessons.catalog.LessonCatalog;
 import sandstore.lessons.engine.driver.LessonSession;
+import sandstore.lessons.grade.LessonItem;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
+import sandstore.lessons.script.Puzzle;
+import sandstore.lessons.work.Student;
 
 /**
  * The action is a parameter and no subcommand: options may stand before it, and the prompt
@@ -328,6 +331,16 @@ public final class LessonCommand implements ImmediateCommand {
             .checked(id, source != null || wasAdded);
     if (!wasAdded && !lesson.isPuzzle()) {
       added.keep(lesson);
+    }
+    Student student = Student.in(context.lab().home());
+    if (student.isKnown() && lesson.isPuzzle()) {
+      lesson = lesson.withSeed(student.variant(lesson.id(), Puzzle.MAX_SEED));
+    } else if (student.isKnown()
+        && !again
+        && !present
+        && progress.screen(lesson.id()) < lesson.screens().size()
+        && LessonItem.skipsWork(context.lab().home(), lesson)) {
+      context.note("for an assignment, an earlier screen is still missing; --again plays them all");
     }
     LessonSession.start(context, lesson, again, present, Optional.ofNullable(leader));
   }

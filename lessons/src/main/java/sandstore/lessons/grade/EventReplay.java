@@ -201,6 +201,6 @@ final class EventReplay {
         question.kind() == ScreenPart.Question.Kind.CHOICE
             ? was.flatMap(right -> said.map(right::equals))
             : said.flatMap(question::isRight);
-    return new ScreenOutcome.Prediction(id, asked.contains(id), said, verdict);
+    return new ScreenOutcome.Prediction(id, asked.contains(id), said, verdict, was);
   }
 }

@@ -32,7 +32,7 @@ record GradedSubmission(
             .filter(result -> !result.screens().isEmpty())
             .map(result ->
                 result
-                    .hints()
+                    .hintsAndSolutions()
                     .or(() ->
                         counted.map(all ->
                             (long) all.getOrDefault(result.screens().getFirst().lesson(), 0))))

@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.work.HelpTaken;
@@ -45,7 +46,7 @@ public record ItemResult(
   /**
    * A question with a student's answer.
    *
-   * @param question its text, in Markdown
+   * @param question its text and its choices, in Markdown
    * @param said empty if she gave none
    * @param expected the right answer, and why it is right; empty if the lab does not know it
    */
@@ -166,14 +167,23 @@ public record ItemResult(
         .toList();
   }
 
-  /** The hints and solutions that were read; empty if the work does not show that. */
+  /** The hints that were read; empty if the work does not show that. */
   public Optional<Long> hints() {
+    return count(HelpTaken::isHint);
+  }
+
+  /** What {@code lesson grade} reports as hints: there, a solution counts as one. */
+  public Optional<Long> hintsAndSolutions() {
+    return count(help -> !help.what().equals(HelpTaken.SKIPPED));
+  }
+
+  private Optional<Long> count(Predicate<HelpTaken> counted) {
     return screens.isEmpty() || screens.stream().anyMatch(screen -> screen.help().isEmpty())
         ? Optional.empty()
         : Optional.of(
             screens.stream()
                 .flatMap(screen -> screen.help().orElseThrow().stream())
-                .filter(HelpTaken::isHint)
+                .filter(counted)
                 .count());
   }
 }

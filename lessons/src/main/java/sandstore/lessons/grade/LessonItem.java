@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallerPaths;
 import sandstore.lab.output.PathRedactor;
@@ -28,6 +29,7 @@ import sandstore.lessons.grade.ItemResult.Fingerprint;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ItemResult.Share;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.Puzzle;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.work.HelpTaken;
@@ -66,19 +68,36 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
     Lesson played = lesson.orElseThrow();
     Path home = context.lab().home();
     Student student = Student.in(home);
-    boolean again =
-        played.isPuzzle()
-            || IntStream.range(
-                    0, Math.min(LearnerProgress.in(home).screen(id), played.screens().size()))
-                .filter(
-                    screen -> !shares(played.screens().get(screen), Optional.empty(), "").isEmpty())
-                .anyMatch(screen -> !StoredPasses.in(home).hasPass(played, screen, student));
     LessonSession.start(
         context,
         played.withSeed(student.variant(id, Puzzle.MAX_SEED)),
-        again,
+        played.isPuzzle() || skipsWork(home, played),
         false,
         Optional.empty());
+  }
+
+  /** Whether the saved place is past a screen with shares that this student has no pass for. */
+  public static boolean skipsWork(Path home, Lesson lesson) {
+    Student student = Student.in(home);
+    int place = Math.min(LearnerProgress.in(home).screen(lesson.id()), lesson.screens().size());
+    return IntStream.range(0, place)
+        .filter(screen -> gradedParts(lesson.screens().get(screen)).findAny().isPresent())
+        .anyMatch(screen -> !StoredPasses.in(home).hasPass(lesson, screen, student));
+  }
+
+  /** The tasks and questions that are its shares. */
+  public List<ScreenPart> gradedParts() {
+    return lesson.stream()
+        .flatMap(known -> LessonTexts.withoutRun(known).screens().stream())
+        .flatMap(LessonItem::gradedParts)
+        .toList();
+  }
+
+  private static Stream<ScreenPart> gradedParts(Lesson.Screen screen) {
+    return screen.parts().stream()
+        .filter(part ->
+            part instanceof ScreenPart.Question
+                || (part instanceof ScreenPart.Task task && task.byLearner()));
   }
 
   @Override
@@ -133,7 +152,8 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
     screens.values().forEach(screen -> remark(screen).ifPresent(remarks::add));
     List<Share> shares = new ArrayList<>();
     String command = "";
-    List<Lesson.Screen> all = lesson.map(Lesson::screens).orElse(List.of());
+    List<Lesson.Screen> all =
+        lesson.map(LessonTexts::withoutRun).map(Lesson::screens).orElse(List.of());
     for (int number = 1; number <= all.size(); number++) {
       Optional<ScreenOutcome> outcome = Optional.ofNullable(screens.get(number));
       List<Share> own =
@@ -186,8 +206,8 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
   private static List<Share> shares(
       Lesson.Screen screen, Optional<ScreenOutcome> outcome, String whyNone) {
     List<Share> shares = new ArrayList<>();
-    for (ScreenPart part : screen.parts()) {
-      if (part instanceof ScreenPart.Task task && task.byLearner()) {
+    for (ScreenPart part : gradedParts(screen).toList()) {
+      if (part instanceof ScreenPart.Task task) {
         String name = "task " + task.id();
         shares.add(
             outcome.map(o -> share(name, task, o)).orElse(new Share(name, Outcome.OWED, whyNone)));
@@ -198,9 +218,9 @@ public record LessonItem(String id, Optional<Lesson> lesson, boolean bound) impl
                 .map(o -> share(name, question, o.prediction(question.id())))
                 .orElse(new Share(name, Outcome.OWED, whyNone))
                 .answering(
-                    question.text(),
+                    question.withChoices(),
                     outcome.flatMap(o -> o.prediction(question.id()).said()).orElse(""),
-                    ""));
+                    question.rightAnswer(outcome.flatMap(o -> o.prediction(question.id()).was()))));
       }
     }
     return shares;

@@ -32,9 +32,14 @@ public record ScreenOutcome(
    * @param said the first answer
    * @param verdict whether it is right, by the events; empty if that is not known, or if a slip may
    *     have changed it
+   * @param was the right answer, by the events; empty if that is not known
    */
   record Prediction(
-      String question, boolean asked, Optional<String> said, Optional<Boolean> verdict) {
+      String question,
+      boolean asked,
+      Optional<String> said,
+      Optional<Boolean> verdict,
+      Optional<String> was) {
     boolean graded() {
       return verdict.isPresent();
     }

@@ -170,7 +170,8 @@ public record Submission(
     return ScreenPass.read(recordings, tree.has(marks) ? text(tree, marks) : List.of());
   }
 
-  static String notesOf(Item item) {
+  /** The name of the file with the notes of an item. */
+  public static String notesOf(Item item) {
     return "notes/" + item.title().replaceAll("[^\\p{Alnum}]+", "-") + ".rec";
   }
 

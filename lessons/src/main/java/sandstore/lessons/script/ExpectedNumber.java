@@ -17,7 +17,7 @@ import sandstore.lab.syntax.UsageException;
 public record ExpectedNumber(BigDecimal value, BigDecimal tolerance, String unit) {
   private static final String PERCENT = "%";
   private static final Pattern QUANTITY =
-      Pattern.compile("(" + TypedNumber.FORM + ") ?(%|\\p{L}[\\p{L}/]{0,19})?\\.?");
+      Pattern.compile("(" + TypedNumber.FORM + ") ?(%|/?\\p{L}[\\p{L}/]{0,19})?\\.?");
   private static final Pattern PLUS_MINUS = Pattern.compile(" ?(?:\u00b1|\\+/?[-\u2212\u2013]) ?");
 
   /** Whether the text begins like a number. */
@@ -32,7 +32,7 @@ public record ExpectedNumber(BigDecimal value, BigDecimal tolerance, String unit
    * @throws UsageException if the text is none of these, or has two meanings
    */
   static ExpectedNumber parse(String text) {
-    String[] sides = PLUS_MINUS.split(text.strip().replaceAll("\\s+", " "), -1);
+    String[] sides = PLUS_MINUS.split(joinUnit(text), -1);
     Matcher middle = QUANTITY.matcher(sides[0]);
     Matcher margin = QUANTITY.matcher(sides.length == 2 ? sides[1] : "0");
     if (sides.length > 2 || !middle.matches() || !margin.matches()) {
@@ -58,23 +58,41 @@ public record ExpectedNumber(BigDecimal value, BigDecimal tolerance, String unit
     return new ExpectedNumber(value, tolerance, unit.isEmpty() ? marginUnit : unit);
   }
 
+  /** Writes {@code MiB per second} and {@code per cent} as one word. */
+  private static String joinUnit(String text) {
+    return text.strip()
+        .replaceAll("\\s+", " ")
+        .replaceAll("(?i)per cent\\b", PERCENT)
+        .replaceAll("(?i)(?: per | / )(?=\\p{L})", "/");
+  }
+
   private static String unitOf(Matcher quantity) {
     return Objects.requireNonNullElse(quantity.group(2), "");
   }
 
-  /** Reads a learner's number, with or without the unit, and returns its plain spelling. */
+  /**
+   * Reads a learner's number, and returns its plain spelling in the unit of the question. She may
+   * type that unit, or one that converts to it.
+   */
   String readAnswer(String typed) {
-    Matcher quantity = QUANTITY.matcher(typed);
+    Matcher quantity = QUANTITY.matcher(joinUnit(typed));
     if (!quantity.matches()) {
       throw TypedNumber.notANumber();
     }
-    if (!unitOf(quantity).isEmpty() && !unitOf(quantity).equalsIgnoreCase(unit)) {
-      throw new UsageException(
-          unit.isEmpty()
-              ? "type the number alone, without " + unitOf(quantity)
-              : "type the number in " + unit + ", not in " + unitOf(quantity));
+    BigDecimal number = TypedNumber.read(quantity.group(1));
+    String given = unitOf(quantity);
+    if (given.isEmpty()) {
+      return TypedNumber.plain(number);
     }
-    return TypedNumber.plain(TypedNumber.read(quantity.group(1)));
+    BigDecimal converted =
+        NumberUnit.convert(number, given, unit)
+            .orElseThrow(() ->
+                new UsageException(
+                    unit.isEmpty()
+                        ? "type the number alone, without " + given
+                        : "type the number in " + unit + ", not in " + given));
+    // It is read again when it is graded, so it must not be too long.
+    return TypedNumber.plain(TypedNumber.read(TypedNumber.plain(converted)));
   }
 
   boolean contains(String plain) {
@@ -94,6 +112,11 @@ public record ExpectedNumber(BigDecimal value, BigDecimal tolerance, String unit
   /** The largest right answer. */
   public String most() {
     return TypedNumber.plain(value.add(tolerance));
+  }
+
+  /** The right answers as plain text: {@code 28 to 38 ms}. */
+  public String range() {
+    return ((tolerance.signum() == 0 ? plain() : least() + " to " + most()) + " " + unit).strip();
   }
 
   /** A number with the unit, in Markdown. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.card.Card;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.syntax.UsageException;
@@ -116,7 +118,42 @@ public sealed interface ScreenPart {
           .or(() -> fixedChoice().map(stored::equals));
     }
 
-    private Optional<String> fixedChoice() {
+    /** The text in Markdown, and each choice as a paragraph. */
+    public String withChoices() {
+      return Stream.concat(Stream.of(text), choices.keySet().stream().map(this::choice))
+          .collect(Collectors.joining("\n\n"));
+    }
+
+    /**
+     * The right choice or range, and why it is right. Empty for a sentence, and if it is not known.
+     *
+     * @param byRun the letter that a run has shown to be right
+     */
+    public String rightAnswer(Optional<String> byRun) {
+      return rightAnswer(byRun, "");
+    }
+
+    /** The same, with words that follow the answer. */
+    public String rightAnswer(Optional<String> byRun, String origin) {
+      String why = because.isEmpty() ? "" : ". " + because;
+      return number
+          .map(ExpectedNumber::range)
+          .or(() ->
+              fixedChoice()
+                  .or(() -> byRun.filter(one -> choices.containsKey(one)))
+                  .map(this::choice))
+          .map(right -> (why.isEmpty() ? right : right.replaceFirst("\\.$", "")) + origin + why)
+          .orElse("");
+    }
+
+    /** The same question, whose number has this unit. */
+    public Question withUnit(String unit) {
+      var named = number.map(old -> new ExpectedNumber(old.value(), old.tolerance(), unit));
+      return new Question(id, text, choices, when, right, named, because, about, evidence, line);
+    }
+
+    /** The letter of the right choice; empty if only a run decides. */
+    public Optional<String> fixedChoice() {
       List<NamedCondition> possible =
           right.values().stream().filter(c -> !c.condition().strip().equals("false")).toList();
       return possible.size() == 1 && possible.getFirst().condition().strip().equals("true")

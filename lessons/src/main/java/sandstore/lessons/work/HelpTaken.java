@@ -29,9 +29,9 @@ public record HelpTaken(String task, String what) {
     return LINE.matcher(line).matches();
   }
 
-  /** A solution counts as one hint. */
+  /** Neither a solution nor a skip is a hint. */
   public boolean isHint() {
-    return !what.equals(SKIPPED);
+    return !what.equals(SKIPPED) && !what.equals(SOLUTION);
   }
 
   @Override

@@ -49,8 +49,9 @@ class AssignmentReaderTest {
             + line
             + "\r\n\r\n<!--\nlesson cap, 1 point\n-->\n");
     lab.run(0, "assignment lint a.md");
-    assertThat(lab.result(AssigningActions.Listing.class))
-        .isEqualTo(new AssigningActions.Listing("Week", Map.of("lesson elections", 2.5), 2.5, 1));
+    assertThat(lab.result(LintAction.Listing.class))
+        .extracting("assignment", "items", "points", "passMark")
+        .containsExactly("Week", Map.of("lesson elections", 2.5), 2.5, 1.0);
   }
 
   @ParameterizedTest

@@ -133,6 +133,7 @@ class AssignmentTest {
     lab.run(0, "solution; puzzle quit");
     solveColours(lab.run(0, "assignment open 1"));
     assertThat(graded(1).reasons()).containsExactly("the solution was shown");
+    assertThat(graded(1).hints()).isZero();
     assertThat(lab.run(0, "puzzle grade work.zip --puzzles ."))
         .containsPattern("work +1 +0 of 0 +0 of 0 +1 +0");
   }

@@ -102,7 +102,7 @@ final class OpenQuestionsTest {
           """
           1,000  | type 1000 or 1
           1.500  | type 1500 or 1.5
-          33 s   | in ms, not in s
+          33 KiB | in ms, not in KiB
           1/3    | not a number
           3 4    | not a number
           1.2.3  | not a number

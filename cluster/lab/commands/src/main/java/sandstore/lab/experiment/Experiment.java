@@ -113,6 +113,13 @@ public record Experiment(
     return measures().stream().map(Step::measure).toList();
   }
 
+  /** Whether a measure is an amount for each second, such as {@code bench.perSecond}. */
+  public boolean measuresRate(String measure) {
+    return measures().stream()
+        .filter(step -> step.kind() == Step.Kind.VALUE && step.measure().equals(measure))
+        .anyMatch(step -> step.text().matches("\\w+\\.\\w*[pP]erSecond"));
+  }
+
   List<Step> measures() {
     return steps.stream().filter(step -> step.kind() != Step.Kind.COMMANDS).toList();
   }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,7 +114,8 @@ public final class ExperimentCommand implements LabCommand {
       paramLabel = "LOCAL",
       arity = "0..1",
       completionCandidates = Names.class,
-      description = "the name of an experiment, or its file")
+      description =
+          "the name of an experiment, or its file; show also takes a .rec of a submission")
   private String name = "";
 
   @Option(
@@ -125,10 +128,13 @@ public final class ExperimentCommand implements LabCommand {
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "decides the order of the trials, and their random faults (default: 1)")
+      description =
+          "decides the order of the trials, and their random faults (default: 1, or yours in an assignment)")
   private @Nullable Integer seed;
 
-  @Option(names = "--again", description = "discard the trials of an unfinished run")
+  @Option(
+      names = "--again",
+      description = "discard an unfinished run, or replace the finished run of an assignment")
   private boolean again;
 
   @Option(
@@ -149,13 +155,66 @@ public final class ExperimentCommand implements LabCommand {
     switch (action) {
       case "list" -> list(context);
       case "new" -> create(context);
-      case "show" -> session(context, ExperimentScripts.find(context, name)).showLast();
-      default -> {
-        Experiment experiment = ExperimentScripts.find(context, name);
-        ExperimentSession session = session(context, experiment);
-        ExperimentScripts.requireConsent(context.agreeingIf(runPrograms), name, experiment);
-        var _ = session.run(trials, seed == null ? 1 : seed, again);
-      }
+      case "show" -> show(context);
+      default -> runTrials(context);
+    }
+  }
+
+  private static Optional<AssignedRuns> assignments() {
+    return ServiceLoader.load(AssignedRuns.class, AssignedRuns.class.getClassLoader()).findFirst();
+  }
+
+  /** The run that the student's assignment asks for under this name. */
+  private Optional<SeededRun> assigned(CommandContext context) throws IOException {
+    Optional<AssignedRuns> runs = assignments().filter(_ -> context.mayRunPrograms());
+    return runs.isEmpty()
+        ? Optional.empty()
+        : runs.get().assigned(context, ExperimentScripts.nameOf(context.local(name)));
+  }
+
+  /** A student who got a packed assignment has no file of its script. */
+  private Experiment find(CommandContext context, Optional<SeededRun> assigned) throws IOException {
+    return assigned.isPresent() && ExperimentScripts.fileOf(context, name).isEmpty()
+        ? assigned.get().experiment()
+        : ExperimentScripts.find(context, name);
+  }
+
+  private void show(CommandContext context) throws IOException {
+    if (name.endsWith(".rec") && assignments().isPresent()) {
+      ExperimentResult run = assignments().orElseThrow().handedIn(context, context.local(name));
+      session(context, run.experiment()).show(run);
+    } else {
+      session(context, find(context, assigned(context))).showLast();
+    }
+  }
+
+  private void runTrials(CommandContext context) throws IOException, InterruptedException {
+    Optional<SeededRun> assigned = assigned(context);
+    Experiment experiment = find(context, assigned);
+    ExperimentSession session = session(context, experiment);
+    ExperimentScripts.requireConsent(context.agreeingIf(runPrograms), name, experiment);
+    Optional<SeededRun> counting =
+        assigned.filter(run ->
+            run.isRunOf(experiment, trials == null ? experiment.trials() : trials)
+                && (seed == null || run.seed() == seed));
+    if (counting.isEmpty()) {
+      assigned.ifPresent(_ ->
+          context.note(
+              "this run does not count for your assignment, because its script, trials or seed"
+                  + " differ; assignment open runs the one that counts"));
+      var _ = session.run(trials, seed == null ? 1 : seed, again);
+      return;
+    }
+    SeededRun run = counting.get();
+    Optional<ExperimentResult> finished = run.read(run.linesIn(context.lab().home()));
+    if (finished.isPresent() && !again) { // her answers are about its medians
+      context.note("this is the finished run of your assignment; --again replaces it");
+      session.show(finished.get());
+    } else {
+      context.note(
+          "this run counts for your assignment"
+              + (finished.isPresent() ? "; compare your answers with its new medians" : ""));
+      var _ = session.run(null, run.seed(), again);
     }
   }
 

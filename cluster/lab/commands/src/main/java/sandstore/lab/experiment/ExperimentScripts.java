@@ -71,7 +71,7 @@ public final class ExperimentScripts {
     return shipped(typed);
   }
 
-  private static Optional<Path> fileOf(CommandContext context, String typed) {
+  static Optional<Path> fileOf(CommandContext context, String typed) {
     return Stream.of(withExtension(typed), typed)
         .filter(name -> !SHIPPED.contains(name))
         .map(context::local)
@@ -94,6 +94,11 @@ public final class ExperimentScripts {
     if (file.isEmpty() || !context.consent().store().isOwn(file.get())) {
       context.consent().require(withExtension(checked.name()), programs);
     }
+  }
+
+  /** The script in a text, without the right to start a program. */
+  public static Experiment parse(String name, String text) {
+    return ExperimentParser.parse(name, text);
   }
 
   /** The script in a file, without the right to start a program. */

@@ -51,6 +51,11 @@ public final class ExperimentSession {
     files.check(context, experiment.name(), false);
   }
 
+  /** The unit of each measure, in the order of the script. */
+  public Map<String, ChartUnit> units() {
+    return units;
+  }
+
   /** The trials of the last {@link #run} that have failed, although each part has worked. */
   public int failuresOfClusters() {
     return failuresOfClusters;

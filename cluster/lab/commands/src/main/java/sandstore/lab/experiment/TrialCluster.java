@@ -124,7 +124,8 @@ final class TrialCluster implements Closeable {
       }
       CommandResult result = run(line);
       requireWorkingParts(step);
-      if (!line.allows(result)) {
+      // Each line was checked before the run, so a refusal is about the cluster: a missing file.
+      if (line.mustFail() ? result.status() == 0 : !line.allows(result)) {
         throw new LineFailedException(
             step,
             result.status() == 0

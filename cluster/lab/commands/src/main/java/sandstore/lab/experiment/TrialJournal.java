@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import sandstore.lab.output.OutputFile;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.JsonLines;
@@ -56,16 +57,7 @@ final class TrialJournal {
    * cannot.
    */
   private static String prefix(Experiment experiment) throws IOException {
-    List<Object> parts =
-        List.of(
-            experiment.variables(),
-            experiment.block(),
-            experiment.setup().size(),
-            experiment
-                .allSteps()
-                .map(step -> List.of(step.kind(), step.measure(), step.text()))
-                .toList());
-    Hasher hash = Hashing.sha256().newHasher().putString(parts.toString(), UTF_8);
+    Hasher hash = Hashing.sha256().newHasher().putString(commandsOf(experiment), UTF_8);
     var statements =
         experiment.variants().stream()
             .flatMap(variant -> Experiment.statements(experiment.allSteps().toList(), variant));
@@ -76,6 +68,18 @@ final class TrialJournal {
               .asBytes());
     }
     return hash.hash().toString().substring(0, 16) + "_";
+  }
+
+  static String commandsOf(Experiment experiment) {
+    return List.of(
+            experiment.variables(),
+            experiment.block(),
+            experiment.setup().size(),
+            experiment
+                .allSteps()
+                .map(step -> List.of(step.kind(), step.measure(), step.text()))
+                .toList())
+        .toString();
   }
 
   /** The trials of an unfinished run. */
@@ -110,34 +114,53 @@ final class TrialJournal {
     Files.deleteIfExists(unfinished);
   }
 
-  /** The name of the file, and then the lines of the finished run; none if there is none. */
+  /**
+   * The name of the file, and then the lines of the finished run. Without one, it takes the last
+   * finished run of any script with this seed. None if there is none.
+   */
   List<String> finishedLines() throws IOException {
+    Optional<Path> file =
+        Files.exists(finished)
+            ? Optional.of(finished)
+            : newestFirst(finished.resolveSibling(""), name -> hasSeed(name, header.seed()))
+                .stream()
+                .findFirst();
     List<String> lines = new ArrayList<>();
-    if (Files.exists(finished)) {
-      lines.add(String.valueOf(finished.getFileName()));
-      lines.addAll(Files.readAllLines(finished));
+    if (file.isPresent()) {
+      lines.add(String.valueOf(file.get().getFileName()));
+      lines.addAll(Files.readAllLines(file.get()));
     }
     return lines;
   }
 
-  /** Reads {@link #finishedLines}; empty if they are of another script, size or seed. */
-  Optional<Stored> readFinished(List<String> lines) {
-    return lines.indexOf(String.valueOf(finished.getFileName())) == 0
+  private static boolean hasSeed(String name, long seed) {
+    return name.endsWith("_" + seed + FINISHED);
+  }
+
+  /** Whether {@link #finishedLines} are of this script, number of trials and seed. */
+  boolean hasWritten(List<String> lines) {
+    return lines.indexOf(String.valueOf(finished.getFileName())) == 0;
+  }
+
+  /** Reads {@link #finishedLines}; empty if they are of another seed. */
+  static Optional<Stored> readFinished(List<String> lines, long seed) {
+    return !lines.isEmpty() && hasSeed(lines.getFirst(), seed)
         ? read(lines.subList(1, lines.size()))
         : Optional.empty();
   }
 
+  private static List<Path> newestFirst(Path folder, Predicate<String> named) throws IOException {
+    List<Path> files = Files.isDirectory(folder) ? MoreFiles.listFiles(folder) : List.of();
+    return files.stream()
+        .filter(file -> named.test(String.valueOf(file.getFileName())))
+        .sorted(Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed())
+        .toList();
+  }
+
   /** The last run of this script that has a trial. */
   static Optional<Stored> latest(Path home, Experiment experiment) throws IOException {
-    List<Path> files =
-        Files.isDirectory(folder(home)) ? MoreFiles.listFiles(folder(home)) : List.of();
     String prefix = prefix(experiment);
-    var newestFirst =
-        files.stream()
-            .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
-            .sorted(
-                Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed());
-    for (Path file : newestFirst.toList()) {
+    for (Path file : newestFirst(folder(home), name -> name.startsWith(prefix))) {
       Optional<Stored> stored = read(file).filter(run -> !run.records().isEmpty());
       if (stored.isPresent()) {
         return stored;
