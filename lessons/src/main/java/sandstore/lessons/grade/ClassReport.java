@@ -2,16 +2,12 @@ package sandstore.lessons.grade;
 
 import com.google.common.base.Joiner;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import sandstore.lab.reply.Markup;
 import sandstore.lab.reply.ResultKind;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
-import sandstore.lessons.work.HelpTaken;
 
 /** The report of {@code lesson grade} and {@code exercise grade}, which know no assignment. */
 public final class ClassReport {
@@ -21,8 +17,8 @@ public final class ClassReport {
   private static final String ONLY_A_SEARCH =
       "A task is a stage in which a search in memory found no failure. That is no proof.";
 
-  private final List<Lesson> lessons;
-  private final List<GradedSubmission> all;
+  private final List<Grade> rows;
+  private final List<MissTally.Miss<Asked>> missed;
 
   /** The tasks of a programming exercise; 0 in a report about lessons. */
   private final int stages;
@@ -50,7 +46,20 @@ public final class ClassReport {
       long hints,
       boolean hintsKnown,
       long unaided,
-      List<String> remarks) {}
+      List<String> remarks) {
+
+    /** The cells that the table and the CSV file have in common. */
+    private List<Object> cells(String name, String unknown) {
+      Object read = hintsKnown ? hints : unknown;
+      return List.of(name, lessons.size(), tasks, tasksOf, right, predictions, read, unaided);
+    }
+  }
+
+  private record Asked(String lesson, ScreenPart.Question question) {
+    String name() {
+      return lesson + "/" + question.id();
+    }
+  }
 
   /**
    * @param answered all answers
@@ -64,9 +73,10 @@ public final class ClassReport {
   }
 
   ClassReport(List<Lesson> lessons, List<GradedSubmission> all, int stages) {
+    List<Lesson> neutral = lessons.stream().map(LessonTexts::withoutRun).toList();
     this.stages = stages;
-    this.lessons = lessons.stream().map(LessonTexts::withoutRun).toList();
-    this.all = List.copyOf(all);
+    rows = all.stream().map(one -> one.grade(neutral, stages)).toList();
+    missed = missed(neutral, all);
   }
 
   /** Grades all lessons and puzzles that these submissions have. */
@@ -107,22 +117,14 @@ public final class ClassReport {
     return new ClassReport(List.of(), rows, stages);
   }
 
-  /**
-   * A question with wrong answers.
-   *
-   * @param most the wrong answer that most learners gave
-   */
-  private record Missed(
-      String lesson, ScreenPart.Question question, int wrong, int answered, String most) {}
-
   /** Number of submissions. */
   public int size() {
-    return all.size();
+    return rows.size();
   }
 
   /** Number of submissions with remarks other than warnings. */
   public long withRemarks() {
-    return all.stream()
+    return rows.stream()
         .filter(
             g -> g.remarks().stream().anyMatch(remark -> !remark.startsWith(ItemResult.WARNING)))
         .count();
@@ -131,26 +133,10 @@ public final class ClassReport {
   /** For programs. */
   public Grades fields() {
     return new Grades(
-        missed().stream()
-            .map(m ->
-                new Mistake(
-                    m.answered(), m.wrong(), m.most(), m.lesson() + "/" + m.question().id()))
+        missed.stream()
+            .map(m -> new Mistake(m.graded(), m.missed(), m.most(), m.subject().name()))
             .toList(),
-        all.stream().map(this::grade).toList());
-  }
-
-  private Grade grade(GradedSubmission g) {
-    return new Grade(
-        g.who(),
-        g.lessons(),
-        guidedTasks(g),
-        tasksOf(g.lessons()),
-        g.right(),
-        g.graded(),
-        g.hints(),
-        g.hintsKnown(),
-        unaidedTasks(g, true),
-        g.remarks());
+        rows);
   }
 
   /** In Markdown, which is also shown on the terminal. */
@@ -163,24 +149,19 @@ public final class ClassReport {
             | who | lessons | tasks | predictions | hints | unaided |
             |---|---|---|---|---|---|
             """);
-    for (GradedSubmission g : all) {
-      String who = Markup.markdown(g.who());
-      String tasks = guidedTasks(g) + " of " + tasksOf(g.lessons());
-      page.append("| %s | %s | %s ".formatted(who, g.lessons().size(), tasks));
+    for (Grade g : rows) {
       page.append(
-          "| %s of %s | %s | %s |\n"
-              .formatted(
-                  g.right(), g.graded(), g.hintsKnown() ? g.hints() : "?", unaidedTasks(g, true)));
+          "| %s | %s | %s of %s | %s of %s | %s | %s |\n"
+              .formatted(g.cells(Markup.markdown(g.who()), "?").toArray()));
     }
-    if (all.stream().anyMatch(g -> !g.remarks().isEmpty())) {
+    if (rows.stream().anyMatch(g -> !g.remarks().isEmpty())) {
       page.append("\n## Remarks\n\n");
-      all.forEach(g ->
+      rows.forEach(g ->
           g.remarks()
               .forEach(r ->
                   page.append(
                       "- %s: %s\n".formatted(Markup.markdown(g.who()), Markup.markdown(r)))));
     }
-    List<Missed> missed = missed();
     if (!missed.isEmpty()) {
       page.append("\n## Predictions with wrong answers, the most missed first\n\n");
       missed.forEach(m -> page.append(line(m)));
@@ -192,10 +173,11 @@ public final class ClassReport {
         .toList();
   }
 
-  private static String line(Missed m) {
-    String question = m.question().text().replaceAll("\\s*\n\\s*", " ");
+  private static String line(MissTally.Miss<Asked> m) {
+    ScreenPart.Question question = m.subject().question();
+    String text = question.text().replaceAll("\\s*\n\\s*", " ");
     return "- **%s of %s** in %s: %s Most wrong answers were %s\n"
-        .formatted(m.wrong(), m.answered(), m.lesson(), question, m.question().choice(m.most()));
+        .formatted(m.missed(), m.graded(), m.subject().lesson(), text, question.choice(m.most()));
   }
 
   /**
@@ -206,82 +188,32 @@ public final class ClassReport {
     StringBuilder table =
         new StringBuilder(
             "\uFEFFname,lessons,tasks,tasks_of,predictions_right,predictions,hints,unaided,remarks\r\n");
-    for (GradedSubmission g : all) {
-      table
-          .append(
-              Joiner.on(',')
-                  .join(
-                      Markup.spreadsheet(g.who()),
-                      g.lessons().size(),
-                      guidedTasks(g),
-                      tasksOf(g.lessons()),
-                      g.right(),
-                      g.graded(),
-                      g.hintsKnown() ? g.hints() : "",
-                      unaidedTasks(g, true),
-                      Markup.spreadsheet(String.join("; ", g.remarks()))))
-          .append("\r\n");
+    for (Grade g : rows) {
+      Joiner.on(',').appendTo(table, g.cells(Markup.spreadsheet(g.who()), ""));
+      table.append(',').append(Markup.spreadsheet(String.join("; ", g.remarks()))).append("\r\n");
     }
     return table.toString();
   }
 
-  private long guidedTasks(GradedSubmission g) {
-    return g.tasks() - unaidedTasks(g, false);
-  }
-
-  /**
-   * They count apart, so that editions with and without them give the same grades.
-   *
-   * @param alone leaves out those whose solution was shown
-   */
-  private long unaidedTasks(GradedSubmission g, boolean alone) {
-    return lessons.stream()
-        .mapToLong(lesson ->
-            lesson
-                .tasks()
-                .filter(task ->
-                    task.guidance().unaided()
-                        && g.outcomes().stream()
-                            .anyMatch(o ->
-                                o.lesson().equals(lesson.id())
-                                    && o.done().contains(task.id())
-                                    && !(alone && o.took(task.id(), HelpTaken.SOLUTION))))
-                .count())
-        .sum();
-  }
-
-  private long tasksOf(List<String> ids) {
-    return stages
-        + lessons.stream()
-            .filter(l -> ids.contains(l.id()))
-            .mapToLong(l -> l.tasks().filter(t -> !t.guidance().unaided()).count())
-            .sum();
-  }
-
-  /** Those with the largest share of wrong answers first. */
-  private List<Missed> missed() {
-    return lessons.stream()
-        .flatMap(lesson -> lesson.questions().flatMap(q -> missed(lesson, q).stream()))
-        .sorted(
-            Comparator.comparingDouble((Missed m) -> -(double) m.wrong() / m.answered())
-                .thenComparingInt(m -> -m.wrong()))
-        .toList();
-  }
-
-  private Optional<Missed> missed(Lesson lesson, ScreenPart.Question question) {
-    List<ScreenOutcome.Prediction> answers =
+  private static List<MissTally.Miss<Asked>> missed(
+      List<Lesson> lessons, List<GradedSubmission> all) {
+    MissTally<Asked> tally = new MissTally<>();
+    for (Lesson lesson : lessons) {
+      for (ScreenPart.Question question : lesson.questions().toList()) {
+        Asked asked = new Asked(lesson.id(), question);
         all.stream()
-            .flatMap(g -> g.outcomes().stream())
-            .filter(o -> o.lesson().equals(lesson.id()))
-            .flatMap(o -> o.predictions().stream())
-            .filter(p -> p.question().equals(question.id()) && p.graded())
-            .toList();
-    List<String> wrong =
-        answers.stream().filter(p -> !p.right()).map(p -> p.said().orElseThrow()).toList();
-    return wrong.stream()
-        .distinct()
-        .sorted()
-        .max(Comparator.comparingInt(choice -> Collections.frequency(wrong, choice)))
-        .map(most -> new Missed(lesson.id(), question, wrong.size(), answers.size(), most));
+            .flatMap(one -> one.outcomesOf(lesson))
+            .flatMap(outcome -> outcome.predictions().stream())
+            .filter(answer -> answer.question().equals(question.id()) && answer.graded())
+            .forEach(answer -> {
+              if (answer.right()) {
+                tally.right(asked);
+              } else {
+                tally.wrong(asked, List.of(answer.said().orElseThrow()));
+              }
+            });
+      }
+    }
+    return tally.worstFirst();
   }
 }

@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.ItemResult.Share;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+import sandstore.lessons.work.HelpTaken;
 
 /**
  * A row of the report of {@code lesson grade} or {@code exercise grade}.
@@ -81,23 +84,45 @@ record GradedSubmission(
         .filter(_ -> handIn.submission().isEmpty());
   }
 
-  long tasks() {
-    return outcomes.stream().mapToLong(o -> o.done().size()).sum();
+  Stream<ScreenOutcome> outcomesOf(Lesson lesson) {
+    return outcomes.stream().filter(outcome -> outcome.lesson().equals(lesson.id()));
   }
 
-  long right() {
-    return predictions().stream().filter(ScreenOutcome.Prediction::right).count();
-  }
-
-  long graded() {
-    return predictions().stream().filter(ScreenOutcome.Prediction::graded).count();
-  }
-
-  List<String> lessons() {
-    return outcomes.stream().map(ScreenOutcome::lesson).distinct().toList();
-  }
-
-  private List<ScreenOutcome.Prediction> predictions() {
-    return outcomes.stream().flatMap(o -> o.predictions().stream()).toList();
+  /**
+   * Counts the work. Unaided tasks count apart, so that editions with and without them give the
+   * same grades.
+   *
+   * @param stages the tasks of a programming exercise
+   */
+  ClassReport.Grade grade(List<Lesson> known, int stages) {
+    List<String> played = outcomes.stream().map(ScreenOutcome::lesson).distinct().toList();
+    long guided = outcomes.stream().mapToLong(outcome -> outcome.done().size()).sum();
+    long guidedOf = stages;
+    long unaided = 0;
+    for (Lesson lesson : known.stream().filter(one -> played.contains(one.id())).toList()) {
+      for (ScreenPart.Task task : lesson.tasks().toList()) {
+        List<ScreenOutcome> done =
+            outcomesOf(lesson).filter(outcome -> outcome.done().contains(task.id())).toList();
+        if (!task.guidance().unaided()) {
+          guidedOf++;
+        } else if (!done.isEmpty()) {
+          guided--;
+          unaided += done.stream().allMatch(one -> one.took(task.id(), HelpTaken.SOLUTION)) ? 0 : 1;
+        }
+      }
+    }
+    List<ScreenOutcome.Prediction> answers =
+        outcomes.stream().flatMap(outcome -> outcome.predictions().stream()).toList();
+    return new ClassReport.Grade(
+        who,
+        played,
+        guided,
+        guidedOf,
+        answers.stream().filter(ScreenOutcome.Prediction::right).count(),
+        answers.stream().filter(ScreenOutcome.Prediction::graded).count(),
+        hints,
+        hintsKnown,
+        unaided,
+        remarks);
   }
 }
