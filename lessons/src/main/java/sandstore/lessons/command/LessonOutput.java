@@ -101,7 +101,7 @@ public record LessonOutput(CommandContext context, boolean force) {
   }
 
   /** A folder for several files. It need not exist yet. */
-  OutputFolder folder(String named) {
+  public OutputFolder folder(String named) {
     return new OutputFolder(context.local(named), force, paths());
   }
 
