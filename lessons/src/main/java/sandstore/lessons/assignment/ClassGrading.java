@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.grade.Grader;
 import sandstore.lessons.grade.HandIn;
@@ -72,7 +73,8 @@ final class ClassGrading {
             assignment.passMark(),
             rows.stream().map(GradedClass.GradedStudent::grade).toList(),
             assignment.deadline().map(deadline -> DueDate.text(deadline.due())).orElse(""),
-            leftOut.stream().map(Style::sanitize).toList()),
+            leftOut.stream().map(Style::sanitize).toList(),
+            ClassMiss.in(assignment.items(), rows)),
         rows,
         entries);
   }
@@ -113,7 +115,8 @@ final class ClassGrading {
         files.who(),
         counted.grade().withRemarks(remarks),
         counted.items().stream().map(DecidedItem::result).toList(),
-        counted.upload());
+        counted.upload(),
+        Stream.concat(files.own().stream(), files.unusable().stream()).toList());
   }
 
   private void addEntries(Roster.Member who, GradedAttempt counted) {

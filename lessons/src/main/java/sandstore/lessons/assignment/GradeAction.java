@@ -50,6 +50,11 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     DecisionFile decisions = DecisionFile.read(decisionFile);
     Map<OutputFile, GradeFormat> reports = reports(assignment);
     List<Path> classFiles = new ArrayList<>(SubmissionActions.paths(context, work));
+    FeedbackFolder feedback = null;
+    if (options.feedback != null) {
+      feedback = FeedbackFolder.of(output, options.feedback, assignment, classFiles);
+      classFiles.add(feedback.folder().path());
+    }
     reports.keySet().forEach(report -> classFiles.add(report.path()));
     classFiles.add(decisionFile);
     Optional<ReturnedGrades> returned =
@@ -96,7 +101,11 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
       texts.put(returned.get().file(), filled.text());
       text.addAll(filled.notes());
     }
-    OutputFile.writeAll(texts);
+    if (feedback == null) {
+      OutputFile.writeAll(texts);
+    } else {
+      text.addAll(feedback.write(graded.students(), texts));
+    }
     texts.keySet().forEach(report -> text.add("wrote " + report.path()));
     long open =
         graded.entries().stream()

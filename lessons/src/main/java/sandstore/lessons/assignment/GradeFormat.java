@@ -103,6 +103,7 @@ enum GradeFormat {
         "%s points, %s to pass. %s\n"
             .formatted(Points.text(book.points()), Points.text(book.passMark()), NO_PROOF));
     book.leftOut().forEach(line -> page.append("\nLeft out: " + Markup.markdown(line) + "\n"));
+    page.append(book.students().size() > 1 ? ClassMiss.markdown(book.missed()) : "");
     for (StudentGrade student : book.students()) {
       String who = Markup.markdown((student.who() + " " + student.name()).strip());
       page.append("\n## %s: %s, %s\n\n".formatted(who, student.shown(), student.result()));

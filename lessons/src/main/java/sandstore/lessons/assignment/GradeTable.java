@@ -33,6 +33,7 @@ final class GradeTable {
       lines.addAll(items(only.items(), ItemGrade::explanation));
     } else {
       lines.addAll(table(book, columns));
+      lines.addAll(ClassMiss.lines(book.missed(), columns));
     }
     for (StudentGrade student : book.students()) {
       student

@@ -13,6 +13,7 @@ import sandstore.lab.reply.ResultKind;
  * @param due with its time zone; empty if there is no deadline
  * @param leftOut the files, rows of the roster and decisions that have no effect, each with its
  *     reason
+ * @param missed what the class has missed, the worst first
  */
 @ResultKind("assignment-grades")
 record Gradebook(
@@ -21,7 +22,8 @@ record Gradebook(
     double passMark,
     List<StudentGrade> students,
     String due,
-    List<String> leftOut) {
+    List<String> leftOut,
+    List<ClassMiss> missed) {
 
   long count(String result) {
     return students.stream().filter(student -> student.result().equals(result)).count();

@@ -16,7 +16,12 @@ record GradedClass(Gradebook book, List<GradedStudent> students, List<ReviewEntr
    *
    * @param results one for each item of the assignment
    * @param upload the submission that counts; empty if there is none
+   * @param uploads all her files, also the damaged ones
    */
   record GradedStudent(
-      Roster.Member who, StudentGrade grade, List<ItemResult> results, Optional<Upload> upload) {}
+      Roster.Member who,
+      StudentGrade grade,
+      List<ItemResult> results,
+      Optional<Upload> upload,
+      List<Upload> uploads) {}
 }

@@ -49,6 +49,12 @@ final class GradingOptions {
   List<String> reports = List.of();
 
   @Option(
+      names = "--feedback",
+      paramLabel = "DIR",
+      description = "grade: write a page of feedback for each student into this folder")
+  @Nullable String feedback;
+
+  @Option(
       names = "--decisions",
       paramLabel = "FILE",
       description = "grade: the file of your decisions (default: week1.decisions beside week1.md)")
