@@ -75,10 +75,10 @@ public final class AssignmentCommand implements ImmediateCommand {
         "week1.md downloads",
         2,
         Integer.MAX_VALUE,
-        "--student --roster --id-column --return --report --feedback --decisions --for --pass-mark --run-programs --allow --time-limit --again --force"),
+        "--student --roster --id-column --return --report --feedback --decisions --for --pass-mark --run-programs --allow --time-limit --again --reveal --force"),
     REVIEW("why", 0, Integer.MAX_VALUE, ""),
     DECIDE("1 2.5 \"a comment\"", 2, Integer.MAX_VALUE, ""),
-    AUTOGRADER("week1.md autograder.zip", 2, 2, "--for --java --force");
+    AUTOGRADER("week1.md autograder.zip", 2, 2, "--for --java --lab-url --reveal --force");
 
     private final String example;
     private final int fewest;

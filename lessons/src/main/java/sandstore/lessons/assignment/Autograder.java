@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
+import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,33 +14,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HexFormat;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.TrialFolder;
 import sandstore.lab.output.OutputFile;
+import sandstore.lab.output.OutputKind;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.ResourceText;
+import sandstore.lessons.command.LessonOutput;
 import sandstore.lessons.grade.Item;
 
-/** The files that let a hosted service grade an assignment. The lab itself is among them. */
+/** The files that let a hosted service grade an assignment, with a copy of the lab. */
 final class Autograder {
   private static final String PACK = "assignment.zip";
-  private static final String LICENCES = "licenses";
 
-  /** Each program with its package in Ubuntu. */
-  private static final String LANGUAGES = "python3:python3 node:nodejs go:golang-go";
+  /** For all programs together, of Gradescope's default of ten minutes. */
+  private static final long GRADESCOPE_SECONDS = 500;
 
-  /** Of Gradescope's default of ten minutes. */
-  private static final long SECONDS_FOR_PROGRAMS = 500;
+  /** Likewise of Classroom 50's 15 minutes, in which it also installs the languages. */
+  private static final long CLASSROOM_SECONDS = 600;
+
+  /** Classroom 50 refuses a packed folder above 10 MiB. The rest is for the scripts. */
+  private static final long MAX_CLASSROOM_BYTES = (10 << 20) - (64 << 10);
 
   /** The exercises need the compiler, and a student's program may use any part of Java SE. */
   private static final String MODULES =
@@ -48,11 +54,16 @@ final class Autograder {
 
   private final CommandContext context;
   private final Assignment assignment;
+  private final boolean reveal;
   private final Path root = Path.of(System.getProperty("lab.root", ""));
   private final Path jar = Path.of(System.getProperty("lab.jar", ""));
 
-  /** Throws {@link UsageException} if this lab cannot copy itself. */
-  Autograder(CommandContext context, Assignment assignment) {
+  /**
+   * @param reveal whether students see the grades of answers that they can change
+   * @throws UsageException if this lab cannot copy itself
+   */
+  Autograder(CommandContext context, Assignment assignment, boolean reveal) {
+    this.reveal = reveal;
     this.context = context;
     this.assignment = assignment;
     if (!Files.isRegularFile(jar)) {
@@ -60,18 +71,61 @@ final class Autograder {
     }
   }
 
-  /** Writes the folder for Classroom 50, which brings its own Java. */
-  void writeFolder(Path folder) throws IOException {
-    addLab(folder);
-    addScript(folder, "autograder.py");
-    // The lab's own jar is not compressed, and GitHub takes no file above 100 MB.
-    try (var in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(jar)));
-        var out =
-            new ZipOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(folder.resolve("lab/lab.jar"))))) {
-      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-        out.putNextEntry(new ZipEntry(entry.getName()));
-        in.transferTo(out);
+  /**
+   * Writes the folder for Classroom 50. The lab is too large for it, so it goes into a zip file
+   * beside the folder, which the script downloads and checks.
+   *
+   * @param address of the web folder with that file; empty for a release in the teacher's
+   *     organization
+   * @return that file. Its name and its bytes depend only on the lab
+   */
+  Path writeFolder(LessonOutput output, String named, String address) throws IOException {
+    byte[] pack = AssignmentFiles.pack(assignment);
+    Path folder = output.site(named).path().toAbsolutePath().normalize();
+    requireRoom(folder, pack.length);
+    try (TrialFolder scratch = TrialFolder.create(context.lab().settings(), "autograder")) {
+      Path packed = scratch.path().resolve("lab.zip");
+      packLab(packed);
+      String hash = MoreFiles.asByteSource(packed).hash(Hashing.sha256()).toString();
+      String name = "sandstore-lab-" + hash.substring(0, 12) + ".zip";
+      OutputFile lab =
+          output.file(folder.resolveSibling(name).toString(), OutputKind.NONE.orEqual());
+      lab.write(out -> Files.copy(packed, out));
+      Files.write(folder.resolve(PACK), pack);
+      addScript(
+          folder,
+          "autograder.py",
+          CLASSROOM_SECONDS,
+          Map.of("@LAB@", name, "@SHA256@", hash, "@ADDRESS@", address));
+      Files.writeString(
+          folder.resolve("runtime.json"), ResourceText.of(Autograder.class, "runtime.json"));
+      return lab.path();
+    }
+  }
+
+  /** With {@code --force}, the folder can have other files, such as an earlier copy of the lab. */
+  private static void requireRoom(Path folder, long packBytes) throws IOException {
+    long bytes = packBytes;
+    for (Path file : MoreFiles.fileTraverser().depthFirstPreOrder(folder)) {
+      if (Files.isRegularFile(file) && !file.equals(folder.resolve(PACK))) {
+        bytes += Files.size(file);
+      }
+    }
+    if (bytes > MAX_CLASSROOM_BYTES) {
+      throw new UsageException(
+          "Classroom 50 takes 10 MiB, and the folder would have %s; nothing was written"
+              .formatted(ByteSizes.of(bytes)),
+          bytes > packBytes ? "name a new folder" : "make your own lessons smaller");
+    }
+  }
+
+  private void packLab(Path zip) throws IOException {
+    try (var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
+      for (Map.Entry<String, Path> file : labFiles().entrySet()) {
+        ZipEntry entry = new ZipEntry(file.getKey());
+        entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+        out.putNextEntry(entry);
+        Files.copy(file.getValue(), out);
       }
     }
   }
@@ -88,10 +142,18 @@ final class Autograder {
       context.progress("autograder", 0, 3, "steps", "Java");
       addJava(java.orElse(Path.of(System.getProperty("java.home"))), runtime);
       context.progress("autograder", 1, 3, "steps", "the lab");
-      addLab(folder);
-      copyTree(jar, folder.resolve("lab/lab.jar"));
-      for (String script : List.of("setup.sh", "run_autograder")) {
-        addScript(folder, script);
+      for (Map.Entry<String, Path> file : labFiles().entrySet()) {
+        Path copy = folder.resolve(file.getKey());
+        MoreFiles.createParentDirectories(copy);
+        copyTree(file.getValue(), copy);
+      }
+      Files.write(folder.resolve(PACK), AssignmentFiles.pack(assignment));
+      for (String script : List.of("setup.sh", "install-node", "run_autograder")) {
+        addScript(
+            folder,
+            script,
+            GRADESCOPE_SECONDS,
+            Map.of("@PROGRAMS@", Boolean.toString(assignment.runsPrograms())));
       }
       context.progress("autograder", 2, 3, "steps", "the zip file");
       Path packed = scratch.path().resolve("autograder.zip");
@@ -106,13 +168,7 @@ final class Autograder {
 
   /** A JDK is trimmed. The Java of the lab's archive has no tool for that, and needs none. */
   private void addJava(Path home, Path runtime) throws IOException {
-    if (!isForGradescope(home.resolve("bin/java"))) {
-      throw new UsageException(
-          "Gradescope needs a Java for Linux on x86-64, and "
-              + home
-              + " is none; nothing was written",
-          "unpack the lab's archive for linux-x86_64, and add --java with its folder runtime");
-    }
+    GradescopeJava.require(home);
     Optional<ToolProvider> jlink = ToolProvider.findFirst("jlink");
     var ignored = new PrintWriter(Writer.nullWriter());
     if (!Files.isSameFile(home, Path.of(System.getProperty("java.home")))
@@ -124,6 +180,7 @@ final class Autograder {
                     ignored,
                     "--add-modules",
                     MODULES,
+                    "--strip-java-debug-attributes",
                     "--no-header-files",
                     "--no-man-pages",
                     "--output",
@@ -134,31 +191,28 @@ final class Autograder {
     }
   }
 
-  /** By the header of an ELF file: 64 bits, and the machine 62. */
-  private static boolean isForGradescope(Path program) throws IOException {
-    return Files.isRegularFile(program)
-        && HexFormat.of()
-            .formatHex(MoreFiles.asByteSource(program).slice(0, 20).read())
-            .matches("7f454c4602.{26}3e00");
-  }
-
-  /** All but the jar. */
-  private void addLab(Path folder) throws IOException {
-    Path lab = Files.createDirectories(folder.resolve("lab/lab-shell")).resolveSibling("");
-    for (String name : List.of("lab-shell/lab", "lab-shell/build.sh", "LICENSE", LICENCES)) {
-      if (Files.exists(root.resolve(name))) {
-        copyTree(root.resolve(name), lab.resolve(name));
+  /** The lab without a Java, by the names in an autograder. */
+  private SortedMap<String, Path> labFiles() {
+    SortedMap<String, Path> files = new TreeMap<>(Map.of("lab/lab.jar", jar));
+    for (String name : List.of("lab-shell/lab", "lab-shell/build.sh", "LICENSE", "licenses")) {
+      for (Path file : MoreFiles.fileTraverser().depthFirstPreOrder(root.resolve(name))) {
+        if (Files.isRegularFile(file)) {
+          files.put("lab/" + root.relativize(file), file);
+        }
       }
     }
-    Files.write(folder.resolve(PACK), AssignmentFiles.pack(assignment));
+    return files;
   }
 
-  private void addScript(Path folder, String name) throws IOException {
+  private void addScript(Path folder, String name, long seconds, Map<String, String> values)
+      throws IOException {
     long programs = assignment.items().stream().filter(Item::runsProgram).count();
-    String text =
-        ResourceText.of(Autograder.class, name)
-            .replace("@LANGUAGES@", programs == 0 ? "" : LANGUAGES)
-            .replace("@SECONDS@", Long.toString(SECONDS_FOR_PROGRAMS / Math.max(1, programs)));
+    String options =
+        "--time-limit " + seconds / Math.max(1, programs) + "s" + (reveal ? " --reveal" : "");
+    String text = ResourceText.of(Autograder.class, name).replace("@OPTIONS@", options);
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      text = text.replace(value.getKey(), value.getValue());
+    }
     Path file = Files.writeString(folder.resolve(name), text);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.grade.Grader;
 import sandstore.lessons.grade.HandIn;
+import sandstore.lessons.grade.Item;
 import sandstore.lessons.grade.ItemResult;
 import sandstore.lessons.grade.ItemResult.Outcome;
 import sandstore.lessons.grade.SharedWork;
@@ -31,6 +33,7 @@ final class ClassGrading {
   private final DecisionFile decisions;
   private final Map<Upload, List<ItemResult>> results = new HashMap<>();
   private final List<ReviewEntry> entries = new ArrayList<>();
+  private @Nullable Owners sorted;
 
   ClassGrading(Assignment assignment, Roster roster, DecisionFile decisions) {
     this.assignment = assignment;
@@ -48,6 +51,19 @@ final class ClassGrading {
         uploads.stream(),
         grader.grade(Lists.transform(uploads, Upload::handIn), _ -> assignment.items()).stream(),
         results::put);
+    sorted = owners;
+    return rows(owners);
+  }
+
+  /** After {@link #grade}: the grades by only the results that students may see. */
+  Gradebook forStudents() {
+    results.replaceAll((_, all) ->
+        Streams.zip(assignment.items().stream(), all.stream(), Item::forStudent).toList());
+    return rows(Objects.requireNonNull(sorted)).book();
+  }
+
+  private GradedClass rows(Owners owners) {
+    List<StudentFiles> students = owners.students();
     SharedWork shared =
         new SharedWork(
             students.stream().map(files -> files.who().label()).toList(),
@@ -76,7 +92,7 @@ final class ClassGrading {
             leftOut.stream().map(Style::sanitize).toList(),
             ClassMiss.in(assignment.items(), rows)),
         rows,
-        entries);
+        List.copyOf(entries));
   }
 
   /** A file in doubt stands for a student only if she has no other. */

@@ -69,6 +69,7 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
     for (OutputFile report : reports.keySet()) {
       output.announceRefusal(report);
     }
+    ClassGrading grading = new ClassGrading(assignment, roster, decisions);
     GradedClass graded;
     try (SubmissionFinder finder = new SubmissionFinder()) {
       List<HandIn> found = SubmissionActions.find(finder, context, work);
@@ -77,9 +78,7 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
             "a service takes the grade of one student", "name one submission, or add --student");
       }
       SavedVerdicts saved = SavedVerdicts.in(context.lab().home(), !options.again);
-      graded =
-          new ClassGrading(assignment, roster, decisions)
-              .grade(found, new Grader(context, saved, Optional.of(limits)));
+      graded = grading.grade(found, new Grader(context, saved, Optional.of(limits)));
     }
     keepForReview(graded, decisionFile);
     Gradebook book = graded.book();
@@ -92,9 +91,11 @@ record GradeAction(LessonOutput output, GradingOptions options, List<String> stu
                   English.count(decisions.size(), "decision"),
                   Style.sanitize(decisionFile.toString())));
     }
+    boolean hides = options.service().isPresent() && !options.reveal;
+    ServiceResults service = new ServiceResults(book, hides ? grading.forStudents() : book, hides);
     Map<OutputFile, String> texts = new LinkedHashMap<>();
     for (Map.Entry<OutputFile, GradeFormat> report : reports.entrySet()) {
-      texts.put(report.getKey(), report.getValue().text(book));
+      texts.put(report.getKey(), report.getValue().text(book, service));
     }
     if (returned.isPresent()) {
       ReturnedGrades.Filled filled = returned.get().fill(graded.students());

@@ -43,14 +43,14 @@ enum GradeFormat {
                 "a report is a file that ends in .csv, .md, .json or .xml", "--report grades.csv"));
   }
 
-  String text(Gradebook book) throws IOException {
+  String text(Gradebook book, ServiceResults service) throws IOException {
     return switch (this) {
       case CSV -> csv(book);
       case MARKDOWN -> markdown(book);
       case JSON -> json(book);
       case JUNIT -> junit(book);
-      case GRADESCOPE -> json(ServiceResults.gradescope(book));
-      case CLASSROOM50 -> json(ServiceResults.classroom50(book, System.getenv(), Instant.now()));
+      case GRADESCOPE -> json(service.gradescope());
+      case CLASSROOM50 -> json(service.classroom50(System.getenv(), Instant.now()));
     };
   }
 

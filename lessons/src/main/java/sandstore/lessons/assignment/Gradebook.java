@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.assignment;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import sandstore.lab.reply.ResultKind;
 
@@ -27,10 +25,5 @@ record Gradebook(
 
   long count(String result) {
     return students.stream().filter(student -> student.result().equals(result)).count();
-  }
-
-  /** For a service, which takes one grade. */
-  StudentGrade best() {
-    return Collections.max(students, Comparator.comparingDouble(StudentGrade::points));
   }
 }

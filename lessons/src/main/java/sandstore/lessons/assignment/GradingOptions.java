@@ -102,6 +102,19 @@ final class GradingOptions {
       description = "autograder: pack this Java for Linux on x86-64, in place of the lab's own")
   @Nullable String java;
 
+  @Option(
+      names = "--lab-url",
+      paramLabel = "URL",
+      description =
+          "autograder: the web folder from which Classroom 50 gets the lab (default: a release in your organization)")
+  @Nullable String labUrl;
+
+  @Option(
+      names = "--reveal",
+      description =
+          "autograder, grade --for: show students the grades of answers that they can still change")
+  boolean reveal;
+
   /** The format of the service that {@code --for} names. */
   Optional<GradeFormat> service() {
     return Optional.ofNullable(service)

@@ -211,9 +211,10 @@ class AssignmentTest {
                 result.at("/score"), result.at("/tests/0/score"), result.at("/tests/0/max_score")))
         .extracting(JsonNode::asInt)
         .containsOnly(8);
+    Gradebook book = lab.result(Gradebook.class);
     assertThat(
-            ServiceResults.classroom50(
-                lab.result(Gradebook.class), Map.of("COMMIT_URL", "c"), Instant.EPOCH))
+            new ServiceResults(book, book, false)
+                .classroom50(Map.of("COMMIT_URL", "c"), Instant.EPOCH))
         .containsOnlyKeys(
             "schema",
             "classroom",

@@ -214,7 +214,9 @@ class BystandersTest {
   void anAutograderReplacesNoEditedFile() throws Exception {
     Path work = Files.createDirectories(scratch.toRealPath().resolve("work"));
     plant(work.resolve("week.md"), "puzzle no-leader, 10 points\n");
-    plant(work.resolve("runtime/bin/java"), "\177ELF\2" + "\0".repeat(13) + ">\0"); // for x86-64
+    plant(
+        work.resolve("runtime/bin/java"),
+        "\177ELF\2" + "\0".repeat(13) + ">\0/lib64/ld-linux-x86-64.so.2\0");
     plant(work.resolve("lab.jar"), "");
     System.setProperty("lab.jar", work.resolve("lab.jar").toString());
     try (Lab lab = new LocalLab(TestNodes.settings(work).withFolders(scratch.resolve("h"), work))) {
